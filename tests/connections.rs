@@ -104,7 +104,8 @@ configs: {jobs: {file: jobs.yml}}
 
 #[test]
 fn diff_names_the_callers_only_if_the_service_is_down() {
-    let line = "Used by shop_api. This affects requests to shop.example.org.";
+    let line =
+        "Used by shop_api. Requests to shop.example.org might fail while no task is running.";
     let placed = "deploy: {placement";
     for nodes in ["", " -n cluster.yml"] {
         for (before, after, is_down) in [

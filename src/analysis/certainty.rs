@@ -11,7 +11,6 @@ use swarm_plan_core::stack::{Fact, Object, Problem, Stack, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
 use crate::models::subject::Subject;
-use crate::models::words::is_spelling;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
@@ -126,8 +125,7 @@ impl<'a> Uncertainty<'a> {
             && self.stack.files.iter().any(|it| it.source == finding.span.source);
         let can_be_repaired =
             entry.traits.stops == Stops::Deploy || rules::is_of_absence(entry.rule);
-        let is_typo = self.typos.contains(&finding.span)
-            || finding.fix.as_ref().is_some_and(|it| is_spelling(&it.title));
+        let is_typo = self.typos.contains(&finding.span) || finding.has_spelling_fix();
         (is_of_file && can_be_repaired && !is_typo).then_some(assumption)
     }
 

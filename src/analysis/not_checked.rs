@@ -70,22 +70,32 @@ impl Kind {
     /// Returns advice on how to make the check.
     pub(crate) fn remedy(self) -> &'static str {
         match self {
-            Self::ExternalNetworks => "use --live, or list it under `networks` in nodes.yml",
-            Self::ExternalSecrets => "use --live, or list it under `secrets` in nodes.yml",
-            Self::ExternalConfigs => "use --live, or list it under `configs` in nodes.yml",
-            Self::Placement | Self::RunningState | Self::EarlierValues => "use --live",
+            Self::ExternalNetworks => {
+                "use --live to check that it exists, or list it under `networks` in nodes.yml"
+            }
+            Self::ExternalSecrets => {
+                "use --live to check that it exists, or list it under `secrets` in nodes.yml"
+            }
+            Self::ExternalConfigs => {
+                "use --live to check that it exists, or list it under `configs` in nodes.yml"
+            }
+            Self::Placement | Self::RunningState | Self::EarlierValues => {
+                "use --live to check against your swarm"
+            }
             Self::HiddenObjects => "use an administrator's API key",
             Self::ImageLookups => "remove the cause, or use --images=false",
             Self::PruneSwitch => "add --prune or --prune=false",
             Self::PullSwitch => "add --resolve-image",
-            Self::Images => "use --images",
+            Self::Images => "use --images to query their registries",
             Self::PartialStack => {
-                "if there are any, list them under `[[stacks]]` in swarm-plan.toml"
+                "if you deploy with several -c files, list those files under `[[stacks]]` in swarm-plan.toml"
             }
-            Self::Files => "use --strict on the machine that deploys",
+            Self::Files => {
+                "assumed to exist at deploy time; use --strict to report missing files as errors"
+            }
             Self::StackName => "use -s NAME to set the real name",
             Self::SkippedFiles => "if you deploy this file, pass it as an argument",
-            Self::Variables => "use --env-file",
+            Self::Variables => "use --env-file to supply values",
             Self::AssumedNodes => "list your nodes in nodes.yml",
             Self::RefusedStacks => "see `swarm-plan check`",
             Self::ConfigCalls => "check the host or the syntax there",

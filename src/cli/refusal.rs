@@ -52,7 +52,7 @@ pub(super) fn report_findings(rejected: Rejected, args: &args::Stack) -> io::Res
         writeln!(text, "and {}", count(blocks.len() - MAX_ERRORS, "more error"))?;
     }
 
-    terminal::complain(&format!("Docker will reject {}", output::escaped(&label)));
+    terminal::complain(&format!("Docker will reject the stack {}", output::escaped(&label)));
     terminal::tell(&String::from_utf8_lossy(text.get_ref()));
     suggest_check(&rejected.inputs, args);
     Ok(())

@@ -242,7 +242,7 @@ pub(super) fn report_each(
         let target: &mut dyn WriteColor = match joining {
             _ if is_one => out,
             Joining::Text => {
-                writeln!(out, "{gap}The swarm of {}:\n", escaped(&names))?;
+                writeln!(out, "{gap}For the swarm that runs {}:\n", escaped(&names))?;
                 out
             }
             Joining::Markdown => {

@@ -57,16 +57,9 @@ pub(crate) fn guess(word: &str) -> Sentence {
     Sentence::from(format!("did you mean {}?", code(word)))
 }
 
-const CHANGE_TO: &str = "change to ";
-
-/// Whether the title of a fix comes from [`change_to`]. The released `Fix` has no field that could say so.
-pub(crate) fn is_spelling(title: &str) -> bool {
-    title.starts_with(CHANGE_TO)
-}
-
 /// Returns the title of a fix that corrects a misspelled word.
 pub(crate) fn change_to(meant: Option<&str>) -> String {
-    format!("{CHANGE_TO}{}", code(meant.unwrap_or_default()))
+    format!("change to {}", code(meant.unwrap_or_default()))
 }
 
 /// Like [`guess`] for the nearest candidate, if one is close enough.

@@ -239,7 +239,7 @@ fn subjects(stack: &Checked, diagnostic: &Diagnostic, mark: &Mark) -> Option<Vec
     }
 
     let is_masked = stack.is_hidden(diagnostic.span);
-    let distinct: BTreeSet<_> = mark.identities.iter().collect();
+    let distinct: BTreeSet<_> = mark.facts.identities.iter().collect();
     distinct.into_iter().map(|it| it.saved(is_masked)).collect()
 }
 
@@ -281,12 +281,12 @@ fn finding<'a>(
         fix: fix(sources, diagnostic),
         fingerprint,
         key,
-        stops: mark.map(|it| match it.stops {
+        stops: mark.map(|it| match it.facts.stops {
             Stops::Deploy => "deploy",
             Stops::Tasks => "tasks",
             Stops::Nothing => "nothing",
         }),
-        stacks: mark.map(|it| &it.stacks[..]),
+        stacks: mark.map(|it| &it.listing.labels[..]),
         conflict: mark.and_then(|it| it.conflict.as_deref()),
         subjects: mark.and_then(|mark| subjects(stack, diagnostic, mark)),
     }

@@ -2,69 +2,39 @@
 
 use std::cmp::Reverse;
 
+use crate::output::finding::FoldKey;
 use crate::output::{CheckExtras, CheckView, Checked, few, fingerprint};
 use crate::rules;
-use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Listing};
-use crate::rules::framework::identity::Identity;
-use crate::rules::framework::rule::{Harm, Stops};
+use crate::rules::framework::rule::Harm;
 
-/// The facts that go with one finding of a report.
+/// The finding behind a diagnostic of a report, and what follows from listing it.
 #[derive(Clone, Debug)]
 pub(crate) struct Mark {
-    pub harm: Harm,
-    pub stops: Stops,
-    /// Whether the change adds it.
-    pub is_new: bool,
+    /// Its texts are not masked, so reports print those of the diagnostic instead.
+    pub facts: Finding,
+    pub listing: Listing,
     /// The fingerprint of its conflict between stacks, which is the same on each side.
     pub conflict: Option<String>,
-    pub identities: Vec<Identity>,
-    /// The names of the stacks that have it.
-    pub stacks: Vec<String>,
-    /// The list of these names, if other stacks use its file without having it.
+    /// The list of the stacks that have it, if other stacks use its file without having it.
     pub only_in: Option<String>,
-    /// What a comment names to accept it, if it can be planned. Secrets are not masked.
-    pub accepted_by: Option<String>,
-    /// See [`Finding::named_services`].
-    pub named_services: Vec<String>,
-    /// See [`Finding::essential_notes`].
-    pub essential_notes: Vec<usize>,
-    /// See [`Finding::is_error_in_diff`].
-    pub is_error_in_diff: bool,
-    /// Whether it is caused by the removal of a service.
-    pub is_of_removal: bool,
-    /// See [`Finding::doubt`]. Secrets are not masked.
-    pub doubt: ChangeDoubt,
+    /// What it has in common with its repetitions in the same file.
+    pub(super) fold_key: FoldKey,
 }
 
 impl Mark {
     /// Returns a listed finding as reports show it, and the facts about it.
     pub(crate) fn split(mut finding: Finding) -> (Diagnostic, Self) {
-        let Listing { labels, is_partial, is_new } = finding.listing.take().unwrap_or_default();
-        let only_in = is_partial.then(|| few(&labels));
-        let mut essential_notes: Vec<_> = finding.essential_notes().collect();
+        let listing = finding.listing.take().unwrap_or_default();
+        let only_in = listing.is_partial.then(|| few(&listing.labels));
         if let Some(stacks) = &only_in {
-            essential_notes.push(finding.notes.len());
-            finding.note(format!("This applies to {stacks}."));
+            finding.essential_note(format!("This applies to {stacks}."));
         }
 
-        let mark = Self {
-            harm: finding.harm(),
-            stops: finding.stops,
-            is_new,
-            conflict: finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it)),
-            identities: std::mem::take(&mut finding.identities),
-            accepted_by: finding.can_be_planned().then(|| finding.name_in_comment()),
-            named_services: std::mem::take(&mut finding.named_services),
-            essential_notes,
-            is_error_in_diff: finding.is_error_in_diff,
-            is_of_removal: finding.removed_service.is_some(),
-            doubt: std::mem::take(&mut finding.doubt),
-            stacks: labels,
-            only_in,
-        };
-        (finding.diagnostic, mark)
+        let conflict = finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it));
+        let fold_key = FoldKey::of_diagnostic(&finding);
+        (finding.diagnostic.clone(), Self { facts: finding, listing, conflict, only_in, fold_key })
     }
 }
 
@@ -100,8 +70,9 @@ pub(super) fn ranked<'a>(
                 stack_index,
                 index,
                 finding,
-                harm: mark.map_or_else(|| rules::traits(finding.rule).usual_harm(), |it| it.harm),
-                is_new: mark.is_some_and(|it| it.is_new),
+                harm: mark
+                    .map_or_else(|| rules::traits(finding.rule).usual_harm(), |it| it.facts.harm()),
+                is_new: mark.is_some_and(|it| it.listing.is_new),
                 only_in: mark.and_then(|it| it.only_in.as_deref()),
                 mark,
             }

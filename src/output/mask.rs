@@ -9,9 +9,10 @@ use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Span};
 
 use crate::output::Comparison;
-use crate::output::{Checked, ShownConcern};
+use crate::output::{Checked, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
 use crate::secrecy::mask::Mask;
 
@@ -90,18 +91,15 @@ impl Mask {
     }
 
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
-    pub(super) fn concern(&self, concern: &ShownConcern) -> ShownConcern {
-        ShownConcern {
-            message: self.text(&concern.message),
-            help: concern.help.as_ref().map(|it| self.text(it)),
-            effects: concern.effects.iter().map(|it| self.text(it)).collect(),
-            caveats: concern.caveats.iter().map(|it| self.text(it)).collect(),
-            outages: concern.outages.iter().map(|it| self.text(it)).collect(),
-            accepted_by: concern.accepted_by.as_ref().map(|it| self.text(it)),
-            docker_error: concern.docker_error.as_ref().map(|it| self.text(it)),
-            doubt: concern.doubt.map_paths(|it| self.text(it)),
-            ..concern.clone()
+    pub(super) fn concern(&self, concern: &ReportedFinding) -> ReportedFinding {
+        let mut masked = concern.clone();
+        let Finding { diagnostic, effects, outages, docker_notes, doubt, .. } = &mut masked.finding;
+        let texts = diagnostic.texts_mut().chain(effects).chain(outages).chain(docker_notes);
+        for text in texts.chain(&mut masked.accepted_by) {
+            *text = self.text(text);
         }
+        *doubt = doubt.map_paths(|it| self.text(it));
+        masked
     }
 
     /// Masks a finding. Drops a fix that contains a secret, because a masked edit would destroy the value.

@@ -4,6 +4,7 @@ mod changes;
 mod check;
 mod checkstyle;
 mod concern;
+mod concern_json;
 
 mod connections;
 mod convert;
@@ -68,7 +69,7 @@ pub use changes::{Comparison, Overview, StackChange, View, service_lines};
 pub(crate) use changes::{Refusal, Review, Reviewed};
 pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
-pub(crate) use concern::ShownConcern;
+pub(crate) use concern::ReportedFinding;
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{Evidence, TaskLog, abbreviated, has_log};

@@ -112,6 +112,8 @@ pub(crate) mod id {
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub(crate) const INVALID_INVENTORY: &str = inventory::invalid_inventory::RULE.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
+    pub(crate) const CONSTRAINT_UNSATISFIABLE: &str =
+        super::placement::constraint_unsatisfiable::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
     pub(crate) const ORPHANED_SERVICE: &str = rollout::orphaned_service::RULE.id;
     pub(crate) const PORT_CONFLICT: &str = refusals::PORT_CONFLICT.rule.id;

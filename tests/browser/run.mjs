@@ -333,7 +333,7 @@ const tests = {
     assert.equal(await box("traefik", "port").innerText(), "ports 80, 443");
     assert.deepEqual(await box("api").locator(".networks > span").allInnerTexts(), ["app", "data", "edge"]);
     assert.deepEqual(await marks(), {
-      "api": "↻ some requests fail for up to 26s until Traefik reroutes\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
+      "api": "↻ some requests fail for up to 26s while Traefik switches tasks\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
     });
     await page.locator("#map select").selectOption({ label: "without w1" });
     assert.equal((await marks()).db, "✗ stays down");
@@ -438,7 +438,7 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 5), ["header", "div", "map", "problems", "services"]);
     assert.ok((await page.locator(".map").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /separately: db before web0/);
+    assert.match(await page.locator("#services").innerText(), /in this order: \(1\) db; \(2\) web0/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
     await page.evaluate(() => { location.hash = "without=m1"; });

@@ -17,8 +17,7 @@ fn a_baseline_accepts_only_existing_findings() {
     let check = ["check", "--baseline", "base.json", "--format", "human"];
     let output = run(path, &check);
     let expected = "✓ no problems found in 2 stacks\n  2 findings are already in the baseline.\n";
-    let (verdict, _) =
-        out(&output).split_once("  No `docker stack deploy` command was found for").unwrap();
+    let (verdict, _) = out(&output).split_once("  The stack names").unwrap();
     assert_eq!((code(&output), verdict), (0, expected), "{}", err(&output));
 
     let more = format!("# moved\n{latest}    imaeeg: y\n");

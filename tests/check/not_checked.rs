@@ -11,10 +11,15 @@ fn section(report: &str) -> Vec<&str> {
     report.split_once("\nNot checked:\n").map_or(Vec::new(), |it| it.1.lines().collect())
 }
 
+/// Returns the first line of each topic in the section.
+fn topics(report: &str) -> Vec<&str> {
+    section(report).into_iter().filter(|it| !it.starts_with("   ")).collect()
+}
+
 #[test]
 fn usual_gaps_take_one_line() {
     let folder = repository(&[("stack.yml", PLAIN)]);
-    let verdict = "✓ no problems found in stack.yml\n\nNot checked: images (use --images)\n";
+    let verdict = "✓ no problems found in stack.yml\n\nNot checked: images (use --images to query their registries)\n";
     assert_eq!(folder.run("check").out, verdict);
     let gaps = folder.json("check")["not_checked"].clone();
     assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));
@@ -26,7 +31,7 @@ fn the_hook_says_nothing_about_usual_gaps() {
     assert_eq!(folder.run("check --changed stack.yml").out, "✓ no problems found in stack.yml\n");
     folder.write("stack.yml", format!("{PLAIN}{WITH_SECRET}"));
     let report = folder.run("check --changed stack.yml").out;
-    let line = "\nNot checked: external secret key (use --live, or list it under `secrets` in nodes.yml)\n";
+    let line = "\nNot checked: external secret key (use --live to check that it exists, or list it under `secrets` in\n  nodes.yml)\n";
     assert!(report.ends_with(line), "{report}");
 }
 
@@ -43,12 +48,13 @@ fn each_topic_has_a_short_line_with_its_own_remedy() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "  skipped file live.yml                                if you deploy this file, pass it as an",
+        "  skipped file live.yml                                an override file, but no deploy command shows",
+        "                                                       its base file; to check it, pass it as an",
         "                                                       argument",
-        "  external secret key                                  use --live, or list it under `secrets` in",
-        "                                                       nodes.yml",
-        "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file",
-        "  images                                               use --images",
+        "  external secret key                                  use --live to check that it exists, or list",
+        "                                                       it under `secrets` in nodes.yml",
+        "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file to supply values",
+        "  images                                               use --images to query their registries",
         "  skipped file examples/compose.yml                    the path suggests a sample, a test or a copy",
     ];
     assert_eq!(section(&report), expected);
@@ -59,7 +65,7 @@ fn samples_come_after_the_gaps_that_can_hide_a_failure() {
     let stack = format!("{PLAIN}{WITH_SECRET}");
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("examples/compose.yml", PLAIN)]);
     let report = folder.run("check").out;
-    let lines = section(&report);
+    let lines = topics(&report);
     assert!(lines[0].contains("secret key") && lines[2].contains("examples/"), "{report}");
 }
 
@@ -80,7 +86,7 @@ fn ports_names_what_can_hide_a_port() {
     let overlay = ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n");
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("nodes.yml", NODES), overlay]);
     let report = folder.run("ports").out;
-    let lines = section(&report);
+    let lines = topics(&report);
     assert!(lines.len() == 2 && lines[0].contains("skipped file live.yml"), "{report}");
     assert!(lines[1].contains("ports that depend on PORT"), "{report}");
     assert!(folder.run("ports --format markdown").out.contains("- ports that depend on PORT ("));

@@ -57,8 +57,11 @@ fn json_report() {
 fn repeated_findings_are_grouped() {
     let text = "services:\n  a: {image: x/a, tmpfs: /t}\n  b: {image: x/b, tmpfs: /t}\n  c: {image: x/c, tmpfs: /t}\n";
     let printed = Case::of(text).check().report(CheckFormat::Human);
-    assert!(printed.contains(" = also in lines 3 and 4\n"), "{printed}");
-    assert!(printed.contains(" = also in lines 3 (`x/b`) and 4 (`x/c`)\n"), "{printed}");
+    assert!(printed.contains(" = the same problem is also in lines 3 and 4\n"), "{printed}");
+    assert!(
+        printed.contains(" = the same problem is also in lines 3 (`x/b`) and 4 (`x/c`)\n"),
+        "{printed}"
+    );
     assert_eq!(printed.matches("-->").count(), 2, "{printed}");
     assert!(
         printed.ends_with("\n\n! 3 warnings and 3 info-level findings in stack.yml\n"),
@@ -72,7 +75,10 @@ fn repeated_findings_are_grouped() {
 fn findings_are_grouped_only_if_their_help_matches() {
     let text = "services:\n  a: {image: 'x/a:latest'}\n  b: {image: 'x/b:latest'}\n";
     let printed = Case::of(text).check().report(CheckFormat::Human);
-    assert!(printed.contains(" = also in line 3 (`x/b:latest`)\n"), "{printed}");
+    assert!(
+        printed.contains(" = the same problem is also in line 3 (`x/b:latest`)\n"),
+        "{printed}"
+    );
     let text = "services:\n  a: {image: 'x/a:1', prots: []}\n  b: {image: 'x/b:1', vloumes: []}\n";
     let printed = Case::of(text).check().report(CheckFormat::Human);
     assert!(

@@ -259,7 +259,7 @@ fn settings_group_files_into_one_stack() {
     for args in [&[][..], &["base.yml"], &["stack.prod.yml"], &["stack.prod.yml", "base.yml"]] {
         let all: Vec<_> = ["check"].iter().chain(args).copied().collect();
         let output = run(dir.path(), &all);
-        let expected = "✓ no problems found in base.yml and stack.prod.yml\n\nNot checked: images (use --images)\n";
+        let expected = "✓ no problems found in base.yml and stack.prod.yml\n\nNot checked: images (use --images to query their registries)\n";
         assert_eq!(crate::support::answer(out(&output)), expected, "{args:?} {}", err(&output));
     }
     let alone = findings(dir.path(), &["-c", "base.yml"]);
@@ -285,7 +285,10 @@ fn shell_variables_take_precedence_over_env_files() {
     let output = command.env("TAG", "1.27").output().unwrap();
     assert_eq!(
         (code(&output), crate::support::answer(out(&output))),
-        (0, "✓ no problems found in stack.yml\n\nNot checked: images (use --images)\n")
+        (
+            0,
+            "✓ no problems found in stack.yml\n\nNot checked: images (use --images to query their registries)\n"
+        )
     );
     fs::write(dir.path().join("a.env"), "A=1\nno equals sign\n").unwrap();
     let output = run(dir.path(), &["check", "stack.yml", "--env-file", "a.env"]);

@@ -36,7 +36,7 @@ fn dockers_error_includes_its_location_and_suggests_check() {
         let expected = if args[0] == "specs" {
             "swarm-plan: stack.yml:4:16: Docker's error: service web: undefined network \"backend\"\n"
         } else {
-            "stack.yml:4:16 (service web)  undefined-network\n"
+            "stack.yml:4:16 (service web)  rule: undefined-network\n"
         };
         assert_eq!(code(&output), 1);
         assert!(err(&output).contains(expected), "{args:?}: {}", err(&output));

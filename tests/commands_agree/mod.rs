@@ -214,7 +214,9 @@ fn stacks_of_one_name_are_alternatives() {
     assert_eq!(output.code, 0, "{output:?}");
     for word in ["live", "test"] {
         assert!(
-            output.out.contains(&format!("The swarm of shop ({word}) in {word}.yml:")),
+            output.out.contains(&format!(
+                "For the swarm that runs shop ({word}), deployed from {word}.yml:"
+            )),
             "{output:?}"
         );
     }

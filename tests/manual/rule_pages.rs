@@ -124,7 +124,7 @@ fn printed_findings(case: Case, id: &str) -> String {
         repository.set("COLUMNS", "80");
         repository.run(&format!("check --new --show info --select {id}")).out
     } else {
-        report_in_memory(&case.all_rules(), id)
+        with_ignore_help(&report_in_memory(&case.all_rules(), id))
     };
     let lines = report.split_inclusive('\n');
     let findings: String = lines.take_while(|it| !it.starts_with(['✓', '?', '!', '✗'])).collect();
@@ -144,6 +144,20 @@ fn report_in_memory(case: &Case, id: &str) -> String {
     CheckFormat::Human.write(view, &mut out).unwrap();
     // The program prints locations relative to the current directory.
     String::from_utf8(out.into_inner()).unwrap().replace(&format!("--> {FOLDER}/"), "--> ")
+}
+
+/// Moves each ignore comment to a last `help:` line, as the program prints it. The library can only show it as a note,
+/// because a `Diagnostic` has no field for it.
+fn with_ignore_help(report: &str) -> String {
+    static NOTE: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(
+            r"(?s)^(.*?--> \S+:(\d+):\d+.*?)\n( +)= note: [^`\n]*\s*`(# swarm-plan: [^`]*)`(.*)$",
+        )
+        .unwrap()
+    });
+    let help =
+        "$1$5\n$3= help: if this is intentional, add this comment above line $2:\n$3        $4";
+    report.split("\n\n").map(|it| NOTE.replace(it, help)).collect::<Vec<_>>().join("\n\n")
 }
 
 /// Turns the IDs of other rules, and references such as `moby/moby#35048`, into links.

@@ -208,7 +208,7 @@ fn sections_are_shown_on_request() {
     let short = shown("healthy", 80, &[]);
     assert!(
         short.contains(
-            "More details: --show updates,failures,nodes,addresses,capacity\n\nNot checked:"
+            "For more details, add --show updates,failures,nodes,addresses,capacity\n\nNot checked:"
         ),
         "{short}"
     );
@@ -219,7 +219,10 @@ fn sections_are_shown_on_request() {
         assert!(plan.contains(head) && !others.into_iter().any(|it| plan.contains(it.1)), "{plan}");
     }
     let all = shown("healthy", 80, &["--show", "all"]);
-    assert!(heads.iter().all(|it| all.contains(it.1)) && !all.contains("More details:"), "{all}");
+    assert!(
+        heads.iter().all(|it| all.contains(it.1)) && !all.contains("For more details"),
+        "{all}"
+    );
     assert_eq!(shown("healthy", 80, &["-v"]), all);
 }
 
@@ -246,7 +249,10 @@ fn large_stack_lists_only_services_with_problems() {
         text(&output).to_owned()
     };
     let short = plan(&[]);
-    assert!(short.contains("and 40 more services without a problem (use --show all)\n"), "{short}");
+    assert!(
+        short.contains("and 40 more services without a problem (use --show all to list them)\n"),
+        "{short}"
+    );
     assert!(short.contains("many_odd") && !short.contains("many_s7"), "{short}");
     assert!(plan(&["--show", "all"]).contains("many_s7"));
 }
@@ -811,7 +817,7 @@ services:
     let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml --down w1 -v").out);
     let table = "SERVICE BEFORE AFTER NODES AFTER shop_db 1/1 0/1 ✗ - shop_agent 3/3 2/2 m1, w2 \
-                 shop_web 2/2 2/2 w2 ×2";
+                 shop_web 2/2 2/2 w2";
     assert!(output.contains(table), "{output}");
 }
 

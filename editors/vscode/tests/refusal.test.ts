@@ -4,19 +4,19 @@ import { readRefusal } from "../src/refusal";
 
 test("a list of findings becomes one sentence with the first", () => {
   const stderr = [
-    "swarm-plan: Docker will reject shop",
+    "swarm-plan: Docker will reject the stack shop",
     "error: `depends_on` must be a list in a stack file,",
     "       not a mapping",
-    "  --> my stack.yml:5:7 (service web)  depends-on-long-form",
+    "  --> my stack.yml:5:7 (service web)  rule: depends-on-long-form",
     "   = help: remove `depends_on`; Swarm ignores it",
     "",
     "error: unknown key `imaeg`",
-    "  --> my stack.yml:9:5  unknown-key",
+    "  --> my stack.yml:9:5  rule: unknown-key",
     "run `swarm-plan check -c 'my stack.yml'` to see all problems and how to fix them",
   ].join("\n");
 
   assert.deepEqual(readRefusal(stderr), {
-    text: "Docker will reject shop: `depends_on` must be a list in a stack file, not a mapping (my stack.yml:5)",
+    text: "Docker will reject the stack shop: `depends_on` must be a list in a stack file, not a mapping (my stack.yml:5)",
     hasProblems: true,
   });
 });

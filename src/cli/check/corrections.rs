@@ -2,10 +2,10 @@
 
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::models::words::is_spelling;
 use crate::output::Corrections;
 use crate::repository::discovery::Evidence;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::{self, id};
 
 /// Returns the corrections that could change the listed findings, or the stacks themselves.
@@ -21,7 +21,8 @@ pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments) -> Corrections
         if shows_guesses && open.is_guessed && !is_lone_file {
             corrections.guessed.push(stack.report.label.clone());
         }
-        for finding in stack.diagnostics.iter().filter(|it| is_repairable_refusal(it)) {
+        for finding in stack.marks.iter().map(|it| &it.facts).filter(|it| is_repairable_refusal(it))
+        {
             if [id::MISSING_FILE, id::ENV_FILE_MISSING].contains(&finding.rule) {
                 corrections.suggests_ignoring |= open.may_have_ignored_files;
             } else {
@@ -65,8 +66,8 @@ fn looks_like_template(line: &str) -> bool {
 }
 
 /// Whether Docker refuses the file as it is, for another reason than a typo.
-fn is_repairable_refusal(finding: &Diagnostic) -> bool {
+fn is_repairable_refusal(finding: &Finding) -> bool {
     finding.severity >= Severity::Warning
         && rules::is_refusal(finding.rule, Severity::Error)
-        && !finding.fix.as_ref().is_some_and(|it| is_spelling(&it.title))
+        && !finding.has_spelling_fix()
 }

@@ -36,7 +36,9 @@ pub(in crate::cli) fn not_checked(left_out: &[SkippedFile]) -> NotChecked {
 fn gap(file: &SkippedFile) -> Gap {
     let remedy = match file.reason {
         _ if file.is_unlisted => Some("add it to `stacks` or `exclude`"),
-        Reason::Template => Some("run `swarm-plan init` to list your stacks"),
+        Reason::Template => {
+            Some("to check templates, run `swarm-plan init` and list them in swarm-plan.toml")
+        }
         _ => None,
     };
     Gap { is_minor: is_minor(file), ..Gap::new(file.path.clone(), &describe_reason(file), remedy) }
@@ -139,7 +141,7 @@ fn describe_skipped(file: &SkippedFile) -> String {
 fn describe_reason(file: &SkippedFile) -> Cow<'static, str> {
     Cow::Borrowed(match &file.reason {
         _ if file.is_unlisted => "not listed in swarm-plan.toml",
-        Reason::Development => "written for Docker Compose",
+        Reason::Development => "written for Docker Compose, not Swarm",
         Reason::Sample if is_retired(&file.path) => "the path suggests a retired stack",
         Reason::NoServices => "no `services` section",
         Reason::NoSign => "not used by any deploy command, and no Swarm-specific keys",

@@ -199,17 +199,17 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
 
 fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
     let (line, _) = place(&stack.sources, finding.span, finding.span.start());
-    format!("{} at {}:{line}", finding.rule, stack.file_of(finding.span))
+    format!("{}:{line} (rule {})", stack.file_of(finding.span), finding.rule)
 }
 
 /// Takes the findings that were there before out of the report, and counts them.
 pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut Novelty) {
     for stack in checked {
         for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
-            if !mark.is_new && finding.severity >= Severity::Warning {
+            if !mark.listing.is_new && finding.severity >= Severity::Warning {
                 novelty.kept.push(finding.severity);
             }
         }
-        stack.hide(|_, mark| !mark.is_new);
+        stack.hide(|_, mark| !mark.listing.is_new);
     }
 }

@@ -210,7 +210,7 @@ fn masked_views(checked: &[CheckedStack], quoted: Quoted) -> Vec<Checked<'_>> {
     for stack in checked {
         let mut is_quoted = quoted == Quoted::All;
         for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
-            is_quoted |= quoted.needs_masking(mark.harm, finding.severity);
+            is_quoted |= quoted.needs_masking(mark.facts.harm(), finding.severity);
             if is_highlighted(finding) {
                 let count = highlights_by_rule.entry(finding.rule).or_default();
                 *count += 1;

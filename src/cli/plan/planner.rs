@@ -15,7 +15,7 @@ use crate::cli::plan::prepare::{Prepared, prepare};
 use crate::cli::project::Projects;
 use crate::deploy::chosen::Deploys;
 use crate::output::views::pages::Pages;
-use crate::output::{PlanExtras, PlanFormat, ShownConcern, few};
+use crate::output::{PlanExtras, PlanFormat, ReportedFinding, few};
 use crate::remote::progress::Bar;
 use crate::repository::phase::Phase;
 
@@ -178,7 +178,7 @@ struct Verdict {
     unknown: Vec<String>,
     /// Whether chance decides how the swarm recovers.
     recovery_varies: bool,
-    concerns: Vec<ShownConcern>,
+    concerns: Vec<ReportedFinding>,
     has_closed_ports: bool,
 }
 

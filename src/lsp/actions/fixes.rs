@@ -5,9 +5,9 @@ use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::fix;
 use crate::lsp::actions::{Action, ActionContext};
-use crate::models::words;
 use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
+use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
 /// The kind of the code action that applies all safe fixes.
@@ -19,13 +19,12 @@ const MAX_FINDINGS: usize = 20;
 /// Returns a quick fix for each fixable finding in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let snapshot = context.snapshot;
-    let of_change = snapshot.consequences().iter().map(|it| &it.diagnostic);
-    let findings = snapshot.analysis.diagnostics.iter().chain(of_change);
-    let here: Vec<_> =
-        findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).cloned().collect();
+    let findings = snapshot.report.findings.iter().chain(snapshot.consequences());
+    let here: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
+    let diagnostics: Vec<_> = here.iter().map(|it| it.diagnostic.clone()).collect();
 
     let mut found: Vec<Action> = Vec::new();
-    for (finding, masked) in here.iter().zip(snapshot.without_secrets(&here)) {
+    for (finding, masked) in here.into_iter().zip(snapshot.without_secrets(&diagnostics)) {
         let Some(fix) = &finding.fix else { continue };
 
         // Masking removes a fix that would reveal a secret, so do not offer it.
@@ -43,7 +42,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((finding.rule, finding.span.range())),
-            is_preferred: is_preferred(finding.rule, fix),
+            is_preferred: is_preferred(finding, fix),
             edits: fix.edits.clone(),
             external: None,
         });
@@ -52,8 +51,10 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
 }
 
 /// Whether the editor may apply a fix with a single key: it is safe, or corrects a word or the punctuation of YAML.
-fn is_preferred(rule: &str, fix: &Fix) -> bool {
-    fix.safety == Safety::Safe || words::is_spelling(&fix.title) || rule == id::YAML_SYNTAX
+fn is_preferred(finding: &Finding, fix: &Fix) -> bool {
+    fix.safety == Safety::Safe
+        || finding.has_spelling_fix()
+        || [id::YAML_SYNTAX, id::CONSTRAINT_UNSATISFIABLE].contains(&finding.rule)
 }
 
 fn title(text: &str) -> String {

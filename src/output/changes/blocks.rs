@@ -26,13 +26,29 @@ pub(super) struct Block<'a> {
     pub notes: Vec<String>,
 }
 
+impl Block<'_> {
+    /// Whether anything follows its headings.
+    pub(super) fn has_details(&self) -> bool {
+        !self.edits.is_empty() || !self.notes.is_empty()
+    }
+}
+
 /// The objects on which a deploy has the same effect.
 pub(super) struct Target<'a> {
     pub sign: Sign,
     pub word: &'static str,
+    /// The type of the objects, if the heading has to name it.
+    pub kind: Option<Object>,
     pub names: Vec<&'a str>,
     pub effect: String,
     pub place: Places<'a>,
+}
+
+impl Target<'_> {
+    /// Returns the text in front of the names, such as `networks `.
+    pub(super) fn kind_prefix(&self) -> String {
+        self.kind.map(|it| plural(self.names.len(), it.word()) + " ").unwrap_or_default()
+    }
 }
 
 /// What goes into one block.
@@ -66,7 +82,8 @@ pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<
         if targets.is_empty() {
             targets.push(Target {
                 sign: Sign::Update,
-                word: "edit",
+                word: "edited",
+                kind: None,
                 names: others,
                 effect: String::new(),
                 place: Places::default(),
@@ -203,7 +220,7 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     // The objects of deploys with the same name have equal names too.
     let mut namesakes: IndexMap<_, (&Row, Vec<&str>)> = IndexMap::new();
     for Mention { row, qualifier, .. } in mentions.iter().filter(|it| it.has_row) {
-        let key = (row.word, row.effect.as_str(), row.reached, &row.name);
+        let key = (row.word, row.kind, row.effect.as_str(), row.reached, &row.name);
         let (_, qualifiers) = namesakes.entry(key).or_insert((row, Vec::new()));
         qualifiers.extend(qualifier);
     }
@@ -212,18 +229,15 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     let mut alike: IndexMap<_, Vec<&Row>> = IndexMap::new();
     for (row, qualifiers) in namesakes.into_values() {
         let effect = qualified_effect(row, &qualifiers, reached);
-        alike.entry((row.word, effect)).or_default().push(row);
+        alike.entry((row.word, row.kind, effect)).or_default().push(row);
     }
 
-    // The effect of a new or removed object is only its kind, which must agree with the number of names.
-    let is_kind_of_object = |effect: &str| {
-        [Object::Network, Object::Secret, Object::Config].iter().any(|it| it.word() == effect)
-    };
-    let target = |((word, effect), rows): ((_, String), Vec<&'a Row>)| Target {
+    let target = |((word, kind, effect), rows): ((_, _, String), Vec<&'a Row>)| Target {
         sign: rows[0].sign,
         word,
         names: rows.iter().map(|it| it.name.as_str()).collect(),
-        effect: if is_kind_of_object(&effect) { plural(rows.len(), &effect) } else { effect },
+        kind,
+        effect,
         place: rows.iter().flat_map(|it| &it.place).collect(),
     };
     let mut targets: Vec<Target> = alike.into_iter().map(target).collect();
@@ -294,7 +308,10 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
         users.push(format!("Used by {}.", few(&Vec::from_iter(callers))));
     }
     if !routes.is_empty() {
-        users.push(format!("This affects requests to {}.", few(&Vec::from_iter(routes))));
+        users.push(format!(
+            "Requests to {} might fail while no task is running.",
+            few(&Vec::from_iter(routes))
+        ));
     }
     notes.chain((!users.is_empty()).then(|| users.join(" "))).collect()
 }

@@ -13,7 +13,8 @@ use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
 use crate::output::changes::{Reviewed, advice, left, words};
-use crate::output::concern::{ShownConcern, verdict_word};
+use crate::output::concern::verdict_word;
+use crate::output::concern_json::ShownConcern;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
@@ -260,7 +261,9 @@ impl<'a> Document<'a> {
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
         let concerns =
             reviewed.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
-        let (findings, earlier_findings) = concerns.partition(|it| it.is_new);
+        let (new, earlier): (Vec<_>, Vec<_>) = concerns.partition(|it| it.is_new);
+        let [findings, earlier_findings] =
+            [new, earlier].map(|it| it.iter().map(ShownConcern::from).collect());
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
 
         Self {

@@ -28,7 +28,7 @@ impl DraftEdits {
         let diff = comparison.diff;
         let document = Document::of(&Reviewed { comparison, review }, &Mask::of(comparison.hidden));
         let row = |name: &str, effect: &str| {
-            Row::new(Sign::Update, "edit", name.to_owned(), effect.to_owned())
+            Row::new(Sign::Update, "edited", name.to_owned(), effect.to_owned())
         };
 
         let mut rows = Vec::new();

@@ -29,6 +29,14 @@ pub(super) struct Edit {
     pub tags: Option<String>,
 }
 
+/// The labels of the two lines that show a value which is too long for `old → new`.
+pub(super) const OLD_VALUE: &str = "old: ";
+pub(super) const NEW_VALUE: &str = "new: ";
+
+/// The labels of a value that only one side has.
+const ADDED: &str = "added";
+const REMOVED: &str = "removed";
+
 /// The path of the image in the spec of a service.
 const IMAGE: &str = "TaskTemplate.ContainerSpec.Image";
 
@@ -47,8 +55,10 @@ impl Edit {
             format!("volume at {target}, {option}")
         } else if field.path == "TaskTemplate.LogDriver.Name" {
             "logging.driver".to_owned()
+        } else if let Some(variable) = field.name.strip_prefix("environment ") {
+            format!("env {variable}")
         } else {
-            field.name.strip_prefix("environment ").unwrap_or(&field.name).to_owned()
+            field.name.clone()
         };
 
         let note = if field.is_explained { field.note.clone() } else { None };
@@ -77,13 +87,10 @@ impl Edit {
         edit
     }
 
-    /// Returns the start of its name that related labels share: their section, and the router or the like that they
-    /// describe, as in `deploy.labels traefik.http.routers.shop`.
+    /// Returns the start of its name that related labels share: `labels` or `deploy.labels`.
     pub(super) fn stem(&self) -> Option<&str> {
-        let (section, key) =
-            self.name.split_once(' ').filter(|(section, _)| section.ends_with("labels"))?;
-        let object = key.match_indices('.').nth(3).map_or(0, |(end, _)| end + 1);
-        Some(&self.name[..section.len() + object])
+        let (section, _) = self.name.split_once(' ')?;
+        section.ends_with("labels").then_some(section)
     }
 
     /// Returns each line in parts, of which the old and the new values have their styles.
@@ -127,8 +134,8 @@ fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
 fn lines(field: &document::Field) -> Vec<String> {
     match (&field.old, &field.new) {
         (Some(old), Some(new)) => replaced(field, old, new),
-        (None, Some(new)) => whole("added", field, new, &value_text(field, new)),
-        (Some(old), None) => whole("removed", field, old, &value_text(field, old)),
+        (None, Some(new)) => whole(ADDED, field, new, &value_text(field, new)),
+        (Some(old), None) => whole(REMOVED, field, old, &value_text(field, old)),
         (None, None) => vec!["changed".to_owned()],
     }
 }
@@ -147,10 +154,10 @@ fn with_defaults(mut lines: Vec<String>, field: &document::Field) -> Vec<String>
 /// Describes the `removed` and `added` lines under one key of a file.
 pub(super) fn of_lines(removed: &[String], added: &[String]) -> Vec<String> {
     match (removed, added) {
-        ([], [new]) if new.is_empty() => vec!["added".to_owned()],
-        ([old], []) if old.is_empty() => vec!["removed".to_owned()],
-        ([], [new]) => marked("added:", new),
-        ([old], []) => marked("removed:", old),
+        ([], [new]) if new.is_empty() => vec![ADDED.to_owned()],
+        ([old], []) if old.is_empty() => vec![REMOVED.to_owned()],
+        ([], [new]) => marked(&format!("{ADDED}:"), new),
+        ([old], []) => marked(&format!("{REMOVED}:"), old),
         ([old], [new]) if old == new => vec!["changed (hidden)".to_owned()],
         ([old], [new]) => changed_text(old, new),
         _ => removed
@@ -189,9 +196,9 @@ fn with_relative_source(field: &document::Field, value: &Value) -> Value {
 
 /// Returns the style for a line of an edit. An indented line continues the one `above`.
 fn line_style(line: &str, above: Style) -> Style {
-    if line.starts_with("+ ") || line.starts_with("added") {
+    if ["+ ", NEW_VALUE, ADDED].iter().any(|it| line.starts_with(it)) {
         Style::New
-    } else if line.starts_with("- ") || line.starts_with("removed") {
+    } else if ["- ", OLD_VALUE, REMOVED].iter().any(|it| line.starts_with(it)) {
         Style::Old
     } else if line.starts_with("  ") {
         above
@@ -338,7 +345,7 @@ fn changed_words(old: &str, new: &str) -> Vec<String> {
     ends.flat_map(|(first, last)| {
         let old = excerpt(&old, first.old_range().start..last.old_range().end);
         let new = excerpt(&new, first.new_range().start..last.new_range().end);
-        [format!("- {old}"), format!("+ {new}")]
+        [format!("{OLD_VALUE}{old}"), format!("{NEW_VALUE}{new}")]
     })
     .collect()
 }
@@ -434,10 +441,10 @@ mod tests {
         assert_eq!(
             changed_text(&command("-a", "info"), &command("-b", "debug")),
             [
-                "- run -a same same…",
-                "+ run -b same same…",
-                "- …same same info end",
-                "+ …same same debug end"
+                "old: run -a same same…",
+                "new: run -b same same…",
+                "old: …same same info end",
+                "new: …same same debug end"
             ]
         );
     }

@@ -9,9 +9,9 @@ use crate::output::changes::document::JsonChange;
 use crate::output::changes::problem::Problem;
 use crate::output::changes::row::Row;
 use crate::output::changes::words;
-use crate::output::concern::ShownConcern;
+use crate::output::concern::ReportedFinding;
 use crate::output::plan::problem_blocks;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Severity, docker_note};
 use crate::rules::framework::rule::Stops;
 use crate::rules::id;
 
@@ -37,12 +37,12 @@ impl Content {
             problem.help.push(help);
         }
 
-        let finding = problem.finding.as_mut().filter(|_| is_rejected);
+        let finding = problem.finding.as_mut().filter(|_| is_rejected).map(|it| &mut it.finding);
         let is_redundant = finding.is_some() && row.edits.is_empty() && shown.told.is_empty();
         if let (Some(finding), Some(message)) = (finding, &shown.message)
-            && (is_redundant || finding.docker_error.is_some())
+            && (is_redundant || !finding.docker_notes.is_empty())
         {
-            finding.docker_error = Some(words::docker(message));
+            finding.docker_notes = vec![docker_note(words::docker(message))];
         }
         if !is_redundant {
             self.rows.push(row);
@@ -51,16 +51,16 @@ impl Content {
 
     /// Returns the problem that reports the rejection of a change.
     fn problem_about(&mut self, change: &Change, shown: &JsonChange) -> Option<&mut Problem> {
-        let is_at_edit = |finding: &ShownConcern| {
+        let is_at_edit = |finding: &ReportedFinding| {
             let mut places = shown.fields.iter().flat_map(|it| &it.place).chain(&shown.place);
             places.any(|it| it.file == finding.path && it.line == finding.line)
         };
-        let is_in_service = |finding: &ShownConcern| {
+        let is_in_service = |finding: &ReportedFinding| {
             change.object == Object::Service
                 && finding.service.is_some()
                 && finding.service == change.key
         };
-        let position = |matches: &dyn Fn(&ShownConcern) -> bool| {
+        let position = |matches: &dyn Fn(&ReportedFinding) -> bool| {
             self.problems.iter().position(|problem| {
                 problem.finding.as_ref().is_some_and(|it| it.stops == Stops::Deploy && matches(it))
             })
@@ -89,7 +89,7 @@ impl Content {
         }
 
         for block in problem_blocks(plan, &reviewed.review.swarm) {
-            let is_same = |finding: &ShownConcern| {
+            let is_same = |finding: &ReportedFinding| {
                 // The plan's problem about the order of the services belongs to none of them.
                 if finding.rule == id::PLACEMENT_ORDER_DEPENDENT && block.services.is_empty() {
                     return plan.order.is_some();

@@ -270,11 +270,12 @@ fn heading(target: &Target) -> String {
     let class = class(target.sign);
     let sign = target.sign.sign();
     let word = target.word;
+    let kind = target.kind_prefix();
     let names = shown(&target.names.join(", "));
     let effect = prose(&target.effect);
     let place = target.place.text().as_deref().map(shown).unwrap_or_default();
     format!(
-        "<b class=\"{class}\">{sign} {word}</b> <b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
+        "<b class=\"{class}\">{sign} {word}</b> {kind}<b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
     )
 }
 

@@ -228,6 +228,7 @@ fn place_suffix(places: &Places, links: Links) -> String {
 /// Returns the lines of a target in the column "Change".
 fn target_lines(target: &Target, links: Links, view: View) -> Vec<String> {
     let sign = plain(target.sign.sign());
+    let kind = target.kind_prefix();
     let colon = if target.effect.is_empty() { "" } else { ": " };
     let effect = with_code(&target.effect);
     let place = place_suffix(&target.place, links);
@@ -235,7 +236,9 @@ fn target_lines(target: &Target, links: Links, view: View) -> Vec<String> {
     let per_line = if view.shows_all() { MAX_NAMES } else { usize::MAX };
     let names =
         target.names.chunks(per_line).map(|names| code(&in_column(names, view.max_names())));
-    names.map(|names| format!("{sign} {} {names}{colon}{effect}{place}", target.word)).collect()
+    names
+        .map(|names| format!("{sign} {} {kind}{names}{colon}{effect}{place}", target.word))
+        .collect()
 }
 
 /// Returns the lines of a block in the column "Edit".

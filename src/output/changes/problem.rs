@@ -10,7 +10,7 @@ use swarm_plan_core::plural::count;
 use crate::analysis::outcome::{DeploySign, failures};
 use crate::output::changes::answer::Content;
 use crate::output::changes::{Reviewed, words};
-use crate::output::concern::ShownConcern;
+use crate::output::concern::ReportedFinding;
 use crate::output::finding::{FindingBlock, HelpLine, drop_repeated_notes, fold_by};
 use crate::output::plan::{causes, nowhere};
 use crate::output::signs::Sign;
@@ -31,7 +31,7 @@ pub(super) struct Problem {
     /// What it leads to, such as `2 tasks cannot run`. The report puts this in front of the message.
     effect: Option<String>,
     /// `None` if the deploy fails although no finding says so, because its rule is turned off.
-    pub finding: Option<ShownConcern>,
+    pub finding: Option<ReportedFinding>,
     /// The notes that the plan adds to those of the finding.
     pub notes: Vec<String>,
     /// Replaces the help of the finding, unless it is empty.
@@ -40,7 +40,7 @@ pub(super) struct Problem {
 
 impl Problem {
     /// Takes a finding whose secrets are masked. `effect` is what it does to the deploy.
-    pub(super) fn of(finding: ShownConcern, effect: Option<String>) -> Self {
+    pub(super) fn of(finding: ReportedFinding, effect: Option<String>) -> Self {
         let outage = || {
             let verb = if finding.breaks { "will" } else { "might" };
             (!finding.outages.is_empty())
@@ -72,7 +72,7 @@ impl Problem {
     fn rank(&self) -> Rank {
         let sign = self.sign;
         match &self.finding {
-            Some(it) => Rank { sign, is_new: it.is_new, severity: it.severity, harm: it.harm },
+            Some(it) => Rank { sign, is_new: it.is_new, severity: it.severity, harm: it.harm() },
             None => Rank { sign, is_new: true, severity: Severity::Error, harm: Harm::Refusal },
         }
     }
@@ -132,14 +132,14 @@ impl Reviewed<'_> {
                     stop.take().map(|_| "the deploy will fail".to_owned())
                 }
                 Stops::Deploy
-                    if finding.is_rejection && is_refusal(finding.rule, Severity::Error) =>
+                    if finding.is_rejection() && is_refusal(finding.rule, Severity::Error) =>
                 {
                     Some("Docker rejects the file as written".to_owned())
                 }
                 Stops::Deploy if !finding.breaks && self.diff.may_stop().next().is_some() => {
                     Some("the deploy might fail".to_owned())
                 }
-                Stops::Tasks if finding.breaks && finding.is_of_placement => {
+                Stops::Tasks if finding.breaks && finding.is_of_placement() => {
                     self.pending(finding.service.as_deref())
                 }
                 _ => None,

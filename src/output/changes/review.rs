@@ -18,7 +18,7 @@ use crate::output::changes::{Comparison, DraftEdits, problem};
 use crate::output::views::concerns;
 use crate::output::views::order::UpdateOrder;
 use crate::output::views::outside_inputs::ExternalObject;
-use crate::output::{Connections, ShownConcern};
+use crate::output::{Connections, ReportedFinding};
 use crate::rules::framework::change::UnshownEdit;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
@@ -34,7 +34,7 @@ pub(crate) struct Review {
     /// The values that the change gives to variables in env files.
     pub variables: Vec<ChangedVariable>,
     /// The findings that affect the verdict, errors first.
-    pub concerns: Vec<ShownConcern>,
+    pub concerns: Vec<ReportedFinding>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.
     pub image_reasons: BTreeMap<String, &'static str>,
     /// Whether Docker refuses the old stack files, so that all services count as new.
@@ -86,7 +86,7 @@ impl Review {
         let stopping = self
             .concerns
             .iter()
-            .filter(|it| it.breaks && it.stops == Stops::Tasks && !it.is_of_placement);
+            .filter(|it| it.breaks && it.stops == Stops::Tasks && !it.is_of_placement());
         stopping.filter_map(|it| it.service.as_deref())
     }
 
@@ -103,7 +103,7 @@ impl Review {
 #[derive(Debug)]
 pub(crate) struct Refusal {
     /// The first mistake, followed by the other findings that the change adds.
-    pub findings: Vec<ShownConcern>,
+    pub findings: Vec<ReportedFinding>,
     /// Takes the place of the first mistake if no finding has it.
     pub dockers_error: Option<String>,
     pub is_untouched: bool,
@@ -128,7 +128,7 @@ impl<'a> Deref for Reviewed<'a> {
 
 impl Reviewed<'_> {
     pub(crate) fn sign(&self) -> DeploySign {
-        let concerns = self.review.concerns.iter().map(ShownConcern::sign);
+        let concerns = self.review.concerns.iter().map(ReportedFinding::sign);
         let doubted = self.review.concerns.iter().filter_map(|it| it.doubted_service.as_deref());
         let is_half_read = self.review.is_inventory_half_read;
         let plan = self.plan.filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted));

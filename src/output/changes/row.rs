@@ -9,7 +9,7 @@ use crate::output::changes::edit::{Edit, sizes};
 use crate::output::changes::place::Place;
 use crate::output::changes::written::EditedSetting;
 use crate::output::changes::{Review, Reviewed, document, words};
-use crate::output::concern::ShownConcern;
+use crate::output::concern::ReportedFinding;
 use crate::output::signs::Sign;
 use crate::rules::advice::dependents::Dependents;
 use crate::secrecy::mask::Mask;
@@ -44,6 +44,8 @@ pub(super) struct Row {
     pub sign: Sign,
     pub word: &'static str,
     pub name: String,
+    /// The type of the object, if the heading has to name it.
+    pub kind: Option<Object>,
     /// What happens to it, such as `4 tasks, 1 at a time`.
     pub effect: String,
     /// The effect in a few words, if the row has no finding, and so can take one line in a long report.
@@ -60,6 +62,8 @@ pub(super) struct Row {
     pub has_advice: bool,
     /// Whether its edits only add or remove variables whose defaults give the same values.
     pub has_no_effect: bool,
+    /// Whether its edits are lines of a file, whose effect is not known.
+    pub is_as_written: bool,
     /// The settings of services that have an edit which could not be interpreted.
     pub uninterpreted: Vec<EditedSetting>,
 }
@@ -72,6 +76,7 @@ impl Row {
             word,
             name,
             effect,
+            kind: None,
             brief: None,
             reached: Reached::Yes,
             place: None,
@@ -81,6 +86,7 @@ impl Row {
             routes: Vec::new(),
             has_advice: false,
             has_no_effect: false,
+            is_as_written: false,
             uninterpreted: Vec::new(),
         }
     }
@@ -107,6 +113,14 @@ impl Row {
         row.has_advice = shown.advice.is_some();
         row.set_notes(&shown.told);
         row.explain_effect(reviewed, change, shown, mask);
+        if change.object != Object::Service
+            && matches!(change.outcome, Outcome::Create | Outcome::InPlace | Outcome::Delete)
+        {
+            row.kind = Some(change.object);
+            row.effect.clear();
+        } else if change.outcome == Outcome::Create {
+            row.kind = Some(Object::Service);
+        }
 
         if matches!(change.outcome, Outcome::Fails | Outcome::Ignored | Outcome::Unknown) {
             row.place = row.place_of_cause(shown);
@@ -155,7 +169,7 @@ impl Row {
                 .map(|spec| {
                     let image = mask.text(&spec.task_template.container_spec.image);
                     format!(
-                        "{}, {}",
+                        "{}, image {}",
                         self.effect,
                         image.split("@sha256:").next().unwrap_or_default()
                     )
@@ -236,7 +250,7 @@ fn label_key<'a>(field: &document::Field<'a>) -> Option<&'a str> {
 fn findings_about<'a>(
     review: &'a Review,
     change: &'a diff::Change,
-) -> impl Iterator<Item = &'a ShownConcern> {
+) -> impl Iterator<Item = &'a ReportedFinding> {
     let is_service = change.object == Object::Service;
     review
         .concerns
@@ -254,9 +268,9 @@ fn docker_error(
 
     // The finding and the edit already say what cannot change.
     let is_explained = change.fields.iter().any(|it| it.outcome == Outcome::Fails)
-        && findings_about(review, change).any(|it| it.is_in_diff);
+        && findings_about(review, change).any(ReportedFinding::is_in_diff);
     let is_quoted =
-        findings_about(review, change).any(|it| it.is_in_diff && it.docker_error.is_some());
+        findings_about(review, change).any(|it| it.is_in_diff() && !it.docker_notes.is_empty());
     if change.is_unread() || is_explained || is_quoted {
         return None;
     }

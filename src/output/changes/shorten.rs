@@ -2,9 +2,8 @@
 
 use swarm_plan_core::plural::count;
 
-use crate::output::changes::edit::Edit;
+use crate::output::changes::edit::{Edit, NEW_VALUE, OLD_VALUE};
 use crate::output::changes::row::Row;
-use crate::output::signs::Sign;
 
 /// The most characters in one line of an edit.
 const MAX_CHARACTERS: usize = 140;
@@ -19,15 +18,15 @@ const MAX_WRITTEN_EDITS: usize = 6;
 pub(super) fn rows(rows: &mut [Row]) -> bool {
     let mut is_shortened = false;
     for row in rows {
-        let is_as_written = row.sign == Sign::Unknown && row.word == "edit";
-        if is_as_written && row.edits.len() > MAX_WRITTEN_EDITS + 1 {
+        if row.is_as_written && row.edits.len() > MAX_WRITTEN_EDITS + 1 {
             let hidden = row.edits.drain(MAX_WRITTEN_EDITS..).count();
             row.notes.push(format!("Use -v to see {}.", count(hidden, "more edit")));
         }
 
         for Edit { lines, .. } in &mut row.edits {
             let mut short = limit_lines(lines);
-            skip_common_starts(&mut short);
+            skip_common_starts(&mut short, OLD_VALUE, NEW_VALUE);
+            skip_common_starts(&mut short, "- ", "+ ");
             short.iter_mut().for_each(cut);
             is_shortened |= short != *lines;
             *lines = short;
@@ -45,7 +44,7 @@ fn limit_lines(lines: &[String]) -> Vec<String> {
     for line in lines {
         // An indented line continues the one above.
         if !line.starts_with("  ") {
-            is_removed = line.starts_with("- ");
+            is_removed = line.starts_with("- ") || line.starts_with(OLD_VALUE);
         }
         let seen = if is_removed { &mut removed } else { &mut added };
         *seen += 1;
@@ -64,27 +63,29 @@ fn limit_lines(lines: &[String]) -> Vec<String> {
 
 /// Removes the start that a long removed line shares with the added line after it. Otherwise [`cut`] would hide the
 /// difference between two values without spaces, such as JSON or Base64.
-fn skip_common_starts(lines: &mut [String]) {
+fn skip_common_starts(lines: &mut [String], old_label: &str, new_label: &str) {
     for index in 1..lines.len() {
         let (Some(old), Some(new)) =
-            (lines[index - 1].strip_prefix("- "), lines[index].strip_prefix("+ "))
+            (lines[index - 1].strip_prefix(old_label), lines[index].strip_prefix(new_label))
         else {
             continue;
         };
         let common = old.chars().zip(new.chars()).take_while(|(old, new)| old == new).count();
-        if old.len().max(new.len()) + "- ".len() <= MAX_CHARACTERS || common <= 2 * CONTEXT {
+        if old.len().max(new.len()) + old_label.len() <= MAX_CHARACTERS || common <= 2 * CONTEXT {
             continue;
         }
 
         let [old, new] = [old, new].map(|it| it.chars().skip(common - CONTEXT).collect::<String>());
-        lines[index - 1] = format!("- …{old}");
-        lines[index] = format!("+ …{new}");
+        lines[index - 1] = format!("{old_label}…{old}");
+        lines[index] = format!("{new_label}…{new}");
     }
 }
 
 fn cut(line: &mut String) {
     // Both ends of `old → new` matter, and only an image or a list of keys makes such a line long.
-    if line.contains(" → ") && !line.starts_with(['+', '-']) {
+    if line.contains(" → ")
+        && !["+", "-", OLD_VALUE, NEW_VALUE].iter().any(|it| line.starts_with(it))
+    {
         return;
     }
     if let Some((end, _)) = line.char_indices().nth(MAX_CHARACTERS) {

@@ -8,6 +8,7 @@ use termcolor::WriteColor;
 use crate::output::changes::View;
 use crate::output::changes::blocks::Block;
 use crate::output::changes::brief::BriefRow;
+use crate::output::changes::edit::{NEW_VALUE, OLD_VALUE};
 use crate::output::changes::place::Places;
 use crate::output::escaped;
 use crate::output::signs::Sign;
@@ -85,12 +86,14 @@ impl Table {
     pub(super) fn new(blocks: &[&Block], view: View) -> Self {
         let mut table = Self { width: view.room(), max_names: view.max_names(), lines: Vec::new() };
         let targets = blocks.iter().flat_map(|it| &it.targets).filter(|it| !it.effect.is_empty());
-        let effects = table.column(targets.map(|it| NAMES + columns(&it.names.join(", "))));
+        let effects = table.column(
+            targets.map(|it| NAMES + it.kind_prefix().len() + columns(&it.names.join(", "))),
+        );
 
         let mut follows_details = false;
         for block in blocks {
             // Blocks that are only a heading stay together.
-            let has_details = !(block.edits.is_empty() && block.notes.is_empty());
+            let has_details = block.has_details();
             if !table.is_empty() && (follows_details || has_details) {
                 table.lines.push(Line::default());
             }
@@ -151,12 +154,14 @@ impl Table {
     fn add_targets(&mut self, block: &Block, effects: usize) {
         let mut previous = None;
         for target in &block.targets {
-            let head = match previous.replace(target.word) {
+            // One sign shows that the headings share the edits and notes below them.
+            let head = match previous.replace(target.word).filter(|_| block.has_details()) {
                 None => format!("{} {}", target.sign.sign(), target.word),
                 Some(word) if word != target.word => format!("  {}", target.word),
                 Some(_) => String::new(),
             };
-            self.add_row(target.sign, &head, &in_column(&target.names, self.max_names));
+            let names = target.kind_prefix() + &in_column(&target.names, self.max_names);
+            self.add_row(target.sign, &head, &names);
 
             let effect =
                 (!target.effect.is_empty()).then(|| Line::of(&[(Style::Plain, &target.effect)]));
@@ -192,12 +197,7 @@ impl Table {
 
             if let Some(heading) = name.heading {
                 self.lines.push(Line::default());
-                let heading = match heading.split_once(' ') {
-                    Some((key, prefix)) if name.text.starts_with('.') => {
-                        format!("{key} that start with {prefix}:")
-                    }
-                    _ => heading.to_owned(),
-                };
+                let heading = format!("{heading}:");
                 self.append(&Line::of(&[(Style::Plain, heading.as_str())]), EDITS, EDITS + GAP);
                 free_line_above = Some(self.lines.len() - 1);
             }
@@ -343,10 +343,11 @@ fn split(text: &str, room: usize) -> (&str, &str) {
     /// Even the narrowest terminal gets this many characters on a line.
     const LEAST: usize = 16;
     let Some((end, next)) = text.char_indices().nth(room.max(LEAST)) else { return (text, "") };
-    // Marks such as `+` stay with their text.
+    // Marks such as `+` and `old:` stay with their text.
     let space = text[..end + next.len_utf8()]
         .rfind(' ')
-        .filter(|it| text[..*it].contains(char::is_alphanumeric));
+        .filter(|it| text[..*it].contains(char::is_alphanumeric))
+        .filter(|it| ![OLD_VALUE, NEW_VALUE].contains(&&text[..=*it]));
     let punctuation = || text[..end].rfind([',', '/', '=', '&', '.']).filter(|it| *it > end / 2);
     let (first, rest) = text.split_at(space.or_else(|| Some(punctuation()? + 1)).unwrap_or(end));
     (first, rest.trim_start())

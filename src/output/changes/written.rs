@@ -84,8 +84,9 @@ pub(super) fn rows_of_stack(
 
         let row = rows
             .entry((name.clone(), effect))
-            .or_insert_with(|| Row::new(sign, "edit", name, effect.to_owned()));
+            .or_insert_with(|| Row::new(sign, "edited", name, effect.to_owned()));
         row.edits.push(shown(edit, keys, sources, mask));
+        row.is_as_written = variables.is_empty();
         row.has_no_effect = !variables.is_empty();
 
         if let Some(setting) = EditedSetting::of(edit, mask).filter(|_| variables.is_empty()) {
@@ -102,10 +103,11 @@ pub(super) fn rows_of_stack(
 pub(super) fn row_of_file(file: &str, edits: &[WrittenEdit], sources: &Sources) -> Option<Row> {
     let mut row = Row::new(
         Sign::Unknown,
-        "edit",
+        "edited",
         file.to_owned(),
-        "not part of any stack that was found".to_owned(),
+        "no deploy command was found for this file".to_owned(),
     );
+    row.is_as_written = true;
     row.edits = edits.iter().map(|it| shown(it, &it.keys, sources, &Mask::default())).collect();
     row.uninterpreted =
         edits.iter().filter_map(|it| EditedSetting::of(it, &Mask::default())).collect();

@@ -7,50 +7,44 @@ use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Span;
 
-use crate::output::finding::FindingBlock;
+use crate::output::finding::{FindingBlock, TextPattern};
 use crate::output::text::shortened;
 use crate::output::{Checked, Mark, place};
 use crate::rules;
-use crate::rules::framework::diagnostic::{ALSO_HERE, DOCKER_ERROR, Diagnostic, Severity};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity};
 
 /// What the findings in a group have in common: everything except the names that the group lists separately.
-#[derive(Clone, PartialEq, Eq, Hash)]
-struct FoldKey {
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(in crate::output) struct FoldKey {
     rule: Option<&'static str>,
     severity: Severity,
-    template: String,
+    message: TextPattern,
+    help: Option<TextPattern>,
 }
 
 impl FoldKey {
     /// Returns the key for a group that lists its services and stacks.
     fn of_block(block: &FindingBlock) -> Self {
-        let template = template(&block.message, |code| block.shared_part(code));
-        Self { rule: block.rule, severity: block.severity, template }
+        let message = block.pattern.keeping(|code| block.shared_part(code));
+        Self { rule: block.rule, severity: block.severity, message, help: None }
     }
 
     /// Returns the key for a group that lists all differing values, as [`other_occurrences`] does.
-    fn of_diagnostic(finding: &Diagnostic) -> Self {
+    pub(in crate::output) fn of_diagnostic(finding: &Diagnostic) -> Self {
+        let message = TextPattern::of(&finding.message);
         // The reader cannot derive a spelling suggestion from the first finding, so it must be the same.
-        let is_suggestion = |code: &str| {
-            let mut values = finding.message().pieces().skip(1).step_by(2);
-            rules::GUESSING.contains(&finding.rule)
-                && !values.any(|it| !it.is_empty() && code.contains(it))
-        };
-        let help = finding.help.as_deref().unwrap_or_default();
-        let help = template(help, |code| is_suggestion(code).then_some(code));
+        let is_suggestion =
+            |code: &str| rules::GUESSING.contains(&finding.rule) && !message.has_value_in(code);
+        let help = finding.help.as_deref().map(TextPattern::of);
+        let help = help.map(|it| it.keeping(|code| is_suggestion(code).then_some(code)));
 
-        let template = template(&finding.message, |_| None) + "\n" + &help;
-        Self { rule: Some(finding.rule), severity: finding.severity, template }
+        Self {
+            rule: Some(finding.rule),
+            severity: finding.severity,
+            message: message.keeping(|_| None),
+            help,
+        }
     }
-}
-
-/// Reduces each code span of a text to the part that must be equal within a group.
-fn template<'a>(text: &'a str, shared_part: impl Fn(&'a str) -> Option<&'a str>) -> String {
-    let pieces = text.split('`').enumerate().filter_map(|(index, piece)| {
-        // Without the commas, "`a`, `b` and `c`" has the same template as "`a` and `b`".
-        if index % 2 == 0 { (piece != ", ").then_some(piece) } else { shared_part(piece) }
-    });
-    pieces.collect::<Vec<_>>().join("`")
 }
 
 /// Groups items by their keys, in order of first appearance. Each group is its first item and the rest.
@@ -102,8 +96,10 @@ pub(in crate::output) fn repetitions(
     marks: &[Mark],
 ) -> Vec<(usize, Vec<usize>)> {
     group(findings.iter().enumerate().map(|(index, finding)| {
-        let mark = marks.get(index).map(|it| (it.is_new, it.is_error_in_diff, &it.only_in));
-        ((finding.span.source, mark, FoldKey::of_diagnostic(finding)), index)
+        let mark = marks.get(index);
+        let key = mark.map_or_else(|| FoldKey::of_diagnostic(finding), |it| it.fold_key.clone());
+        let context = mark.map(|it| (it.listing.is_new, it.facts.is_error_in_diff, &it.only_in));
+        ((finding.span.source, context, key), index)
     }))
 }
 
@@ -138,8 +134,8 @@ impl FindingBlock {
                     }
                 }
                 self.services.extend(other.services);
-                merge_notes(&mut self.notes, other.notes);
-                merge_notes(&mut self.pinned_notes, other.pinned_notes);
+                merge_notes(&mut self.notes, other.notes, &other.docker_notes);
+                merge_notes(&mut self.pinned_notes, other.pinned_notes, &other.docker_notes);
             }
             self.locations.extend(other.locations);
             self.stacks.extend(other.stacks);
@@ -151,18 +147,18 @@ impl FindingBlock {
         remove_duplicates(&mut self.stacks);
     }
 
-    fn help_templates(&self) -> impl Iterator<Item = (String, Vec<String>)> {
-        self.help
-            .iter()
-            .map(|it| (template(&it.text, |code| self.shared_part(code)), it.commands.clone()))
+    fn help_templates(&self) -> impl Iterator<Item = (TextPattern, Vec<String>)> {
+        self.help.iter().map(|it| {
+            (TextPattern::of(&it.text).keeping(|code| self.shared_part(code)), it.commands.clone())
+        })
     }
 }
 
 /// Adds a few notes that differ, such as the env file of another stack. Docker's error is quoted only once.
-fn merge_notes(notes: &mut Vec<String>, others: Vec<String>) {
+fn merge_notes(notes: &mut Vec<String>, others: Vec<String>, docker_notes: &[String]) {
     const MAX_NOTES: usize = 5;
     for note in others {
-        if notes.len() < MAX_NOTES && !note.starts_with(DOCKER_ERROR) && !notes.contains(&note) {
+        if notes.len() < MAX_NOTES && !docker_notes.contains(&note) && !notes.contains(&note) {
             notes.push(note);
         }
     }

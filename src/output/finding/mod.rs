@@ -5,17 +5,19 @@
 
 mod grouping;
 mod markdown;
+mod pattern;
 mod snippet;
 mod terminal;
 
+pub(super) use grouping::{FoldKey, other_occurrences, repetitions};
 pub(crate) use grouping::{drop_repeated_notes, fold, fold_by};
-pub(super) use grouping::{other_occurrences, repetitions};
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::{Sources, Span};
 
+use crate::output::finding::pattern::TextPattern;
 use crate::output::place;
 use crate::output::text::shortened;
 use crate::rules::framework::acceptance;
@@ -33,6 +35,8 @@ const MAX_NAMES: usize = 10;
 pub(crate) struct FindingBlock {
     pub severity: Severity,
     pub message: String,
+    /// The original message, by which blocks are folded.
+    pub pattern: TextPattern,
     pub rule: Option<&'static str>,
     pub locations: Vec<FindingLocation>,
     /// The number of further locations, which are only counted.
@@ -52,6 +56,8 @@ pub(crate) struct FindingBlock {
     pub notes: Vec<String>,
     /// Notes that are printed even if an earlier finding has them too.
     pub pinned_notes: Vec<String>,
+    /// Those of the notes that quote Docker.
+    pub docker_notes: Vec<String>,
     pub help: Vec<HelpLine>,
     pub ignore_comments: Vec<IgnoreHint>,
 }
@@ -133,9 +139,11 @@ impl HelpLine {
 impl FindingBlock {
     /// Creates a block that has only a message.
     pub(crate) fn new(severity: Severity, message: impl Into<String>) -> Self {
+        let message = message.into();
         Self {
             severity,
-            message: message.into(),
+            pattern: TextPattern::of(&message),
+            message,
             rule: None,
             locations: Vec::new(),
             omitted_locations: 0,
@@ -147,6 +155,7 @@ impl FindingBlock {
             conflict: None,
             notes: Vec::new(),
             pinned_notes: Vec::new(),
+            docker_notes: Vec::new(),
             help: Vec::new(),
             ignore_comments: Vec::new(),
         }
@@ -164,16 +173,20 @@ impl FindingBlock {
 
     /// Returns what follows the locations in the compact form, such as ` (service db) (existing problem)`.
     pub(crate) fn context(&self) -> String {
-        let list = |noun, names: &[String]| {
-            format!(" ({} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
+        let list = |lead: &str, noun, names: &[String]| {
+            format!(" ({lead}{} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
         };
 
         let mut context = String::new();
-        if self.services.iter().any(|it| !self.named_services.contains(it)) {
-            context += &list("service", &self.services);
+        let mut unnamed = self.services.clone();
+        unnamed.retain(|it| !self.named_services.contains(it));
+        if !unnamed.is_empty() {
+            // The message of a group names only the service of its first finding.
+            let lead = if unnamed.len() < self.services.len() { "same problem in " } else { "" };
+            context += &list(lead, "service", &unnamed);
         }
         if self.shows_stacks && !self.stacks.is_empty() {
-            context += &list("stack", &self.stacks);
+            context += &list("", "stack", &self.stacks);
         }
         if self.is_existing {
             context += " (existing problem)";

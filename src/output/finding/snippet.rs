@@ -51,7 +51,8 @@ impl<'a> Snippet<'a> {
         let mut related = finding.related.iter().filter(|it| it.text() != ALSO_HERE);
         let labels: Vec<&Label> = related.by_ref().take(MAX_RELATED).collect();
         let rest = related.count();
-        let mut omitted = Vec::from_iter(other_occurrences.map(|it| format!("also in {it}")));
+        let mut omitted =
+            Vec::from_iter(other_occurrences.map(|it| format!("the same problem is also in {it}")));
         if rest > 0 {
             omitted.push(format!("and {}", count(rest, "more location")));
         }

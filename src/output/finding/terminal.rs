@@ -148,12 +148,13 @@ impl FindingFrame {
     ) -> io::Result<()> {
         let Some(id) = rule else { return writeln!(out) };
         let indent = self.location_indent();
-        let fits = indent + location.chars().count() + 2 + id.len() <= self.width;
+        let label = "rule: ";
+        let fits = indent + location.chars().count() + 2 + label.len() + id.len() <= self.width;
         let gap = if fits { "  ".to_owned() } else { format!("\n{:indent$}", "") };
 
         let entry = if out.supports_hyperlinks() { rules::find(id) } else { None };
         let id = entry.map_or_else(|| escaped(id).into_owned(), |it| hyperlink(&it.address(), id));
-        Style::Dim.write_line(&(gap + &id), out)
+        Style::Dim.write_line(&(gap + label + &id), out)
     }
 
     fn remark(self, remark: &RemarkLine, out: &mut dyn WriteColor) -> io::Result<()> {

@@ -1,9 +1,9 @@
 //! Converts a finding of `check` to the layout that all commands share.
 
-use crate::output::Mark;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
 use crate::output::mark::Ranked;
 use crate::rules::framework::acceptance;
+use crate::rules::framework::finding::{Finding, NoteRole};
 use crate::rules::framework::rule::Stops;
 
 impl Ranked<'_> {
@@ -24,18 +24,23 @@ impl Ranked<'_> {
         for (index, note) in finding.notes.iter().enumerate() {
             // The name in the mark is not masked, so use it only if masking has left its note unchanged.
             if let Some(name) =
-                mark.accepted_by.clone().filter(|it| acceptance::advice(it) == *note)
+                mark.facts.intentional_name().filter(|it| acceptance::advice(it) == *note)
             {
                 block.ignore_comments.push(IgnoreHint { location: self.location(), name });
-            } else if mark.essential_notes.contains(&index) {
-                block.pinned_notes.push(note.clone());
-            } else {
-                block.notes.push(note.clone());
+                continue;
+            }
+            match mark.facts.note_role(index) {
+                NoteRole::Background => block.notes.push(note.clone()),
+                NoteRole::Essential => block.pinned_notes.push(note.clone()),
+                NoteRole::DockerError => {
+                    block.pinned_notes.push(note.clone());
+                    block.docker_notes.push(note.clone());
+                }
             }
         }
-        block.pinned_notes.extend(note_about_diff(mark).map(str::to_owned));
-        block.named_services.clone_from(&mark.named_services);
-        block.stacks.clone_from(&mark.stacks);
+        block.pinned_notes.extend(note_about_diff(&mark.facts).map(str::to_owned));
+        block.named_services.clone_from(&mark.facts.named_services);
+        block.stacks.clone_from(&mark.listing.labels);
         block
     }
 
@@ -51,13 +56,14 @@ impl Ranked<'_> {
 
     /// Whether the finding points at the top-level `services:` only because its service was removed.
     pub(super) fn is_line_deleted(&self) -> bool {
-        self.mark.is_some_and(|it| it.is_of_removal) && self.location().column == 1
+        self.mark.is_some_and(|it| it.facts.removed_service.is_some())
+            && self.location().column == 1
     }
 }
 
 /// Warns that a commit which passes the hook will not pass the later checks.
-fn note_about_diff(mark: &Mark) -> Option<&'static str> {
-    mark.is_error_in_diff.then_some(match mark.stops {
+fn note_about_diff(finding: &Finding) -> Option<&'static str> {
+    finding.is_error_in_diff.then_some(match finding.stops {
         Stops::Nothing => "`swarm-plan diff` will report this as an error, and CI will fail.",
         Stops::Deploy | Stops::Tasks => {
             "`swarm-plan diff` and CI will report this as an error and fail."

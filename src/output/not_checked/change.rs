@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use swarm_plan_core::plan::diff::Outcome;
-use swarm_plan_core::plural::{NAMED, count, joined};
+use swarm_plan_core::plural::{NAMED, count};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
@@ -176,13 +176,9 @@ impl Gaps {
             return None;
         }
 
-        let unchanged = self.unchanged_counts();
-        if !unchanged.is_empty() {
-            topics.push(joined(&unchanged, "and"));
-        }
-        // A topic can be a list itself, so commas alone could not separate more than two.
-        let separator = if topics.len() == 2 { ", and " } else { "; " };
-        (!topics.is_empty()).then(|| topics.join(separator))
+        topics.extend(self.unchanged_counts());
+        // A topic can be a list itself, so commas could not separate them.
+        (!topics.is_empty()).then(|| topics.join("; "))
     }
 
     /// Whether the line has a single topic with its remedy, so that `--show all` would add nothing.
@@ -202,9 +198,16 @@ impl Gaps {
             .filter(|(kind, gap)| !kind.is_usual() && !self.relevant.has(Kind::EarlierValues, gap));
         let mut names: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for (kind, gap) in unnamed {
-            names.entry(counted_noun(kind)).or_default().insert(&gap.name);
+            names
+                .entry((kind == Kind::Placement, counted_noun(kind)))
+                .or_default()
+                .insert(&gap.name);
         }
-        names.into_iter().map(|(noun, names)| count(names.len(), noun)).collect()
+        let phrases = names.into_iter().map(|((is_placement, noun), names)| {
+            let counted = count(names.len(), noun);
+            if is_placement { format!("placement of {counted}") } else { counted }
+        });
+        phrases.collect()
     }
 
     /// Writes the line or the whole section for a terminal, after an empty line.
@@ -221,10 +224,12 @@ impl Gaps {
             return not_checked::write_line(&line, view.room(), out);
         }
 
-        // The option is kept on one line.
-        let text = wrap_to(&format!("Not checked: {line} (use=--show=all)"), 0, 2, view.room());
-        write!(out, "\n{}", text.trim_end_matches("(use=--show=all)"))?;
-        Style::Dim.write_line("(use --show all)", out)
+        // Without its spaces, the hint is kept on one line.
+        let hint = "(use --show all for details)";
+        let unbroken = hint.replace(' ', "=");
+        let text = wrap_to(&format!("Not checked: {line} {unbroken}"), 0, 2, view.room());
+        write!(out, "\n{}", text.trim_end_matches(&unbroken))?;
+        Style::Dim.write_line(hint, out)
     }
 
     /// Like [`Self::write`], for a comment.
@@ -263,7 +268,7 @@ fn counted_noun(kind: Kind) -> &'static str {
         Kind::ExternalSecrets => "external secret",
         Kind::ExternalConfigs => "external config",
         Kind::Variables | Kind::EarlierValues | Kind::Ports => "variable",
-        Kind::Placement => "service placement",
+        Kind::Placement => "service",
         Kind::Files | Kind::PartialStack | Kind::ConfigCalls | Kind::UnreadParts => "file",
         _ => "other input",
     }

@@ -50,8 +50,7 @@ pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<Unchec
 /// Returns the reason for a gap, if it is more useful than the usual remedy for its kind.
 fn own_reason(kind: Kind, gap: &Gap) -> Option<String> {
     match kind {
-        Kind::ImageLookups | Kind::UnreadParts => gap.reason(),
-        Kind::SkippedFiles if gap.is_minor || gap.remedy.is_some() => gap.reason(),
+        Kind::ImageLookups | Kind::UnreadParts | Kind::SkippedFiles => gap.reason(),
         _ => None,
     }
 }
@@ -123,24 +122,29 @@ impl UncheckedTopic<'_> {
     /// Says how to check the inputs, or why they could not be checked.
     pub(super) fn explanation(&self) -> String {
         if let Some(reason) = &self.reason {
-            return escaped(reason).into_owned();
+            let might_be_deployed = self.kind == Kind::SkippedFiles
+                && self.gaps.iter().any(|it| !it.is_minor && it.remedy.is_none());
+            let advice = match self.gaps.len() {
+                _ if !might_be_deployed => "",
+                1 => "; to check it, pass it as an argument",
+                _ => "; to check them, pass them as arguments",
+            };
+            return format!("{}{advice}", escaped(reason));
         }
 
         let remedy = self.kind.remedy();
-        let list_names_under =
-            |key: &str| format!("use --live, or list the names under `{key}` in nodes.yml");
+        let list_names_under = |key: &str| {
+            format!("use --live to check that they exist, or list them under `{key}` in nodes.yml")
+        };
         let first = self.gaps[0];
         match (self.kind, &first.cause) {
             (Kind::AssumedNodes, Some(nodes)) if first.is_minor => {
-                format!("assumed {nodes}; {remedy}")
+                format!("this check assumed {nodes}; {remedy}")
             }
-            (Kind::AssumedNodes, Some(risk)) => format!("assumed {}", escaped(risk)),
+            (Kind::AssumedNodes, Some(risk)) => format!("this check assumed {}", escaped(risk)),
             (Kind::ExternalNetworks, _) if self.gaps.len() > 1 => list_names_under("networks"),
             (Kind::ExternalSecrets, _) if self.gaps.len() > 1 => list_names_under("secrets"),
             (Kind::ExternalConfigs, _) if self.gaps.len() > 1 => list_names_under("configs"),
-            (Kind::SkippedFiles, _) if self.gaps.len() > 1 => {
-                "if you deploy these files, pass them as arguments".to_owned()
-            }
             (Kind::Variables, _) if self.coverage == Coverage::AllNames => {
                 format!("{remedy}, or hide this line with `given` in swarm-plan.toml")
             }
@@ -164,7 +168,7 @@ impl UncheckedTopic<'_> {
             Kind::HiddenObjects => format!("whether Portainer hides {names}"),
             Kind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
             Kind::ImageLookups | Kind::Images => noun("image"),
-            Kind::PartialStack => format!("other files that might be deployed with {names}"),
+            Kind::PartialStack => format!("override files for {names}"),
             Kind::Files => noun("missing file"),
             Kind::StackName => noun("inferred stack name"),
             Kind::SkippedFiles => noun("skipped file"),
@@ -172,7 +176,7 @@ impl UncheckedTopic<'_> {
             Kind::EarlierValues => {
                 format!("the deployed {} of {names}", plural(self.gaps.len(), "value"))
             }
-            Kind::AssumedNodes => "a swarm with more nodes".to_owned(),
+            Kind::AssumedNodes => "the effect of adding nodes".to_owned(),
             Kind::RefusedStacks => noun("rejected stack"),
             Kind::ConfigCalls => format!("hostnames in {names}"),
             Kind::UnreadParts => names.to_owned(),

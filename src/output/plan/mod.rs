@@ -42,7 +42,7 @@ use crate::output::concern::Broken;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, fold};
 use crate::output::ports::ClosedPorts;
 use crate::output::signs::Sign;
-use crate::output::{Connections, ShownConcern, not_checked};
+use crate::output::{Connections, ReportedFinding, not_checked};
 use crate::rules::advice::dependents::Dependents;
 
 /// Returns the color, sign and text of the plan's problems, for display below the headline of a
@@ -168,9 +168,9 @@ pub(crate) struct PlanExtras<'a> {
     /// The unknown values that decide how many tasks run, or where.
     pub assumed: &'a [String],
     /// The findings that affect the verdict.
-    pub concerns: &'a [ShownConcern],
+    pub concerns: &'a [ReportedFinding],
     /// The name of each stack with its concerns, including those that it shares with others.
-    pub concerns_by_stack: &'a [(&'a str, &'a [ShownConcern])],
+    pub concerns_by_stack: &'a [(&'a str, &'a [ReportedFinding])],
     /// The part of each service that an error breaks, by the service's full name.
     pub broken: &'a BTreeMap<String, Broken>,
     /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
@@ -268,7 +268,7 @@ impl<'a> PlanExtras<'a> {
     }
 
     /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.
-    fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ShownConcern> {
+    fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ReportedFinding> {
         let concerns = extras.map(|it| it.concerns).unwrap_or_default();
         let mut shown: Vec<_> = concerns.iter().filter(|it| !it.is_in_plan(plan)).collect();
         shown.sort_by_key(|it| !it.breaks);

@@ -217,6 +217,29 @@ impl Table {
         widths.iter().sum::<usize>() + 2 * widths.len().saturating_sub(1)
     }
 
+    /// Continues long cells of the last column in further rows, if that makes the table fit in `width` columns.
+    pub(in crate::output) fn wrap_last_column(&mut self, width: usize) {
+        // A narrow terminal gets blocks anyway.
+        if width < WIDTH || self.width() <= width {
+            return;
+        }
+
+        let last = self.heads.len() - 1;
+        let room = width.saturating_sub(self.width() - self.widths()[last]);
+        let mut rows = Vec::new();
+        for row in &self.rows {
+            for (index, line) in wrap_to(&row[last].text, 0, 2, room).lines().enumerate() {
+                let mut cells =
+                    if index == 0 { row.clone() } else { vec![Cell::from(""); row.len()] };
+                line.clone_into(&mut cells[last].text);
+                rows.push(cells);
+            }
+        }
+        if rows.iter().all(|it| it[last].text.chars().count() <= room) {
+            self.rows = rows;
+        }
+    }
+
     /// Returns the padding before each cell, and its text.
     fn laid_out(&self, cells: &[Cell], widths: &[usize]) -> Vec<(String, String)> {
         let mut owed = 0;

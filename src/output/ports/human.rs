@@ -11,6 +11,7 @@ use crate::output::ports::words::{self, ClosedPorts};
 use crate::output::ports::{PortsExtras, PortsView};
 use crate::output::signs::Sign;
 use crate::output::text::few;
+use crate::rules;
 use crate::rules::inventory::swarm_port_open_to_all::first_open_port;
 
 /// Writes the report.
@@ -22,7 +23,7 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
     let groups = words::groups(matrix);
-    let table = words::table(matrix, &groups, extras);
+    let mut table = words::table(matrix, &groups, extras);
 
     let title = extras.title(matrix);
     if let Some((first, others)) = extras.errors.split_first() {
@@ -37,6 +38,7 @@ pub(super) fn write(
     page.findings(&words::blocked_findings(matrix, &groups))?;
     if !table.rows.is_empty() {
         page.blank()?;
+        table.wrap_last_column(view.width);
         page.table(&table)?;
     }
 
@@ -63,7 +65,7 @@ fn footer(view: &PortsView, extras: &PortsExtras, page: &mut Page) -> io::Result
         lines.push(format!("Run `{command}` to generate firewall rules."));
     }
     if !view.notes {
-        lines.push("More details: --show notes".to_owned());
+        lines.push("For more firewall advice, add --show notes".to_owned());
     }
 
     if !lines.is_empty() {
@@ -84,16 +86,18 @@ fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, St
     let mut risks = Vec::new();
     risks.extend(ClosedPorts::of(matrix).map(|it| it.clause));
     risks.extend(first_open_port(matrix.cluster).map(|it| format!("{it} is open to everyone")));
-    let exposed = matrix.rows.iter().filter(|it| extras.objections.to(it).is_some());
-    let exposed: Vec<String> = exposed.map(|it| it.ports.to_string()).collect();
-    match &exposed[..] {
+    let exposed =
+        matrix.rows.iter().filter_map(|it| Some((it.ports.to_string(), extras.objections.to(it)?)));
+    let (ports, findings): (Vec<_>, Vec<_>) = exposed.unzip();
+    let ports = few(&ports);
+    match findings[..] {
         [] => {}
-        [port] => risks.push(format!(
-            "published port {port} is a security risk (run `swarm-plan check` to see why)"
-        )),
-        ports => risks.push(format!(
-            "published ports {} are a security risk (run `swarm-plan check` to see why)",
-            few(ports)
+        [only] => {
+            let reason = rules::find(only.rule).map_or(only.rule, |it| it.rule.summary);
+            risks.push(format!("published port {ports} of {} is a security risk: {reason} (run `swarm-plan check` for the fix)", only.service));
+        }
+        _ => risks.push(format!(
+            "published ports {ports} are a security risk (run `swarm-plan check` to see why)"
         )),
     }
     if !risks.is_empty() {
@@ -113,7 +117,7 @@ fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, St
     } else if matrix.cluster.nodes.iter().any(|it| it.firewall.is_some()) {
         (Sign::Works, format!("no firewall in {inventory} blocks a required port"))
     } else if extras.assumed.is_some() {
-        (Sign::Risk, "these ports must be open".to_owned())
+        (Sign::Risk, "make sure that your firewall allows the ports below".to_owned())
     } else {
         (Sign::Risk, format!("these ports must be open; {inventory} does not say whether they are"))
     }

@@ -7,7 +7,7 @@ use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::{Cell, Table};
-use crate::output::ports::{PortsExtras, objection};
+use crate::output::ports::PortsExtras;
 use crate::output::text::{few, in_column, listed};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -82,7 +82,7 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
         let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
         let findings = group.rows.iter().filter_map(|it| extras.objections.to(it));
         let remark = match findings.max_by_key(|it| it.severity) {
-            Some(finding) => format!(" ({})", objection::label(finding)),
+            Some(finding) => format!(" (security risk: {})", finding.rule),
             None => String::new(),
         };
         let is_dynamic =
@@ -217,7 +217,7 @@ pub(super) fn blocked_findings(matrix: &Matrix, groups: &[Group]) -> Vec<Finding
 /// Says how many nodes the list assumes, if the real ones are unknown.
 pub(super) fn assumed_nodes(extras: &PortsExtras) -> Option<String> {
     Some(format!(
-        "This list assumes {}. Use --live, or list your nodes in nodes.yml.",
+        "This list assumes {}. Use --live to read your real nodes from the swarm, or list them in nodes.yml.",
         extras.assumed?
     ))
 }
@@ -332,7 +332,9 @@ pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
         let groups = groups(matrix);
         let inner = groups.iter().filter(|it| it.purpose.is_inner());
         let ports = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
-        warnings.push(format!("With one node, keep {ports} closed until you add another."));
+        warnings.push(format!(
+            "With one node, keep {ports} closed. Swarm only uses them between nodes."
+        ));
     } else if let Some(data_path) = first(|it| matches!(it, Purpose::DataPath)) {
         let ports = &data_path.ports;
         warnings

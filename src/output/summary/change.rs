@@ -52,9 +52,11 @@ impl Novelty {
         let stacks = few(&alike.map(|it| &it.stack).collect::<Vec<_>>());
         Some(match &worst.finding {
             Some(finding) if worst.is_refusal => {
-                format!("Docker still rejects {stacks} ({finding})")
+                format!("Docker still rejects {stacks} because of the error at {finding}")
             }
-            Some(finding) => format!("the deploy of {stacks} will still fail ({finding})"),
+            Some(finding) => {
+                format!("the deploy of {stacks} will still fail because of the error at {finding}")
+            }
             None => format!("the deploy of {stacks} will fail (see `swarm-plan diff HEAD`)"),
         })
     }
@@ -86,7 +88,7 @@ impl Novelty {
             failure.iter().chain(&doubts).map(|it| format!("Also, {it}.")).collect();
         details.extend(self.unnamed_harms.iter().map(|it| format!("Ignored by a comment: {it}.")));
         if self.repaired > 0 {
-            details.push(format!("{} fixed.", count(self.repaired, "problem")));
+            details.push(format!("This change fixes {}.", count(self.repaired, "problem")));
         }
         if self.kept.len() > self.failures.len() {
             details.push(existing_findings(self.kept.iter().copied()));
@@ -117,7 +119,7 @@ pub(super) fn doubts(report: CheckView, extras: Option<CheckExtras>) -> Option<S
     let mut findings = ranked(report, extras);
     findings.retain(|it| is_doubt(it.finding.rule, it.finding.severity));
     join_doubts(findings.iter().map(|it| {
-        let doubt = it.mark.map(|mark| mark.doubt.map_paths(|path| masked(it.stack, path)));
+        let doubt = it.mark.map(|mark| mark.facts.doubt.map_paths(|path| masked(it.stack, path)));
         (doubt.unwrap_or_default(), it.finding.message.clone())
     }))
 }

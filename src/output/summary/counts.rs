@@ -19,15 +19,19 @@ pub(in crate::output) struct ChangeTotals {
 impl ChangeTotals {
     /// Returns a line about the services and one about the findings, unless there are none to count.
     pub(in crate::output) fn lines(&self) -> Vec<String> {
-        let Self { create, restart, update, remove, orphaned, .. } = *self;
-        let mut lines = Vec::new();
-        if create + restart + update + remove + orphaned > 0 {
-            let orphaned =
-                if orphaned > 0 { format!(", {orphaned} orphaned") } else { String::new() };
+        let services = [
+            (self.create, "to create"),
+            (self.restart, "to restart"),
+            (self.update, "to update without a restart"),
+            (self.remove, "to remove"),
+            (self.orphaned, "orphaned"),
+        ];
+        let services = services.iter().filter(|(number, _)| *number > 0);
+        let services: Vec<_> = services.map(|(number, what)| format!("{number} {what}")).collect();
 
-            lines.push(format!(
-                "Services: {create} to create, {restart} to restart, {update} to update in place, {remove} to remove{orphaned}."
-            ));
+        let mut lines = Vec::new();
+        if !services.is_empty() {
+            lines.push(format!("Services: {}.", services.join(", ")));
         }
         if !self.findings.is_empty() {
             lines.push(format!("Found {}.", finding_counts(self.findings.iter().copied())));

@@ -60,7 +60,13 @@ impl CheckSummary {
             Some(Severity::Warning) => Some(Sign::Risk),
             Some(_) => None,
         };
+        let highlights = highlights(report);
         let mut verdict = match worst {
+            None if !highlights.is_empty()
+                && severities(report).all(|it| it < Severity::Warning) =>
+            {
+                format!("no errors or warnings in {}", scope(report))
+            }
             None => format!("no problems found in {}", scope(report)),
             Some(_) => format!("{} in {}", finding_counts(listed()), scope(report)),
         };
@@ -75,7 +81,7 @@ impl CheckSummary {
             None => {}
         }
         details.extend(suppressed(report));
-        details.extend(highlights(report));
+        details.extend(highlights);
         Self { status, verdict, details }
     }
 
@@ -221,14 +227,11 @@ impl Corrections {
         let mut sentences = Vec::new();
         if !self.guessed.is_empty() {
             let names: Vec<_> = self.guessed.iter().map(|it| format!("`{it}`")).collect();
-            let inferred = match names.len() {
-                1 => "this stack was inferred from file names",
-                _ => "these stacks were inferred from file names",
-            };
-            sentences.push(format!(
-                "No `docker stack deploy` command was found for {}, so {inferred}. If that is wrong, run `swarm-plan init`.",
-                few(&names)
-            ));
+            let list = few(&names);
+            sentences.push(match names.len() {
+1 => format!("The stack name {list} was inferred from a file path, because no deploy script mentions it. To correct the name or its files, run `swarm-plan init`."),
+_ => format!("The stack names {list} were inferred from file paths, because no deploy script mentions them. To correct the names or their files, run `swarm-plan init`."),
+});
         }
         sentences.extend(self.suggests_rendering.then(|| RENDERING.to_owned()));
         sentences.extend(self.suggests_ignoring.then(|| IGNORING.to_owned()));

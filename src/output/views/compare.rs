@@ -12,7 +12,7 @@ use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, UpdateOrder};
 use crate::output::views::{concerns, connections, outside_inputs};
-use crate::output::{Checked, Comparison, Refusal, Review, Reviewed, ShownConcern};
+use crate::output::{Checked, Comparison, Refusal, ReportedFinding, Review, Reviewed};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -213,7 +213,7 @@ pub(crate) fn refusal(
 }
 
 /// Removes and returns the first finding that stops the deploy, a new one if there is any.
-fn take_first_mistake(findings: &mut Vec<ShownConcern>) -> Option<ShownConcern> {
+fn take_first_mistake(findings: &mut Vec<ReportedFinding>) -> Option<ReportedFinding> {
     let stopping =
         findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
     let (at, _) = stopping.min_by_key(|(_, it)| !it.is_new)?;
@@ -221,7 +221,7 @@ fn take_first_mistake(findings: &mut Vec<ShownConcern>) -> Option<ShownConcern> 
 }
 
 /// Whether a finding says that this service lacks something.
-fn is_lack_of(service: &str, finding: &ShownConcern) -> bool {
+fn is_lack_of(service: &str, finding: &ReportedFinding) -> bool {
     finding.service.as_deref() == Some(service)
         && rules::find(finding.rule).is_some_and(|it| rules::is_of_absence(it.rule))
 }

@@ -4,16 +4,15 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
-use crate::analysis::outcome::{Concern, DeploySign};
+use crate::analysis::outcome::{Concern, DeploySign, doubted_service};
 use crate::deploy::chosen::Rejected;
-use crate::deploy::review::has_check;
 use crate::deploy::{Inputs, make_names_relative};
-use crate::output::{self, Checked, ShownConcern, without_secrets};
+use crate::output::finding::FindingLocation;
+use crate::output::{self, Checked, ReportedFinding, without_secrets};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic};
-use crate::rules::framework::finding::{Finding, Origin};
-use crate::rules::framework::rule::Check;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::{Finding, NoteRole};
 
 /// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
@@ -21,12 +20,12 @@ pub(super) fn describe(
     sources: &Sources,
     hidden: Option<&Hidden>,
     inputs: &Inputs,
-) -> Vec<ShownConcern> {
+) -> Vec<ReportedFinding> {
     shown(&outcome.concerns(), sources, hidden, !inputs.in_editor)
 }
 
 /// Describes the errors of a stack that Docker refuses, the worst first.
-pub(crate) fn of_rejected(rejected: &Rejected, show_secrets: bool) -> Vec<ShownConcern> {
+pub(crate) fn of_rejected(rejected: &Rejected, show_secrets: bool) -> Vec<ReportedFinding> {
     let Rejected { inputs, refused, errors } = rejected;
     let hidden = (!show_secrets).then(|| inputs.secrets(&refused.sources, &refused.stack));
 
@@ -70,7 +69,7 @@ pub(crate) fn located(finding: &Diagnostic, sources: &Sources) -> String {
 pub(in crate::output) fn of_findings(
     findings: Vec<Finding>,
     sources: &Sources,
-) -> Vec<ShownConcern> {
+) -> Vec<ReportedFinding> {
     let mut outcome = Judgment::default();
     outcome.report.findings = findings;
     shown(&outcome.concerns(), sources, None, false)
@@ -82,7 +81,7 @@ pub(super) fn shown(
     sources: &Sources,
     hidden: Option<&Hidden>,
     is_relative: bool,
-) -> Vec<ShownConcern> {
+) -> Vec<ReportedFinding> {
     if concerns.is_empty() {
         return Vec::new();
     }
@@ -105,56 +104,29 @@ pub(super) fn shown(
         .collect()
 }
 
-/// Describes a concern with the texts of `finding`, which is its diagnostic after masking.
-fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> ShownConcern {
-    let span = finding.span;
-    let (line, column) = output::place(sources, span, span.start());
-
-    let mut docker_error = None;
-    let mut caveats = Vec::new();
-    for note in concern.finding.essential_notes().map(|it| &finding.notes[it]) {
-        match note.strip_prefix(DOCKER_ERROR) {
-            Some(error) => docker_error = Some(error.to_owned()),
-            None => caveats.push(note.clone()),
+/// Describes a concern with the texts of its `masked` diagnostic.
+fn describe_one(concern: &Concern, mut masked: Diagnostic, sources: &Sources) -> ReportedFinding {
+    let original = concern.finding;
+    let mut finding = original.clone();
+    finding.docker_notes.clear();
+    for (index, note) in std::mem::take(&mut masked.notes).into_iter().enumerate() {
+        match original.note_role(index) {
+            NoteRole::Background => {}
+            NoteRole::Essential => masked.notes.push(note),
+            NoteRole::DockerError => finding.docker_notes.push(note),
         }
     }
+    finding.diagnostic = masked;
 
-    ShownConcern {
-        rule: finding.rule,
-        severity: finding.severity,
-        message: finding.message().to_string(),
-        help: finding.advice().map(ToString::to_string),
-        path: sources.get(span.source).name.clone(),
+    let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
+    ReportedFinding {
+        finding,
+        path,
         line,
         column,
         breaks: concern.sign == DeploySign::Fails,
-        is_new: concern.finding.is_new,
-        is_rejection: concern.finding.is_rejection(),
-        caveats,
-        docker_error,
-        doubt: concern.finding.doubt.clone(),
-        named_services: concern.finding.named_services.clone(),
-        identities: concern.finding.identities.clone(),
-        doubted_service: crate::analysis::outcome::doubted_service(concern.finding)
-            .map(str::to_owned),
-        stops: concern.finding.stops,
-        copies: concern.finding.copies(sources),
-        is_other_side: concern.finding.origin == Origin::OtherSide,
-        is_in_diff: rules::traits(finding.rule).is_in_diff
-            || rules::is_refusal(finding.rule, finding.severity),
-        removed_service: concern.finding.removed_service.clone(),
-        harm: concern.finding.harm(),
-        effects: concern.finding.effects.clone(),
-        outages: concern.finding.outages.clone(),
-        accepted_by: concern.finding.can_be_planned().then(|| concern.finding.name_in_comment()),
-        is_of_placement: is_of_placement(&finding),
-        service: finding.service,
+        copies: original.copies(sources),
+        doubted_service: doubted_service(original).map(str::to_owned),
+        accepted_by: original.intentional_name(),
     }
-}
-
-/// Whether a finding is about a problem that a plan explains.
-fn is_of_placement(finding: &Diagnostic) -> bool {
-    rules::traits(finding.rule).is_in_plan
-        || has_check(finding, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
-            && !has_check(finding, |it| matches!(it, Check::Change(_)))
 }

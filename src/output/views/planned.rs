@@ -18,9 +18,10 @@ use crate::output::concern::Broken;
 use crate::output::few;
 use crate::output::ports::ClosedPorts;
 use crate::output::views::{concerns, connections};
-use crate::output::{Connections, ShownConcern};
+use crate::output::{Connections, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::copies::first_holders;
+use crate::rules::framework::finding::Origin;
 
 impl Deploys {
     /// Returns the labels of the chosen stacks of each swarm. A stack that shares its name also gets its last
@@ -33,7 +34,7 @@ impl Deploys {
 
         let name = |deploy: &StackDeploy| match deploy.files.last() {
             Some(file) if deploy.qualifier.is_some() && users[&Some(file)] == 1 => {
-                format!("{} in {}", deploy.label(), file.display())
+                format!("{}, deployed from {}", deploy.label(), file.display())
             }
             _ => deploy.label(),
         };
@@ -50,7 +51,7 @@ pub(crate) struct Accepted {
     pub index: usize,
     /// The verdict from its findings and changes, before its tasks are placed.
     pub sign: DeploySign,
-    concerns: Vec<ShownConcern>,
+    concerns: Vec<ReportedFinding>,
     not_checked: NotChecked,
 }
 
@@ -118,17 +119,19 @@ impl Planned {
 
     /// Returns the findings that affect the verdict. A conflict between stacks, or a finding in a file that they
     /// share, is left to the first stack that has it.
-    pub(crate) fn concerns(&self) -> Vec<ShownConcern> {
+    pub(crate) fn concerns(&self) -> Vec<ReportedFinding> {
         let all = self.accepted.iter().enumerate();
         let all: Vec<_> =
             all.flat_map(|(at, it)| it.concerns.iter().map(move |it| (at, it))).collect();
-        let holders = first_holders(all.iter().map(|(at, it)| (*at, &it.copies, it.is_other_side)));
+        let holders = first_holders(
+            all.iter().map(|(at, it)| (*at, &it.copies, it.origin == Origin::OtherSide)),
+        );
         let first = all.iter().zip(holders).enumerate().filter(|(at, (_, holder))| at == holder);
         first.map(|(_, (&(_, concern), _))| concern.clone()).collect()
     }
 
     /// Returns the name of each accepted stack with all of its findings that affect the verdict.
-    pub(crate) fn concerns_by_stack(&self) -> Vec<(&str, &[ShownConcern])> {
+    pub(crate) fn concerns_by_stack(&self) -> Vec<(&str, &[ReportedFinding])> {
         self.accepted.iter().map(|it| (it.member.name.as_str(), &it.concerns[..])).collect()
     }
 

@@ -305,6 +305,7 @@ fn report_unknown(
     found
         .draft()
         .assuming(doubt)
+        .of_typo_if(patch.is_some())
         .report(name, format!("the `{}` driver has no option {}", driver.name, code(&name.value)))
         .note("The nodes will reject every task of the service.")
         .help(near.map_or_else(others, guess))

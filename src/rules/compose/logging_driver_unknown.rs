@@ -83,6 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     found
         .draft()
         .assuming(closed_list(stack))
+        .of_typo_if(patch.is_some())
         .report(driver, format!("unknown logging driver {}", code(&driver.value)))
         .help(guess(near))
         .fix(Patch::risky(patch, change_to(Some(near))));

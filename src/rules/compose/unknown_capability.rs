@@ -71,6 +71,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             named(service),
             code(&capability.value)
         );
-        found.report(capability, message).help(help).fix(Patch::risky(patch, change_to(near)));
+        found
+            .draft()
+            .of_typo_if(patch.is_some())
+            .report(capability, message)
+            .help(help)
+            .fix(Patch::risky(patch, change_to(near)));
     }
 }

@@ -69,6 +69,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let message =
         format!("no task of {} can start: unknown signal {}", named(service), code(&signal.value));
     found
+        .draft()
+        .of_typo_if(patch.is_some())
         .report(signal, message)
         .help(near.as_deref().map_or_else(|| "use a signal such as `SIGTERM`".into(), guess))
         .fix(Patch::risky(patch, change_to(near.as_deref())));

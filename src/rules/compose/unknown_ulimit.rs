@@ -83,6 +83,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             code(&limit.name.value)
         );
         found
+            .draft()
+            .of_typo_if(patch.is_some())
             .report(limit.name.place, message)
             .help(near.map_or_else(
                 || format!("use one of {}", listed(KNOWN.iter().copied())).into(),

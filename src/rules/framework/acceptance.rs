@@ -20,6 +20,11 @@ impl Name {
 }
 
 impl Finding {
+    /// Returns its [`Self::name_in_comment`], if a change can have this effect on purpose.
+    pub(crate) fn intentional_name(&self) -> Option<String> {
+        self.can_be_planned().then(|| self.name_in_comment())
+    }
+
     /// Returns what goes between the brackets of the comment that accepts it.
     pub(crate) fn name_in_comment(&self) -> String {
         if self.losses.is_empty() {

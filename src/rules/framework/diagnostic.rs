@@ -82,7 +82,12 @@ pub struct Diagnostic {
 pub const ALSO_HERE: &str = "also here";
 
 /// The label of a note that quotes Docker. The released [`Diagnostic`] has no separate field for it.
-pub(crate) const DOCKER_ERROR: &str = "Docker's error: ";
+pub(super) const DOCKER_ERROR: &str = "Docker's error: ";
+
+/// Returns the note that quotes an error of Docker.
+pub(crate) fn docker_note(error: impl fmt::Display) -> String {
+    format!("{DOCKER_ERROR}{error}")
+}
 
 /// Splits help into its actions. A line break inside a code span is part of a value from the user's files.
 pub(crate) fn help_lines(help: &str) -> impl Iterator<Item = &str> {
@@ -234,7 +239,7 @@ impl Diagnostic {
 
     /// Adds a note that quotes Docker's error. Compact reports keep this note.
     pub(crate) fn docker_error(&mut self, error: impl fmt::Display) -> &mut Self {
-        self.note(format!("{DOCKER_ERROR}{error}"))
+        self.note(docker_note(error))
     }
 
     /// Adds a note.

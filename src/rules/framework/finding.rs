@@ -1,5 +1,6 @@
 //! A finding as the program handles it: the released [`Diagnostic`], and the facts that its text cannot carry.
 
+use std::fmt::Display;
 use std::ops::{Deref, DerefMut};
 
 use swarm_plan_core::source::Sources;
@@ -9,7 +10,7 @@ use crate::models::subject::Subject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::copies::{Copies, InFile};
-use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic, Severity};
+use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic, Severity, docker_note};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
@@ -32,7 +33,7 @@ pub(crate) struct Finding {
     /// What does not work if it holds.
     pub stops: Stops,
     /// What it costs if it stops nothing.
-    pub(super) harm: Harm,
+    pub harm: Harm,
     pub origin: Origin,
     /// The full name of the service whose removal causes it. All findings with one such cause become one.
     pub removed_service: Option<String>,
@@ -64,6 +65,10 @@ pub(crate) struct Finding {
     pub named_services: Vec<String>,
     /// The notes that were added with [`Self::essential_note`].
     pub(super) pinned_notes: Vec<String>,
+    /// The notes that were added with [`Self::quote_docker`].
+    pub docker_notes: Vec<String>,
+    /// Whether its fix, if it has one, corrects a misspelled word.
+    pub(super) is_typo: bool,
     /// Why the effect of a change is unknown, if that is what it reports.
     pub doubt: ChangeDoubt,
     /// How a report lists it; `None` if a copy in another stack stands for it.
@@ -79,6 +84,17 @@ pub(crate) struct Listing {
     pub is_partial: bool,
     /// Whether it is new in one of these stacks.
     pub is_new: bool,
+}
+
+/// What a note is for, which decides where reports show it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NoteRole {
+    /// An explanation that compact reports omit.
+    Background,
+    /// A fact that every report needs, such as an assumption.
+    Essential,
+    /// A quotation of the error that Docker will print.
+    DockerError,
 }
 
 /// How a rule has come to a finding.
@@ -123,6 +139,8 @@ impl Finding {
             is_error_in_diff: false,
             named_services: Vec::new(),
             pinned_notes: Vec::new(),
+            docker_notes: Vec::new(),
+            is_typo: false,
             doubt: ChangeDoubt::default(),
             listing: None,
         }
@@ -134,13 +152,27 @@ impl Finding {
         self.pinned_notes.push(text);
     }
 
-    /// Returns the indexes of the notes that compact reports keep, including Docker's error. Unlike the texts, the
-    /// indexes stay the same when secrets are masked.
-    pub(crate) fn essential_notes(&self) -> impl Iterator<Item = usize> {
-        (0..self.notes.len()).filter(|index| {
-            let note = &self.notes[*index];
-            note.starts_with(DOCKER_ERROR) || self.pinned_notes.contains(note)
-        })
+    /// Adds a note that quotes Docker's error. Compact reports keep it.
+    pub(crate) fn quote_docker(&mut self, error: impl Display) {
+        let note = docker_note(error);
+        self.notes.push(note.clone());
+        self.docker_notes.push(note);
+    }
+
+    /// Returns the role of the note with this index. Unlike its text, the index is the same in a masked copy.
+    pub(crate) fn note_role(&self, index: usize) -> NoteRole {
+        match self.notes.get(index) {
+            Some(note) if self.docker_notes.contains(note) => NoteRole::DockerError,
+            // `Diagnostic::docker_error` cannot record the role.
+            Some(note) if note.starts_with(DOCKER_ERROR) => NoteRole::DockerError,
+            Some(note) if self.pinned_notes.contains(note) => NoteRole::Essential,
+            _ => NoteRole::Background,
+        }
+    }
+
+    /// Whether it has a fix that corrects a misspelled word.
+    pub(crate) fn has_spelling_fix(&self) -> bool {
+        self.is_typo && self.fix.is_some()
     }
 
     /// Says whether a change adds it, which can raise its level.

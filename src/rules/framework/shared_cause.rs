@@ -67,6 +67,7 @@ fn absorb(first: &mut Finding, others: Vec<Finding>) {
             }
         }
 
+        first.docker_notes.append(&mut other.docker_notes);
         first.subjects.append(&mut other.subjects);
         first.identities.append(&mut other.identities);
         first.fix = first.fix.take().into_iter().chain(other.fix.take()).reduce(combine_fixes);

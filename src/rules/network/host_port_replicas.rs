@@ -77,7 +77,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&service.name.value)
                 ),
             )
-            .help(Action::RunOne(service, stack).advise("run 1 replica, or allow more nodes"))
-            .docker_error("no suitable node (host-mode port already in use on 1 node)");
+            .help(Action::RunOne(service, stack).advise("run 1 replica, or allow more nodes"));
+        found.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }
 }

@@ -86,6 +86,6 @@ fn report(driver: &Text, found: &mut Findings) {
                 .advise(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
         )
         .note("Docker will reject the service.")
-        .docker_error("only networks scoped to the swarm can be used")
         .fix(Patch::risky(patch, "remove `driver`"));
+    found.quote_docker("only networks scoped to the swarm can be used");
 }

@@ -376,7 +376,7 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
                 format!("{} is not a valid amount of memory", code(text)),
                 "write a number and a unit, such as `512M` or `2G`",
             )
-            .fix(amounts::fix(span, text, amounts::size(text), found))
+            .spelling_fix(amounts::fix(span, text, amounts::size(text), found))
         }),
         Misread::Cpus(reason) => {
             reporter.emit_with(&table::INVALID_CPU_VALUE, |found| {
@@ -406,7 +406,7 @@ fn invalid_cpus(text: &str, reason: &cpus::Reason, span: Span, found: &Findings)
     };
 
     words(format!("{} {what}", code(text)), "write a decimal number in quotes, such as `\"0.5\"`")
-        .fix(amounts::fix(span, text, amounts::cpus(text).filter(|it| it != text), found))
+        .spelling_fix(amounts::fix(span, text, amounts::cpus(text).filter(|it| it != text), found))
 }
 
 fn invalid_mount(text: &str, reason: &mount::Reason) -> Words {
@@ -452,7 +452,7 @@ fn invalid_restart(text: &str, span: Span, found: &Findings) -> Words {
         format!("{} is not a valid restart policy", code(text)),
         help.unwrap_or_else(|| "use `deploy.restart_policy` instead".into()),
     )
-    .fix(Patch::risky(patch, change_to(near)))
+    .spelling_fix(Patch::risky(patch, change_to(near)))
 }
 
 /// Converts the parser's suggested repair to a fix. It is unsafe because the repair is a guess.

@@ -134,7 +134,9 @@ pub(super) fn undeclared(
         format!("add {} under the top-level `{section}`, or correct the name{shared}", code(name))
             .into()
     };
-    words(format!("{} {} is not declared in this stack", object.word(), code(name)), help).fix(fix)
+    let words =
+        words(format!("{} {} is not declared in this stack", object.word(), code(name)), help);
+    if meant.is_some() { words.spelling_fix(fix) } else { words.fix(fix) }
 }
 
 /// Describes an external object that does not exist in the swarm.

@@ -100,7 +100,7 @@ pub(super) fn unknown(
     let patch = meant.and_then(|meant| site?.rename(meant));
 
     words(format!("unknown key {}{place}", code(key)), help(key, record, violation))
-        .fix(Patch::risky(patch, change_to(meant)))
+        .spelling_fix(Patch::risky(patch, change_to(meant)))
 }
 
 /// Returns the valid key of this mapping that was most likely meant.

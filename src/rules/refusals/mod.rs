@@ -102,7 +102,8 @@ impl ProblemReporter<'_, '_, '_> {
     }
 
     fn report(&mut self, words: Words) {
-        let draft = self.found.draft().about(words.subject).assuming(words.doubt);
+        let draft =
+            self.found.draft().about(words.subject).assuming(words.doubt).of_typo_if(words.is_typo);
         let finding = match words.at {
             Some(span) => draft.report(span, words.message),
             None => draft.report(self.problem, words.message),
@@ -138,6 +139,8 @@ struct Words {
     subject: Option<Subject>,
     related: Option<(Span, String)>,
     fix: Option<Fix>,
+    /// Whether the fix corrects a misspelled word.
+    is_typo: bool,
     doubt: Option<Assumption>,
 }
 
@@ -152,6 +155,7 @@ fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
         subject: None,
         related: None,
         fix: None,
+        is_typo: false,
         doubt: None,
     }
 }
@@ -171,6 +175,11 @@ impl Words {
 
     fn fix(self, fix: Option<Fix>) -> Self {
         Self { fix, ..self }
+    }
+
+    /// Attaches a fix that corrects a misspelled word.
+    fn spelling_fix(self, fix: Option<Fix>) -> Self {
+        Self { fix, is_typo: true, ..self }
     }
 
     /// Lowers the severity to a warning if `is_mild` is set, for problems that Docker refuses only

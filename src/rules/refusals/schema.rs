@@ -109,7 +109,7 @@ pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings)
     let help =
         help.unwrap_or_else(|| format!("use one of {}", listed(allowed.iter().copied())).into());
     words(format!("{} is not a valid value", code(text)), help)
-        .fix(Patch::risky(patch, change_to(meant)))
+        .spelling_fix(Patch::risky(patch, change_to(meant)))
 }
 
 /// Reports a value of the wrong type, with a specific rule if the mistake is a common one.

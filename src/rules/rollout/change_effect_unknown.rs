@@ -247,8 +247,14 @@ fn unseen(change: &Change) -> Option<&'static str> {
 
 fn has_changed(files: &[String]) -> String {
     match files {
-        [only] => path(only) + " has changed, but was not checked",
-        _ => together(files.iter().map(String::as_str)) + " have changed, but were not checked",
+        [only] => {
+            path(only)
+                + " has changed, but was not checked: swarm-plan cannot tell how the deploy uses it"
+        }
+        _ => {
+            together(files.iter().map(String::as_str))
+                + " have changed, but were not checked: swarm-plan cannot tell how the deploy uses them"
+        }
     }
 }
 

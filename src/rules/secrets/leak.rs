@@ -14,7 +14,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Findings;
 
 /// The help message for images whose support for secrets is unknown.
-pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME` (see `swarm-plan rules \
+pub(super) const GENERAL: &str = "create a Docker secret, and make the application read it from `/run/secrets/NAME` (see `swarm-plan rules \
      secret-in-environment`)";
 
 /// The cost of replacing a secret that has leaked.
@@ -166,8 +166,9 @@ fn readers(exposure: &Exposure) -> &'static str {
     }
 }
 
-/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
-pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
+/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one. `source` is
+/// the text of the file that contains the secret.
+pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) -> String {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let image = service.map_or("", |it| text(it.image.as_ref()));
     let Some(name) = exposure.leak.name.as_ref() else { return GENERAL.to_owned() };
@@ -180,11 +181,18 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
         );
     }
 
+    // Lists and env files have `NAME=value`, and mappings have `NAME: value`.
+    let line = source.get(..exposure.span.start()).and_then(|it| it.lines().next_back());
+    let separator =
+        if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " };
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
             "create a Docker secret, and list it under `secrets`\nreplace {} with {}",
             code(name),
-            advice(&format!("{file}: {}", secret_reference(image, &file, &name.to_lowercase()))),
+            advice(&format!(
+                "{file}{separator}{}",
+                secret_reference(image, &file, &name.to_lowercase())
+            )),
         ),
         Some(None) => format!(
             "create a Docker secret, and set {} from it (see `swarm-plan rules \

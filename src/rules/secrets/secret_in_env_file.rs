@@ -69,7 +69,8 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::EnvFile {
         return;
     }
+    let source = found.whole_text(exposure.span);
     if let Some(finding) = report(exposure, stack, found) {
-        finding.help(variable_help(exposure, stack));
+        finding.help(variable_help(exposure, stack, source));
     }
 }

@@ -52,6 +52,8 @@ fn check(directive: &Directive, found: &mut Findings) {
         let patch = meant.map(|it| Patch::raw(name.span.part(0, rule.len()), it));
         let help = meant.map(guess);
         found
+            .draft()
+            .of_typo_if(patch.is_some())
             .report(name.span, format!("there is no rule {}", code(rule)))
             .help(help.unwrap_or_else(|| "run `swarm-plan rules` to list all rules".into()))
             .fix(Patch::risky(patch, change_to(meant)));

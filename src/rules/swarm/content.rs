@@ -24,7 +24,7 @@ pub(super) fn report(kind: Object, diff: &Diff, deployment: &Deployment, found: 
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
         finding.help(new_name(change, diff, deployment.stack.may_share_files())).fix(fix);
         if let Some(error) = change.message() {
-            finding.docker_error(error);
+            found.quote_docker(error);
         }
     }
 }

@@ -106,7 +106,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let finding = second_is_refused(found, subject, tie > Tie::Named, name, message);
         finding.help("add `external: true` in the stack that is deployed second, and keep only `name` next to it");
 
-        finding.docker_error(format!(
+        found.quote_docker(format!(
             "failed to create network {0}: Error response from daemon: network with name \
              {0} already exists",
             name.value

@@ -78,7 +78,7 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(at, text);
         finding.service = Some(service.name.value.clone());
         finding.help(help(&swarm, spec, None));
-        finding.docker_error(message);
+        found.quote_docker(message);
     }
 }
 
@@ -102,7 +102,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service.clone_from(&change.key);
         finding.help(help(&swarm, spec, guessed_stack(diff, deployment.stack)));
         if let Some(error) = change.message() {
-            finding.docker_error(error);
+            found.quote_docker(error);
         }
     }
 }

@@ -120,20 +120,22 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
     let finding = found
         .draft()
         .about(Subject::named(name))
+        .of_typo_if(meant.is_some())
         .milder_if(docker.is_none(), Severity::Warning)
         .report(place, format!("variable {} is not set and has no default", code(name)));
-    match docker {
-        Some(docker) => finding
-            .note("Docker will use an empty string instead, and then reject the result.")
-            .docker_error(docker.in_one_line().shortened()),
-        None => finding.note("Docker will use an empty string instead, without printing an error."),
-    };
+    finding.note(match docker {
+        Some(_) => "Docker will use an empty string instead, and then reject the result.",
+        None => "Docker will use an empty string instead, without printing an error.",
+    });
     finding.note(GIVEN).help(help).fix(Patch::risky(patch, change_to(meant)));
 
     // A use in an anchor that several services share is listed once.
     let others: BTreeSet<Span> = uses.iter().map(|it| it.span).collect();
     for other in others.into_iter().filter(|it| *it != shown.span) {
         finding.related(other, ALSO_HERE);
+    }
+    if let Some(error) = docker {
+        found.quote_docker(error.in_one_line().shortened());
     }
 }
 

@@ -7,7 +7,7 @@ networks:
   proxy: {external: true}
 END
 echo 'networks: [proxy]' > nodes.yml
-run plan; exits 0; says 'can run.*assumes one node'; says 'list your nodes in nodes.yml'; lacks 'external network'
+run plan; exits 0; says 'can run.*assumes one node'; says 'your real nodes.*list them in nodes.yml'; lacks 'external network'
 run ports; exits 0; says 'assumes one node'
 echo 'networks: [edge]' > nodes.yml
 run plan; exits 1; says proxy

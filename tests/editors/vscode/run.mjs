@@ -144,7 +144,7 @@ const tests = {
   async "a stack that Docker will reject shows located problems instead of a plan"() {
     await page.locator(".squiggly-error").first().waitFor();
     await command("Swarm Plan: Show plan");
-    const refusal = note("Docker will reject shop: `depends_on` must be a list in a stack file, not a mapping (stack.yml:5)");
+    const refusal = note("Docker will reject the stack shop: `depends_on` must be a list in a stack file, not a mapping (stack.yml:5)");
     await refusal.waitFor();
     await picture("refused");
     await refusal.getByRole("button", { name: "Show problems" }).click();

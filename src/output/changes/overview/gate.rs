@@ -16,11 +16,11 @@ use crate::output::links::Links;
 use crate::output::signs::Sign;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckFormat, CheckView, Checked, Mark, ShownConcern, fingerprint, place, pull_request,
+    CheckFormat, CheckView, Checked, Mark, ReportedFinding, fingerprint, place, pull_request,
     without_secrets,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Listing};
 
 /// What `check` and `diff` both know of a finding: its rule, its file and its line.
 type Key = (&'static str, PathBuf, usize);
@@ -59,7 +59,7 @@ impl CheckIndex {
     }
 
     /// Returns the key under which `check` would list a finding of `diff`. It can list a conflict on its other side.
-    fn key_for(&self, concern: &ShownConcern) -> Key {
+    fn key_for(&self, concern: &ReportedFinding) -> Key {
         if let Some((rule, _, subject)) = &concern.copies.conflict
             && let Some(key) = self.conflicts.get(&fingerprint::of_conflict(rule, subject))
         {
@@ -74,7 +74,7 @@ fn key_of(finding: &Diagnostic, sources: &Sources) -> Key {
     (finding.rule, full_path(sources.get(finding.span.source).name.as_ref()), line)
 }
 
-fn key_of_concern(concern: &ShownConcern) -> Key {
+fn key_of_concern(concern: &ReportedFinding) -> Key {
     (concern.rule, full_path(concern.path.as_ref()), concern.line)
 }
 
@@ -144,7 +144,7 @@ impl GateReport {
             if let Some(candidates) = index.positions.get(&key)
                 && let Some(same) = best_match(concern, candidates, checked)
             {
-                concern.severity = concern.severity.max(same.severity);
+                concern.finding.severity = concern.severity.max(same.severity);
                 same.severity = concern.severity;
                 if concern.severity >= self.fail_on {
                     *sign = Sign::Fails;
@@ -243,7 +243,7 @@ fn problems_of_change(stacks: &mut [StackChange]) -> impl Iterator<Item = &mut P
 
 /// Returns the candidate with the identity of a concern, or else the first.
 fn best_match<'a>(
-    concern: &ShownConcern,
+    concern: &ReportedFinding,
     candidates: &[Position],
     checked: &'a mut [Listed],
 ) -> Option<&'a mut Diagnostic> {
@@ -257,7 +257,7 @@ fn best_match<'a>(
 }
 
 /// Adds a finding to the first stack that has its file.
-fn add(concern: &ShownConcern, checked: &mut [Listed]) -> Option<Position> {
+fn add(concern: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
     checked.iter_mut().enumerate().find_map(|(stack, (sources, findings, marks))| {
         let (id, source) = sources.all().find(|(_, it)| it.name == concern.path)?;
         let lines = source.text.split_inclusive('\n').take(concern.line.saturating_sub(1));
@@ -274,9 +274,12 @@ fn add(concern: &ShownConcern, checked: &mut [Listed]) -> Option<Position> {
             finding.help(help);
         }
 
-        let (finding, mark) = Mark::split(Finding::new(finding));
+        let mut finding = Finding::new(finding);
+        finding.harm = concern.harm();
+        finding.listing = Some(Listing { is_new: true, ..Listing::default() });
+        let (finding, mark) = Mark::split(finding);
         findings.push(finding);
-        marks.push(Mark { is_new: true, harm: concern.harm, ..mark });
+        marks.push(mark);
         Some(Position { stack, at: findings.len() - 1 })
     })
 }

@@ -7,12 +7,13 @@ use serde_json::Value;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::output::About;
 use crate::output::changes::document::Undeclared;
 use crate::output::changes::overview::Overview;
 use crate::output::changes::overview::stack::State;
+use crate::output::concern_json::ShownConcern;
 #[cfg(test)]
 use crate::output::schema;
-use crate::output::{About, ShownConcern};
 use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/diffs/1";
@@ -30,7 +31,7 @@ struct Document<'a> {
     not_checked: NotChecked,
     /// The findings that belong to none of today's stacks: about a script, a template or a removed stack.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    findings: Vec<&'a ShownConcern>,
+    findings: Vec<ShownConcern>,
     /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -107,7 +108,11 @@ impl Overview<'_> {
                 .iter()
                 .flat_map(|it| [&it.gaps.all, &it.loose_gaps.all])
                 .collect(),
-            findings: loose.flat_map(|it| &it.finding).filter(|it| !it.is_doubt()).collect(),
+            findings: loose
+                .flat_map(|it| &it.finding)
+                .filter(|it| !it.is_doubt())
+                .map(ShownConcern::from)
+                .collect(),
             undeclared: Undeclared::all(undeclared),
             standalone_services: standalone.iter().map(String::as_str).collect(),
         };

@@ -20,7 +20,7 @@ use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View, writte
 use crate::output::not_checked::Gaps;
 use crate::output::signs::Sign;
 use crate::output::views::concerns;
-use crate::output::{About, PlanFormat, ShownConcern};
+use crate::output::{About, PlanFormat, ReportedFinding};
 use crate::rules::advice::Action;
 use crate::secrecy::mask::Mask;
 
@@ -232,7 +232,7 @@ impl StackChange {
                 concerns::of_findings(report.findings.clone(), &report.sources).into_iter();
             // A removed stack has no line for a comment.
             let problems =
-                findings.map(|it| Problem::of(ShownConcern { accepted_by: None, ..it }, None));
+                findings.map(|it| Problem::of(ReportedFinding { accepted_by: None, ..it }, None));
             let edits = edits.iter().filter(|it| it.file == report.label);
             let mut content = Content {
                 label: report.label.clone(),

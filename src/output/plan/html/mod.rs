@@ -13,7 +13,7 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
-use crate::output::concern::{Broken, ShownConcern, verdict_word};
+use crate::output::concern::{Broken, ReportedFinding, verdict_word};
 use crate::output::finding::FindingBlock;
 use crate::output::not_checked;
 use crate::output::plan::html::map::Map;
@@ -118,7 +118,7 @@ pub(in crate::output) fn write_pages(
     for (name, page) in pages {
         gaps.push(format!("<div class=\"gaps\">{}</div>", page.gaps));
         if !is_one {
-            text.push(format!("The swarm of {name}:\n"));
+            text.push(format!("For the swarm that runs {name}:\n"));
         }
         text.push(page.text.clone());
     }
@@ -189,8 +189,8 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
 }
 
 /// Returns a finding for the page's script, with the names of the `stacks` that have it.
-fn finding(concern: &ShownConcern, extras: Option<PlanExtras>) -> Value {
-    let is_same = |other: &ShownConcern| {
+fn finding(concern: &ReportedFinding, extras: Option<PlanExtras>) -> Value {
+    let is_same = |other: &ReportedFinding| {
         (other.line, other.column, other.rule, &other.path)
             == (concern.line, concern.column, concern.rule, &concern.path)
     };

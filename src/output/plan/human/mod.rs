@@ -159,7 +159,7 @@ fn footer(
     let unshown = PlanSection::ALL.into_iter().filter(|section| !view.shows(*section));
     let unshown: Vec<&str> = unshown.map(PlanSection::word).collect();
     if is_last && !unshown.is_empty() {
-        lines.push(format!("More details: --show {}", unshown.join(",")));
+        lines.push(format!("For more details, add --show {}", unshown.join(",")));
     }
 
     if !lines.is_empty() {

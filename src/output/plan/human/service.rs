@@ -129,7 +129,10 @@ fn write_rest(shown: usize, all: usize, page: &mut Page) -> io::Result<()> {
         }
         rest => page.line(
             0,
-            &format!("and {} without a problem (use --show all)", count(rest, "more service")),
+            &format!(
+                "and {} without a problem (use --show all to list them)",
+                count(rest, "more service")
+            ),
         ),
     }
 }

@@ -16,7 +16,8 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::Connections;
-use crate::output::concern::{ShownConcern, verdict_word};
+use crate::output::concern::verdict_word;
+use crate::output::concern_json::ShownConcern;
 use crate::output::plan::json::failure::Failure;
 use crate::output::plan::json::limits::{Addresses, Capacity, Quorum};
 use crate::output::plan::json::node::Node;
@@ -49,7 +50,7 @@ struct Document<'a> {
     not_checked: Option<&'a NotChecked>,
     /// The findings of `check` that affect the verdict.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    findings: &'a [ShownConcern],
+    findings: Vec<ShownConcern>,
     #[serde(flatten)]
     connections: &'a Connections,
     /// The steps of a safe order for the update, each with the names of its services. Swarm itself updates all
@@ -205,7 +206,7 @@ pub(super) fn write(
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
         labels: extras.map(|it| it.telling_labels(plan)).unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),
-        findings: extras.map(|it| it.concerns).unwrap_or_default(),
+        findings: extras.iter().flat_map(|it| it.concerns).map(ShownConcern::from).collect(),
     };
 
     write_json(out, &document)?;

@@ -9,7 +9,7 @@ use crate::output::plan::PlanExtras;
 use crate::output::plan::words::FlexibleCell;
 
 /// Describes the requests that fail during an update, or else its fewest tasks: `no downtime`,
-/// `3 of 4 running` or `down for 12s`.
+/// `3 of 4 stay up` or `down for 12s`.
 pub(in crate::output::plan) fn availability(
     plan: &Plan,
     extras: Option<PlanExtras>,
@@ -28,14 +28,17 @@ pub(in crate::output::plan) fn availability(
         before = before.min(service.wanted());
     }
     if update.course.min_running < before {
-        return FlexibleCell::new(format!("{} of {before} running", update.course.min_running));
+        let fewest = update.course.min_running;
+        let verb = if fewest == 1 { "stays" } else { "stay" };
+        return FlexibleCell::new(format!("{fewest} of {before} {verb} up"));
     }
 
     let cell = FlexibleCell::new(entrances.no_downtime(service.spec)).or_short("no downtime");
     match entrance.has_health_check {
         Some(true) => cell,
-        Some(false) => cell
-            .with_footnote("Only if a new task is ready at once, because it has no health check."),
+        Some(false) => cell.with_footnote(
+            "Only if it starts instantly. Without a health check, Swarm does not wait.",
+        ),
         None => cell.with_footnote("Only if the image has a health check."),
     }
 }
@@ -66,7 +69,7 @@ fn downtime_cell(
         }
         (_, Way::Traefik { .. }) if outage.all > 0 => cell
             .or_short(down)
-            .with_footnote("At most. This includes the time until Traefik notices the new task."),
+            .with_footnote("The downtime can be shorter. It ends when Traefik finds the new task."),
         _ if outage.all > 0 => cell.or_short(down),
         _ => cell,
     }

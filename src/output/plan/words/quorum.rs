@@ -40,13 +40,13 @@ pub(in crate::output::plan) fn about_nodes(
     if let Some(assumption) = assumed_nodes(extras) {
         let Some(extras) = extras.filter(|it| !it.is_followed) else { return Some(assumption) };
         let advice = match (extras.draft_inventory, extras.inventory) {
-            (Some(path), _) => format!("Use --live, or correct or confirm the nodes in {path}"),
-            (None, Some(path)) => format!("Use --live, or list your nodes in {path}"),
-            (None, None) => {
-                "Use --live, or describe yours in nodes.yml (see `swarm-plan init`)".to_owned()
-            }
+            (Some(path), _) => format!("correct or confirm those in {path}"),
+            (None, Some(path)) => format!("list them in {path}"),
+            (None, None) => "list them in nodes.yml (`swarm-plan init` creates it)".to_owned(),
         };
-        Some(format!("{assumption} {advice}."))
+        Some(format!(
+            "{assumption} Use --live to read your real nodes from the swarm, or {advice}."
+        ))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
         Some(format!("{} is the only node. If it fails, every service will be down.", plan.node(0)))
     } else if plan.quorum.is_kept()

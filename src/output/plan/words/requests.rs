@@ -64,7 +64,7 @@ impl Entrances {
                 return Some(Downtime::OnEachNode(format!("for {lasts}")));
             }
             _ if is_only_unready => "until the new task is ready".to_owned(),
-            Way::Traefik { .. } => format!("for up to {lasts} until Traefik reroutes"),
+            Way::Traefik { .. } => format!("for up to {lasts} while Traefik switches tasks"),
             _ => format!("for {lasts}"),
         };
 
@@ -84,7 +84,7 @@ impl Entrances {
             Way::HostPort if starts_first => Some(Downtime::PortMoves),
             Way::HostPort => Some(Downtime::OnEachNode("for a while".to_owned())),
             _ if entrance.lag().is_some() => {
-                Some(Downtime::Partial("until Traefik reroutes".to_owned()))
+                Some(Downtime::Partial("while Traefik switches tasks".to_owned()))
             }
             _ => None,
         }
@@ -102,8 +102,8 @@ impl Entrances {
     pub(in crate::output) fn no_downtime(&self, spec: &ServiceSpec) -> &'static str {
         match self.of(spec).has_health_check {
             Some(true) => "no downtime",
-            Some(false) => "no downtime if ready at once",
-            None => "no downtime if it has a health check",
+            Some(false) => "no downtime if it starts instantly",
+            None => "no downtime if the image has a health check",
         }
     }
 

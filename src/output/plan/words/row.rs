@@ -189,14 +189,15 @@ fn nodes_of(service: &Service) -> impl Iterator<Item = u32> {
     running.filter_map(|it| it.node)
 }
 
-/// Counts the tasks on each node, such as `w1 ×2`.
+/// Counts the tasks on each node, such as `w1 ×2`. A node that has all tasks needs no count.
 fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
     let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
     for node in nodes {
         *counts.entry(node).or_default() += 1;
     }
+    let is_one_node = counts.len() == 1;
     let place = |(node, count): (u32, usize)| match count {
-        1 => plan.node(node).to_owned(),
+        _ if count == 1 || is_one_node => plan.node(node).to_owned(),
         // The no-break space keeps the count on the same line as the name.
         more => format!("{}\u{a0}×{more}", plan.node(node)),
     };

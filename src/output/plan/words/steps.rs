@@ -52,9 +52,11 @@ pub(in crate::output) fn order_sentence(
 ) -> Option<String> {
     let steps = dependencies.without_independent(steps);
     let prefix = format!("{stack}_");
+    // Next to the services of other stacks, a name without its stack would be ambiguous.
+    let is_one_stack = steps.iter().flatten().all(|it| it.starts_with(&prefix));
+    let start = if is_one_stack { prefix.len() } else { 0 };
     let describe = |names: &Vec<&str>| {
-        let keys: Vec<&str> =
-            names.iter().map(|it| it.strip_prefix(&prefix).unwrap_or(it)).collect();
+        let keys: Vec<&str> = names.iter().map(|it| &it[start..]).collect();
         shortened(&keys, MAX_NAMES, "and")
     };
 
@@ -62,16 +64,28 @@ pub(in crate::output) fn order_sentence(
     if steps.len() > MAX_STEPS {
         shown.push("the rest (use --format json)".to_owned());
     }
-    let order = match &shown[..] {
-        [] | [_] => return None,
-        [first, second] => format!("{first} before {second}"),
-        _ => shown.join(", then "),
-    };
 
-    let advice = match steps.iter().flatten().count() {
-        _ if known_to_change => "To be safe, deploy",
-        2 => "If you change both, deploy",
-        _ => "If you change several, deploy them separately:",
+    let is_pair = steps.iter().flatten().count() == 2;
+    let advice = match &shown[..] {
+        [] | [_] => return None,
+        [first, second] if is_pair && known_to_change => {
+            format!("To be safe, deploy {first} before {second}")
+        }
+        [first, second] if is_pair => {
+            format!("If you change both {first} and {second}, deploy {first} first")
+        }
+        _ => {
+            let lead = if known_to_change { "To be safe" } else { "If you change several" };
+            let numbered: Vec<_> = shown
+                .iter()
+                .zip(1..)
+                .map(|(names, number)| format!("({number}) {names}"))
+                .collect();
+            format!(
+                "{lead}, split the changes into separate deploys, in this order: {}",
+                numbered.join("; ")
+            )
+        }
     };
-    Some(format!("Swarm updates services in parallel. {advice} {order}."))
+    Some(format!("Swarm updates services in parallel, even if one depends on another. {advice}."))
 }

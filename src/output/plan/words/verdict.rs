@@ -1,11 +1,12 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::outcome;
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::ShownConcern;
+use crate::output::ReportedFinding;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::address::dead_address_clause;
 use crate::output::plan::words::capitalized;
@@ -203,7 +204,7 @@ fn headline(
 }
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
-fn might_stop_tasks(finding: &ShownConcern) -> bool {
+fn might_stop_tasks(finding: &ReportedFinding) -> bool {
     finding.stops != Stops::Nothing || rules::traits(finding.rule).loses_variable
 }
 
@@ -252,11 +253,14 @@ fn diff_command(swarm: &SwarmSelection) -> Command {
 pub(in crate::output::plan) fn one_possibility(plan: &Plan) -> Option<String> {
     let varies = plan.services.iter().any(|it| it.key.is_some() && it.varies);
     let text = if varies {
-        "Times are estimates, and Swarm might place tasks differently."
+        "Times are estimates, and Swarm might place tasks differently.".to_owned()
     } else {
-        "Times are estimates. If containers take 20s to start, use --assume start=20s."
+        format!(
+            "Times assume that containers start in {}. Change it with --assume start=TIME.",
+            time(plan.assumptions.start)
+        )
     };
-    (!plan.updates.is_empty()).then(|| text.to_owned())
+    (!plan.updates.is_empty()).then_some(text)
 }
 
 /// Names the simulations that were skipped because the swarm is large.

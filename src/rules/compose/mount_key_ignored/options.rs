@@ -29,6 +29,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let finding = found
         .draft()
         .milder_if(is_harmless, Severity::Info)
+        .of_typo_if(patch.is_some())
         .report(problem, format!("Docker ignores the mount option {}", code(option)));
     finding.help(help).fix(Patch::risky(patch, change_to(meant)));
 }

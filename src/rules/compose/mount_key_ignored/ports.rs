@@ -37,6 +37,8 @@ fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, found: &mut Fi
         code(&word.value)
     );
     found
+        .draft()
+        .of_typo_if(patch.is_some())
         .report(word, message)
         .help(format!("use one of {}", listed(known.iter().copied())))
         .fix(Patch::risky(patch, change_to(meant)))

@@ -28,6 +28,7 @@ pub(super) struct Facts {
     pub(super) losses: Vec<String>,
     pub(super) doubt: ChangeDoubt,
     pub(super) caveat: Option<String>,
+    pub(super) is_typo: bool,
 }
 
 /// A finding that is not reported yet.
@@ -127,6 +128,12 @@ impl<'f> Draft<'f, '_> {
     /// Adds a note that limits what the finding claims. Compact reports keep it.
     pub(crate) fn with_caveat(mut self, caveat: Option<String>) -> Self {
         self.facts.caveat = caveat;
+        self
+    }
+
+    /// If `condition` holds, says that the fix corrects a misspelled word, which no step of a deploy would do.
+    pub(crate) fn of_typo_if(mut self, condition: bool) -> Self {
+        self.facts.is_typo = condition;
         self
     }
 

@@ -14,6 +14,7 @@ pub use group::{Group, Preset};
 pub use subject::Subjects;
 pub(crate) use traits::{Harm, Stops, Traits};
 
+use std::fmt::Display;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
@@ -34,7 +35,7 @@ use crate::models::subject::step;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::Collected;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot, docker_note};
 use crate::rules::framework::edit::Site;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{Found, MOST};
@@ -149,7 +150,7 @@ pub struct Findings<'a> {
     is_full: bool,
     /// The unknown values that the rule cannot report.
     unknown: Option<&'a UnknownValues>,
-    /// The last finding about such a value, which nobody reads.
+    /// The latest finding, if it was about such a value. Nobody reads it.
     discarded: Option<Diagnostic>,
     /// The stack and its table of calls, which the first rule that needs it fills.
     calls: Option<(&'a Stack, &'a OnceLock<Calls>)>,
@@ -177,6 +178,21 @@ impl Sink<'_> {
         match self {
             Self::Collected(it) => it.settle(from),
             Self::Found(it) => it.settle(from),
+        }
+    }
+
+    fn quote_docker(&mut self, error: impl Display) {
+        match self {
+            Self::Collected(it) => {
+                if let Some(latest) = it.listed.last_mut() {
+                    latest.quote_docker(error);
+                }
+            }
+            Self::Found(it) => {
+                if let Some(latest) = it.listed_mut().last_mut() {
+                    latest.note(docker_note(error));
+                }
+            }
         }
     }
 
@@ -330,6 +346,13 @@ impl<'a> Findings<'a> {
         self.draft().report_known_part(at, message)
     }
 
+    /// Adds Docker's error to the finding that was just reported. Compact reports keep this note.
+    pub(crate) fn quote_docker(&mut self, error: impl Display) {
+        if self.discarded.is_none() {
+            self.out.quote_docker(error);
+        }
+    }
+
     /// Records a finding with its `facts`, and with those of the service or problem that is being checked.
     fn add(&mut self, at: Spot, message: Sentence, facts: Facts) -> &mut Diagnostic {
         // Limiting the findings sorts them, so it waits until there are twice as many as are listed.
@@ -352,6 +375,7 @@ impl<'a> Findings<'a> {
         finding.shared_cause = facts.shared_cause;
         finding.losses = facts.losses;
         finding.doubt = facts.doubt;
+        finding.is_typo = facts.is_typo;
         finding.named_services = self.services_named_in(finding.message());
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
@@ -366,6 +390,7 @@ impl<'a> Findings<'a> {
             add_docker_notes(problem, &mut finding);
         }
 
+        self.discarded = None;
         let diagnostic = self.out.push(finding);
         if let Some(via) = at.via {
             diagnostic.related(via, "used here");

@@ -6,10 +6,10 @@ use swarm_plan_core::stack::problem::{Problem, Step};
 use swarm_plan_core::stack::refused::Refused;
 use swarm_plan_core::value::release::Release;
 
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 
 /// Adds the effect of a problem on the deploy, and Docker's error. Does nothing if Docker accepts it.
-pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Diagnostic) {
+pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
     let Some(refusal) = &problem.refusal else { return };
     // The note names the release only if it is not the newest.
     let release = refusal.release;
@@ -31,7 +31,7 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Diagnostic) {
         Step::Manager => format!("{deploy} will fail, and might leave the stack partly updated."),
     });
     if let Some(error) = error(problem) {
-        finding.docker_error(error);
+        finding.quote_docker(error);
     }
 }
 

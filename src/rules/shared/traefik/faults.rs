@@ -65,6 +65,7 @@ impl Fault {
             .draft()
             .about(self.subject.clone().or_else(of_file))
             .of_route_faults(self.id_with_repeats(all))
+            .of_typo_if(meant.is_some())
             .stopping(stops)
             .milder_if(matches!(self.effect, Effect::Other(_)), Severity::Warning)
             .assuming_if(self.certainty == Certainty::Likely, Assumption::Likely)

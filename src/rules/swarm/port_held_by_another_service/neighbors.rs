@@ -158,7 +158,7 @@ fn report_refused(
     finding.help("publish a different port in the stack that does not run yet");
 
     let how = if user.port.is_host { "a host-published port" } else { "an ingress port" };
-    finding.docker_error(format!(
+    found.quote_docker(format!(
         "port '{number}' is already in use by service '{name}' (ID) as {how}"
     ));
 }
@@ -201,6 +201,6 @@ fn report_pending(
     finding.service = Some(service.name.value.clone());
     finding
         .note("Some tasks will stay pending.")
-        .docker_error("host-mode port already in use")
         .help("publish a different port in one of the stacks\nor run them on different nodes");
+    found.quote_docker("host-mode port already in use");
 }

@@ -40,7 +40,7 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
             if change.may_fail() {
                 finding.note("The deploy might fail, depending on the order of the updates.");
             }
-            finding.docker_error(error);
+            found.quote_docker(error);
         }
     }
 }

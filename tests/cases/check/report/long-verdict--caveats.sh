@@ -11,4 +11,4 @@ volumes: {data: {}}
 END
 commit
 run check; says 'value of .POSTGRES_PASSWORD'; says 'images use --images'; says 'assumed one node'
-out=$(grep 'no problems' <<< "$out"); lacks 'POSTGRES_PASSWORD|assumed|images'
+out=$(grep 'no errors or warnings' <<< "$out"); lacks 'POSTGRES_PASSWORD|assumed|images'

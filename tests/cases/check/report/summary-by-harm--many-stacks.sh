@@ -6,4 +6,4 @@ for it in a b c d e; do
 done
 echo '    restrat: always' >> e.yml
 run check; exits 1; lacks k7Vq9
-says 'STOPS THE DEPLOY error: unknown key `restrat`.* e\.yml:5:5 unknown-key .* SECURITY error: `SMTP_PASSWORD`.* a\.yml:4:34, b\.yml:4:34, c\.yml:4:34, d\.yml:4:34, e\.yml:4:34 '
+says 'STOPS THE DEPLOY error: unknown key `restrat`.* e\.yml:5:5 rule: unknown-key .* SECURITY error: `SMTP_PASSWORD`.* a\.yml:4:34, b\.yml:4:34, c\.yml:4:34, d\.yml:4:34, e\.yml:4:34 '

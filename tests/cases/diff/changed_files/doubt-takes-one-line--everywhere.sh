@@ -12,7 +12,7 @@ END
 echo '{"web": "1.4"}' > releases.json
 commit
 echo '{"web": "2.0"}' > releases.json
-run check --new --fail-on warning; exits 0; says '^\? shop: .releases.json. has changed, but was not checked $'
+run check --new --fail-on warning; exits 0; says '^\? shop: .releases.json. has changed, but was not checked: swarm-plan cannot tell how the deploy uses it $'
 run check --new --format github; lacks '::'
 run diff HEAD --fail-on warning; exits 0; says '^\? shop: .releases'; lacks help
 run diff HEAD --format markdown; says '^### ❔ shop'

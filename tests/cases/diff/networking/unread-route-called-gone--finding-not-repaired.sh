@@ -10,14 +10,14 @@ END
 commit
 only_error traefik-reference-unknown
 is_unknown() {
-    hook; exits 0; lacks 'problems? fixed'
+    hook; exits 0; lacks 'change fixes'
     run diff HEAD --new; lacks 'no longer be reachable|lose'
     git checkout -q .
 }
 printf '{{ if env "MORE" }}\n{{ end }}\n' >> routes/printer.yml; is_unknown
 sed -i 's|\./routes|/srv/proxy|' edge.yml; is_unknown
 echo ' log: {}' >> traefik.yml
-hook; exits 1; lacks 'problems? fixed'
+hook; exits 1; lacks 'change fixes'
 git checkout -q .
 sed -i /scanner/d routes/printer.yml
-hook; says '1 problem fixed'
+hook; says 'fixes 1 problem'

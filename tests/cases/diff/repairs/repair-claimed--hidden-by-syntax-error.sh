@@ -4,6 +4,6 @@ printf 'services:\n  web:\n    image: portainer/portainer:1.24.2\n' > stack.yml
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 printf 'services:\n  web:\n    image: "portainer/portainer:1.24.2\n' > stack.yml
-hook stack.yml; exits 1; lacks 'problems? fixed'
+hook stack.yml; exits 1; lacks 'change fixes'
 printf 'services:\n  web:\n    image: example/web:1.0\n' > stack.yml
-hook stack.yml; exits 0; says '1 problem fixed'
+hook stack.yml; exits 0; says 'fixes 1 problem'

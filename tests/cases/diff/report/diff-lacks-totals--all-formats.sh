@@ -14,7 +14,7 @@ run diff main; says 'web will restart'; lacks 'Services:'
 sed -i 's/replicas: 2/replicas: 4/; s/mailer/cache/g' stack.yml
 for format in human markdown html; do
     run diff main --format "$format"
-    says 'Services: 1 to create, 1 to restart, 1 to update in place, 0 to remove, 1 orphaned\. Found 1 warning\.'
+    says 'Services: 1 to create, 1 to restart, 1 to update without a restart, 1 orphaned\. Found 1 warning\.'
     lacks '! orphaned'
 done
 

@@ -1,4 +1,4 @@
-# The edit that restarts comes first, labels share their start, and Docker's own defaults are no edits.
+# The edit that restarts comes first, labels share one heading, and Docker's own defaults are no edits.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -20,7 +20,7 @@ services:
         - traefik.http.routers.shop.tls.certresolver=acme
 END
 run diff HEAD
-says 'restart .* image example/web:1 → 2 .* deploy.labels that start with traefik.http.routers.shop: '
-once traefik.http.routers.shop
-says '\.entrypoints added: https'; says '\.priority added: 7'; says '\.tls.certresolver added: acme'
+says 'restart .* image example/web:1 → 2 .* deploy.labels: .*traefik.http.routers.shop'
+once deploy.labels
+says 'traefik.http.routers.shop\.entrypoints added: https'; says 'traefik.http.routers.shop\.priority added: 7'; says 'traefik.http.routers.shop\.tls.certresolver added: acme'
 says 'delay added: 10s'; lacks 'failure_action|max_failure_ratio'

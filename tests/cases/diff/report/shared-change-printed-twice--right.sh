@@ -11,5 +11,5 @@ END
 commit
 sed -i 's/1.4/1.5/' blog.yml wiki.yml; sed -i 's/old/new/' prod.yml staging.yml
 run diff --git HEAD --show all; exits 0; lacks '\) and '
-for name in prod staging; do says "restart ${name}_web 1 task, with downtime $name old → new $name.yml:3"; done
+for name in prod staging; do says "restart ${name}_web 1 task, with downtime env $name old → new $name.yml:3"; done
 says 'restart blog_web, wiki_web 1 task, with downtime image example/web:1.4 → 1.5 blog.yml:3 and 1 more'

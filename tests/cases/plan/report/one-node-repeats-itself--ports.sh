@@ -9,7 +9,7 @@ for format in human markdown; do
 done
 
 echo 'services: {web: {image: "example/web:1.0", deploy: {replicas: 2}}}' | put stack.yml
-run ports; exits 0; says '✓ shop: no port is published'; lacks 'must be open'
+run ports; exits 0; says '✓ shop: no port is published'; lacks 'must be open|allows the ports'
 echo 'services: {web: {image: "example/web:1.0", ports: ["${PORT}:80"], deploy: {replicas: 2}}}' | put stack.yml
 run ports; says '! shop: no published port is known'
 

@@ -17,8 +17,8 @@ services:
         traefik.http.services.web.loadbalancer.server.port: "8080"
 networks: {public: {}, inner: {}}
 END
-run plan; says shop_web; lacks 'until Traefik reroutes'
+run plan; says shop_web; lacks 'while Traefik switches tasks'
 sed -i 's/\[inner\]/[public]/' stack.yml
-run plan; says 'until Traefik reroutes'
+run plan; says 'while Traefik switches tasks'
 sed -i /server.port/d stack.yml
-run plan; says shop_web; lacks 'until Traefik reroutes'
+run plan; says shop_web; lacks 'while Traefik switches tasks'

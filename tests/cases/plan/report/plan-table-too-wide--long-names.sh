@@ -16,7 +16,7 @@ printf 'nodes:\n' | put nodes.yml
 printf '  swarm-0%s: {role: manager}\n' 1 2 3 >> nodes.yml
 COLUMNS=80 run plan -c stack.yml -n nodes.yml monitoring; exits 0
 says 'SERVICE TASKS NODES DURING AN UPDATE IF ONE NODE FAILS'
-says 'monitoring_node-exporter 3/3 all 3 2 of 3 running'
+says 'monitoring_node-exporter 3/3 all 3 2 of 3 stay up'
 says 'monitoring_prometheus 1/1 swarm-01 down for 12s stays down'
 says 'monitoring_dashboard 2/2 2 nodes no downtime \[1\]'
 says '\[1\] Only if the image has a health check'

@@ -44,14 +44,14 @@ put("site.conf", "server { location / { proxy_pass http://tasks.api; } }\n")
 put("traefik.yml", "providers: {swarm: {exposedByDefault: false}}\n")
 slow = plan({"one": (13, 13), "two": (13, 26), "virtual": (0, 0), "mesh": (15, 15),
              "host": (15, 30), "api": (None, None)})
-slow.says("no downtime if it has a health check").says("down for 15s on each node").says("down until shop_front restarts")
+slow.says("no downtime if the image has a health check").says("down for 15s on each node").says("down until shop_front restarts")
 DIFF = "diff -n nodes.yml -s shop stack.yml new.yml"
 for report in (slow, run(DIFF + " --show all")):
-    report.says("down for up to 13s until Traefik reroutes")
+    report.says("down for up to 13s while Traefik switches tasks")
     report.expect(report.stdout.count("refreshSeconds: 1") == 1, "does not give the remedy once")
 for report in (run(DIFF), run(DIFF + " --format markdown")):
-    report.says("down for up to 13s until Traefik reroutes").lacks("refreshSeconds")
+    report.says("down for up to 13s while Traefik switches tasks").lacks("refreshSeconds")
 
 put("traefik.yml", "providers: {swarm: {exposedByDefault: false, refreshSeconds: 1}}\n")
 for report in (plan({"one": (0, 0), "two": (0, 0)}), run(DIFF + " --show all"), run(DIFF + " --format html")):
-    report.lacks("until Traefik reroutes|refreshSeconds")
+    report.lacks("while Traefik switches tasks|refreshSeconds")

@@ -4,7 +4,7 @@ for it in ledger wiki; do printf 'services:\n  web:\n    image: example/web:1.4\
 printf 'services:\n  web:\n    image: example/web:1.4\n' | tee gate.yml > live.yml.in
 echo 'docker stack deploy --prune -c gate.yml edge' > deploy.sh
 commit
-run check; exits 1; says 'No `docker stack deploy` command was found for `ledger` and `wiki`.*inferred from.*run `swarm-plan init`'; says 'live\.yml\.in'
+run check; exits 1; says 'stack names `ledger` and `wiki` were inferred from.*no deploy script.*run `swarm-plan init`'; says 'live\.yml\.in'
 says 'placeholders.*rewritten-by'; lacks 'rewritten-by.*rewritten-by'; says '\.gitignore'
 
 run init; exits 0

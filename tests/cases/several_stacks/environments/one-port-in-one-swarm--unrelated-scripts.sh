@@ -4,4 +4,4 @@ printf 'services:\n  web:\n    image: nginx:1.27\n    ports: ["80:80"]\n' | put 
 printf 'services:\n  site:\n    image: caddy:2.8\n    ports: ["80:80"]\n' | put b.yml
 put a.sh <<< 'docker stack deploy -c a.yml a'
 put b.sh <<< 'docker stack deploy -c b.yml b'
-run plan; exits 0; says 'swarm of a'; says 'swarm of b'; lacks '2 stacks'
+run plan; exits 0; says 'swarm that runs a'; says 'swarm that runs b'; lacks '2 stacks'

@@ -1,0 +1,50 @@
+//! A finding in the JSON of `diff` and `plan`.
+
+use serde::{Serialize, Serializer};
+
+use crate::output::ReportedFinding;
+use crate::rules::framework::diagnostic::Severity;
+
+/// A finding that affects the verdict on a deploy.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct ShownConcern {
+    rule: &'static str,
+    #[serde(serialize_with = "severity")]
+    #[cfg_attr(test, schemars(with = "String", extend("enum" = ["error", "warning"])))]
+    severity: Severity,
+    message: String,
+    /// The name of the service in the stack file.
+    service: Option<String>,
+    help: Option<String>,
+    path: String,
+    /// Starts at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
+    line: usize,
+    /// Starts at 1, in characters.
+    #[cfg_attr(test, schemars(range(min = 1)))]
+    column: usize,
+    /// Whether the deploy is refused, or its tasks do not run, because of it.
+    breaks: bool,
+}
+
+impl From<&ReportedFinding> for ShownConcern {
+    fn from(finding: &ReportedFinding) -> Self {
+        Self {
+            rule: finding.rule,
+            severity: finding.severity,
+            message: finding.message.clone(),
+            service: finding.service.clone(),
+            help: finding.help.clone(),
+            path: finding.path.clone(),
+            line: finding.line,
+            column: finding.column,
+            breaks: finding.breaks,
+        }
+    }
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "Serde passes a reference")]
+fn severity<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(severity.word())
+}
