@@ -330,7 +330,7 @@ fn resolve_deploys<'f>(
     let lost = is_lost.into_keys().map(|(path, line)| GivenUp {
         path: path.clone(),
         line: Some(line),
-        reason: "the file that it deploys was not found",
+        reason: "this line deploys a stack file that was not found",
     });
     let mut given_up: Vec<_> = lost.chain(facts.given_up.iter().cloned()).collect();
 

@@ -81,12 +81,9 @@ pub struct Diagnostic {
 /// The label for another location that has the same problem with the same cause.
 pub const ALSO_HERE: &str = "also here";
 
-/// The label of a note that quotes Docker. The released [`Diagnostic`] has no separate field for it.
-pub(super) const DOCKER_ERROR: &str = "Docker's error: ";
-
 /// Returns the note that quotes an error of Docker.
 pub(crate) fn docker_note(error: impl fmt::Display) -> String {
-    format!("{DOCKER_ERROR}{error}")
+    format!("Docker's error: {error}")
 }
 
 /// Splits help into its actions. A line break inside a code span is part of a value from the user's files.
@@ -235,11 +232,6 @@ impl Diagnostic {
     pub fn help(&mut self, text: impl Into<String>) -> &mut Self {
         self.help = Some(text.into());
         self
-    }
-
-    /// Adds a note that quotes Docker's error. Compact reports keep this note.
-    pub(crate) fn docker_error(&mut self, error: impl fmt::Display) -> &mut Self {
-        self.note(docker_note(error))
     }
 
     /// Adds a note.

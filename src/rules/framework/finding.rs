@@ -10,7 +10,7 @@ use crate::models::subject::Subject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::copies::{Copies, InFile};
-use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic, Severity, docker_note};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity, docker_note};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
@@ -163,8 +163,6 @@ impl Finding {
     pub(crate) fn note_role(&self, index: usize) -> NoteRole {
         match self.notes.get(index) {
             Some(note) if self.docker_notes.contains(note) => NoteRole::DockerError,
-            // `Diagnostic::docker_error` cannot record the role.
-            Some(note) if note.starts_with(DOCKER_ERROR) => NoteRole::DockerError,
             Some(note) if self.pinned_notes.contains(note) => NoteRole::Essential,
             _ => NoteRole::Background,
         }

@@ -100,8 +100,8 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                         code(key)
                     ),
                 )
-                .docker_error(message)
                 .help("reserve less, or add a node");
+            found.quote_docker(message);
         }
     }
 }

@@ -103,13 +103,13 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             let finding = found.report(service.name.place, message);
             finding.service = Some(service.name.value.clone());
             finding.note(format!("The setting `survive` contains {}.", code(policy)));
-            if let Some(message) = moved.outcome.message() {
-                finding.docker_error(message);
-            }
             finding.help(format!(
                 "let the task run on another node\nor remove {} from `survive`",
                 code(policy)
             ));
+            if let Some(message) = moved.outcome.message() {
+                found.quote_docker(message);
+            }
         }
     }
 }

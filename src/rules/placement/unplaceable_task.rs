@@ -144,7 +144,8 @@ fn report(
 
     let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let sentence = sentence.unwrap_or_else(|| "no suitable node".into());
-    finding.docker_error(sentence).help(blame.help);
+    finding.help(blame.help);
+    found.quote_docker(sentence);
 }
 
 /// Says how many tasks of a service are pending.

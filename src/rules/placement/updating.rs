@@ -97,7 +97,7 @@ fn report(
          and will not roll back.",
     );
     if !end.sentence().is_empty() {
-        finding.docker_error(end.sentence());
+        found.quote_docker(end.sentence());
     }
 }
 
