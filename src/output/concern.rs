@@ -5,7 +5,6 @@ use std::ops::Deref;
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 
 use crate::analysis::outcome;
-use crate::deploy::review::has_check;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
 use crate::output::signs::Sign;
 use crate::output::{Mark, fingerprint};
@@ -74,8 +73,9 @@ impl ReportedFinding {
     /// Whether it is about placing tasks, which a plan explains in more detail.
     pub(super) fn is_of_placement(&self) -> bool {
         rules::traits(self.rule).is_in_plan
-            || has_check(self, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
-                && !has_check(self, |it| matches!(it, Check::Change(_)))
+            || rules::has_check(self.rule, |it| {
+                matches!(it, Check::Cluster(_) | Check::Placement(_))
+            }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_)))
     }
 
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,

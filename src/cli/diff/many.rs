@@ -201,7 +201,7 @@ impl Comparer<'_> {
     /// Returns the entry of a stack that Docker refuses.
     fn refused(&mut self, refusal: Option<Refusal>, about: About, is_excused: bool) -> StackChange {
         let mut findings = refusal.iter().flat_map(|it| &it.findings);
-        let adds_too_much = findings.any(|it| it.is_new && self.args.fails_on(it.severity));
+        let adds_too_much = findings.any(|it| it.is_new() && self.args.fails_on(it.severity));
         let is_excused = is_excused && !adds_too_much;
         self.clean &= is_excused;
 

@@ -261,7 +261,7 @@ impl<'a> Document<'a> {
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
         let concerns =
             reviewed.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
-        let (new, earlier): (Vec<_>, Vec<_>) = concerns.partition(|it| it.is_new);
+        let (new, earlier): (Vec<_>, Vec<_>) = concerns.partition(|it| it.is_new());
         let [findings, earlier_findings] =
             [new, earlier].map(|it| it.iter().map(ShownConcern::from).collect());
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));

@@ -49,6 +49,10 @@ impl Headline {
             remarks.push("The deploy will also fail because of an existing error.".to_owned());
         }
 
+        log::debug!(
+            "the first line reports {}, the most serious new finding",
+            worst.block.rule.unwrap_or("a failure without a rule")
+        );
         let sign = if has_old_failure { Sign::Fails } else { worst.sign };
         Self { sign, label: worst.label(), text: worst.title(), has_first_problem: true, remarks }
     }
@@ -60,6 +64,12 @@ impl Headline {
             stacks.iter().copied().partition(|it| it.is_blocked());
         let existing: Vec<_> = problems.iter().filter(|it| !it.is_new()).collect();
         let doubt = problems.first().filter(|it| it.sign == Sign::Unknown);
+
+        log::debug!(
+            "the first line summarizes the change, because it adds no error or warning; it {} an unknown effect, and has {}",
+            if doubt.is_some() { "has" } else { "does not have" },
+            count(existing.len(), "existing problem")
+        );
 
         let mut clauses = summary::clauses(&deployable);
         if let Some(doubt) = doubt {

@@ -67,7 +67,7 @@ impl Content {
         };
 
         // In flow style, an existing finding about another key can be on the same line.
-        let index = position(&|it| it.is_new && is_at_edit(it))
+        let index = position(&|it| it.is_new() && is_at_edit(it))
             .or_else(|| position(&is_at_edit))
             .or_else(|| position(&is_in_service))
             .or_else(|| self.problems.iter().position(|it| it.finding.is_none()))?;

@@ -72,7 +72,7 @@ impl Problem {
     fn rank(&self) -> Rank {
         let sign = self.sign;
         match &self.finding {
-            Some(it) => Rank { sign, is_new: it.is_new, severity: it.severity, harm: it.harm() },
+            Some(it) => Rank { sign, is_new: it.is_new(), severity: it.severity, harm: it.harm() },
             None => Rank { sign, is_new: true, severity: Severity::Error, harm: Harm::Refusal },
         }
     }
@@ -91,7 +91,8 @@ impl Problem {
         }
 
         block.pinned_notes.extend_from_slice(&self.notes);
-        if self.finding.iter().any(|it| it.is_new && it.severity == Severity::Error && !it.breaks) {
+        if self.finding.iter().any(|it| it.is_new() && it.severity == Severity::Error && !it.breaks)
+        {
             let note =
                 "This will not stop the deploy, so `diff` fails only with `--fail-on error`.";
             block.notes.push(note.to_owned());

@@ -102,7 +102,7 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
     let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
     let mut concerns = concerns::describe(outcome, sources, to_mask, inputs);
     // After a refused version, each service only seems to start anew.
-    concerns.retain(|it| !is_old_refused || it.is_new || it.breaks);
+    concerns.retain(|it| !is_old_refused || it.is_new() || it.breaks);
 
     let is_swarm = diff.running.is_whole && old.stack.is_none();
     let outage = if options.excuses_outage && is_swarm {
@@ -204,7 +204,8 @@ pub(crate) fn refusal(
     let first = take_first_mistake(&mut findings);
     let service = first.as_ref().and_then(|it| it.service.as_ref());
     // What the service of the mistake lacks can be below a misspelled key.
-    findings.retain(|finding| finding.is_new && !service.is_some_and(|it| is_lack_of(it, finding)));
+    findings
+        .retain(|finding| finding.is_new() && !service.is_some_and(|it| is_lack_of(it, finding)));
 
     Refusal {
         dockers_error: first.is_none().then(|| dockers_error(refused)),
@@ -218,7 +219,7 @@ pub(crate) fn refusal(
 fn take_first_mistake(findings: &mut Vec<ReportedFinding>) -> Option<ReportedFinding> {
     let stopping =
         findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
-    let (at, _) = stopping.min_by_key(|(_, it)| !it.is_new)?;
+    let (at, _) = stopping.min_by_key(|(_, it)| !it.is_new())?;
     Some(findings.remove(at))
 }
 

@@ -137,7 +137,7 @@ impl GateReport {
 
             // A new finding that only `diff` has joins those of `check`.
             let key = index.key_for(concern);
-            if !index.positions.contains_key(&key) && concern.is_new {
+            if !index.positions.contains_key(&key) && concern.is_new() {
                 index.positions.insert(key.clone(), add(concern, checked).into_iter().collect());
             }
 

@@ -303,5 +303,5 @@ fn has_only_old_risks(reviewed: &Reviewed, content: &Content) -> bool {
         && content.event.is_none()
         && content.asides.is_empty()
         && !concerns.is_empty()
-        && concerns.iter().all(|it| !it.is_new)
+        && concerns.iter().all(|it| !it.is_new())
 }
