@@ -13,6 +13,7 @@ use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::change::debug_log;
 use crate::change::reach::{ScriptedReloads, Unknowns};
@@ -328,7 +329,7 @@ impl Inputs {
         let source = mount.source.as_ref()?;
         let path = Path::new(&source.value);
         if !source.place.is_unset() && path.starts_with(root) {
-            return (text(mount.kind.as_ref()) == "bind").then(|| path.to_owned());
+            return mount.has_type(MountType::Bind).then(|| path.to_owned());
         }
 
         let old = old?;

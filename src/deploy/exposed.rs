@@ -5,6 +5,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::{self, Scope};
 use crate::deploy::chosen::JudgedStack;
@@ -65,7 +66,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
                 Field::Unknown(_) => continue,
             };
             exposed.push(ExposedPort {
-                service: format!("{}_{}", judged.member.name, service.name.value),
+                service: Namespace(&judged.member.name).name_of(&service.name.value),
                 transport: match port.transport() {
                     "udp" => Transport::Udp,
                     "sctp" => Transport::Sctp,

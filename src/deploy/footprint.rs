@@ -11,6 +11,7 @@ use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::neighbors::{self, NeighborStack};
 use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::Depth;
 use crate::analysis::swarm::Member;
@@ -46,7 +47,7 @@ impl Created {
         // Docker prefixes the key with the name of the stack, unless the object has a name of its own. An
         // external object always has one, because parsing defaults it to the key.
         let name_in_swarm = |key: &str, own_name: Option<&Text>| match text(own_name) {
-            "" => format!("{stack_name}_{key}"),
+            "" => Namespace(stack_name).name_of(key),
             own_name => own_name.to_owned(),
         };
         let wanted_names = |declared: &[Named<FileObject>]| {

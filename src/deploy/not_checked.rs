@@ -8,6 +8,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
@@ -54,7 +55,7 @@ impl Inputs {
             let services = stack.services.iter().filter(|it| has_placement_needs(it));
             gaps.add(
                 Kind::Placement,
-                services.map(|it| format!("{}_{}", self.name, it.name.value)),
+                services.map(|it| Namespace(&self.name).name_of(&it.name.value)),
             );
         }
 

@@ -6,6 +6,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Written;
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::mount;
 use swarm_plan_core::yaml::{Entry, Key, Node};
 
@@ -181,7 +182,7 @@ impl SymbolCollector<'_> {
     fn mount(&mut self, it: &Node) {
         if let Some(source) = it.get("source") {
             let kind = it.get("type").and_then(Node::as_text);
-            if kind == Some("volume") {
+            if kind.and_then(MountType::parse) == Some(MountType::Volume) {
                 self.value(Kind::Volume, source);
             }
             return;

@@ -60,15 +60,6 @@ pub(crate) fn named(service: &Named<Service>) -> String {
     code(&service.name.value)
 }
 
-/// `deploy.mode`, `replicated` by default. An unknown mode is `unknown`, which equals no mode of Docker.
-pub(crate) fn mode(service: &Service) -> &str {
-    match service.mode() {
-        Field::Known(mode) if !mode.is_empty() => mode,
-        Field::Known(_) | Field::Absent => "replicated",
-        Field::Unknown(_) => "unknown",
-    }
-}
-
 /// Whether the service may have one task on each node.
 pub(crate) fn may_be_global(service: &Service) -> bool {
     service.mode().may_be(|it| ServiceMode::looks_global(it))

@@ -8,6 +8,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::{self, Stack, Step};
 use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::{Contents, Context, Depth, Prepared, Request, prepare};
 use crate::cli::config::Arguments;
@@ -69,7 +70,7 @@ fn may_contain_secrets(text: &str, inputs: &Inputs, sources: &Sources, stack: &S
 
 /// Returns the key of a service, given that key or its name in the swarm.
 fn key<'a>(name: &str, stack: &'a Stack, stack_name: &str) -> Result<&'a str, Error> {
-    let by_full_name = || stack.service(name.strip_prefix(stack_name)?.strip_prefix('_')?);
+    let by_full_name = || stack.service(Namespace(stack_name).key_of(name)?);
     if let Some(service) = stack.service(name).or_else(by_full_name) {
         return Ok(&service.name.value);
     }

@@ -5,6 +5,8 @@ use std::borrow::Cow;
 
 use termcolor::Buffer;
 
+use swarm_plan_core::value::namespace::Namespace;
+
 use crate::analysis::outcome::DeploySign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -243,5 +245,5 @@ fn services(deploy: &StackDeploy, files: &Texts) -> Result<Vec<String>, Error> {
     let workspace = Workspace::disk().with_files(files.clone());
     let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;
     let stack = inputs.load();
-    Ok(stack.services.iter().map(|it| format!("{}_{}", inputs.name, it.name.value)).collect())
+    Ok(stack.services.iter().map(|it| Namespace(&inputs.name).name_of(&it.name.value)).collect())
 }

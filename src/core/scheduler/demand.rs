@@ -4,6 +4,7 @@ use crate::scheduler::preference::Preference;
 use crate::scheduler::volumes::VolumeUse;
 use crate::swarm::spec::{PortConfig, Reservations, ServiceSpec, TaskSpec};
 use crate::value::constraint::{self, Constraint, Operator};
+use crate::value::keyword::MountType;
 use rustc_hash::FxHasher;
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -167,7 +168,7 @@ fn generic(reserved: &Reservations) -> Vec<GenericDemand<'_>> {
 fn volume_drivers(task: &TaskSpec) -> Vec<&str> {
     let mounts = task.container_spec.mounts.iter();
     mounts
-        .filter(|it| it.kind == "volume")
+        .filter(|it| it.has_type(MountType::Volume))
         .filter_map(|it| it.volume_options.as_ref()?.driver_config.as_ref())
         .map(|it| it.name.as_str())
         .filter(|it| !matches!(*it, "" | "local"))
@@ -203,6 +204,6 @@ fn host_port(port: &PortConfig) -> Option<HostPort> {
 
 fn volumes(task: &TaskSpec) -> Vec<VolumeUse<'_>> {
     let mounts = task.container_spec.mounts.iter();
-    let mounts = mounts.filter(|it| it.kind == "cluster");
+    let mounts = mounts.filter(|it| it.has_type(MountType::Cluster));
     mounts.map(|it| VolumeUse { source: &it.source, read_only: it.read_only }).collect()
 }

@@ -215,7 +215,7 @@ fn is_unsettled(run: &mut Run, index: usize) -> bool {
         }
     }
 
-    let has_slots = !matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
+    let has_slots = !spec.mode.is_per_node();
     let mut taken = FxHashSet::default();
     let is_double = |it: &ExistingTask| it.live && !taken.insert(it.slot);
     !work.surplus.is_empty()

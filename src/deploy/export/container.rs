@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use indexmap::IndexSet;
 use swarm_plan_core::secret::Context;
 use swarm_plan_core::swarm::spec::{ContainerSpec, FileTarget, HealthConfig, Mount, Ulimit};
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::mount;
 use swarm_plan_core::yaml::emit::Item;
 
@@ -150,12 +151,12 @@ impl<'w> ServiceWriter<'w, '_> {
     /// Returns an item of `volumes`, in the short syntax if possible. Also declares the named volume that it uses.
     fn mount(&mut self, mount: &Mount) -> Item {
         // The Engine treats a mount without a type as a bind mount.
-        let kind = if mount.kind.is_empty() { "bind" } else { &mount.kind };
-        let is_named_volume = match kind {
+        let kind = if mount.kind.is_empty() { MountType::Bind.as_str() } else { &mount.kind };
+        let is_named_volume = match mount.mount_type() {
             // A volume without a source is anonymous.
-            "volume" => !mount.source.is_empty(),
+            Some(MountType::Volume) => !mount.source.is_empty(),
             // `group:NAME` selects any CSI volume of a group.
-            "cluster" => !mount.source.starts_with("group:"),
+            Some(MountType::Cluster) => !mount.source.starts_with("group:"),
             _ => false,
         };
         // A service refers to a named volume by its key in the top-level `volumes` section.
@@ -178,7 +179,10 @@ impl<'w> ServiceWriter<'w, '_> {
         long.insert("target", literal(&mount.target));
         long.add("read_only", Item::Bool(mount.read_only));
         // Options go under the name of the type, as in `tmpfs: {size: …}`. A named pipe uses those of `bind`.
-        long.add(if kind == "npipe" { "bind" } else { kind }, options.into_item());
+        long.add(
+            if mount.has_type(MountType::NamedPipe) { "bind" } else { kind },
+            options.into_item(),
+        );
         long.into_item()
     }
 }

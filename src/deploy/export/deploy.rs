@@ -8,6 +8,7 @@ use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::{
     GenericResource, Mode, Placement, Resources, RestartPolicy, UpdateConfig,
 };
+use swarm_plan_core::value::keyword::{ServiceMode, UpdateOrder};
 use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::objects;
@@ -20,18 +21,15 @@ impl ServiceWriter<'_, '_> {
     pub(super) fn deploy(&mut self) -> Item {
         let spec = self.spec;
         let task = &self.spec.task_template;
-        let (mode, replicas) = match &spec.mode {
-            Mode::Replicated(mode) => ("replicated", mode.replicas),
-            Mode::Global(_) => ("global", None),
-            Mode::ReplicatedJob(job) => {
-                // A stack file has only `replicas`, from which Docker sets both numbers.
-                ("replicated-job", job.total_completions.or(job.max_concurrent))
-            }
-            Mode::GlobalJob(_) => ("global-job", None),
+        let replicas = match &spec.mode {
+            Mode::Replicated(mode) => mode.replicas,
+            // A stack file has only `replicas`, from which Docker sets both numbers.
+            Mode::ReplicatedJob(job) => job.total_completions.or(job.max_concurrent),
+            Mode::Global(_) | Mode::GlobalJob(_) => None,
         };
 
         let mut deploy = Mapping::default();
-        deploy.text("mode", mode, "replicated");
+        deploy.text("mode", spec.mode.kind().as_str(), ServiceMode::Replicated.as_str());
         deploy.optional("replicas", replicas.filter(|count| *count != 1).map(number));
         deploy.text(
             "endpoint_mode",
@@ -118,7 +116,7 @@ fn update_config(config: &UpdateConfig) -> Item {
     let mut mapping = Mapping::default();
     mapping.optional("parallelism", (config.parallelism != 1).then(|| number(config.parallelism)));
     mapping.duration("delay", config.delay);
-    mapping.text("order", &config.order, "stop-first");
+    mapping.text("order", &config.order, UpdateOrder::StopFirst.as_str());
     mapping.text("failure_action", &config.failure_action, "pause");
     mapping.duration("monitor", config.monitor);
     mapping.optional("max_failure_ratio", (ratio != 0.0).then(|| Item::Raw(ratio.to_string())));

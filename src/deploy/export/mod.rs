@@ -20,6 +20,7 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::release::Release;
 
 use swarm_plan_core::yaml::emit::{self, Item};
@@ -159,12 +160,12 @@ impl Exporter {
         let mut keys = Keys::default();
         let mut written = BTreeMap::new();
         // Services with the stack's prefix come first, because only their own key gives their name.
-        let prefix = format!("{stack}_");
+        let namespace = Namespace(stack);
 
         let (prefixed, others): (Vec<&ServiceSpec>, Vec<&ServiceSpec>) =
-            services.iter().partition(|it| it.name.starts_with(&prefix));
+            services.iter().partition(|it| namespace.is_prefix_of(&it.name));
         for spec in prefixed.into_iter().chain(others) {
-            let key = keys.allocate(spec.name.strip_prefix(&prefix).unwrap_or(&spec.name));
+            let key = keys.allocate(namespace.strip(&spec.name));
             variables.set_service(&key);
             let item = ServiceWriter { key: &key, spec, objects: &mut objects, variables }.write();
             written.insert(spec.name.clone(), (key, item));

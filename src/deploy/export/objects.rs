@@ -8,6 +8,7 @@ use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::secret::Context;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{IpamConfig, Map, NetworkSpec, VolumeOptions};
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::value::{Mapping, literal};
@@ -79,7 +80,7 @@ impl Section {
         if let Some((key, _)) = known.iter().find(|(_, it)| *it == definition) {
             return key.clone();
         }
-        let short = name.strip_prefix(stack).and_then(|it| it.strip_prefix('_'));
+        let short = Namespace(stack).key_of(name);
         let key = self.keys.allocate(short.unwrap_or(name).trim_start_matches('.'));
         known.push((key.clone(), definition));
         key
@@ -90,7 +91,7 @@ impl Section {
         for (name, definitions) in self.declared {
             for (key, definition) in definitions {
                 let (implied_name, rest) = match definition {
-                    Some(Item::Map(rest)) => (format!("{stack}_{key}"), rest),
+                    Some(Item::Map(rest)) => (Namespace(stack).name_of(&key), rest),
                     _ => (key.clone(), vec![("external".to_owned(), Item::Bool(true))]),
                 };
                 let name = (name != implied_name).then(|| ("name".to_owned(), literal(&name)));

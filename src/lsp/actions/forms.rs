@@ -3,6 +3,7 @@
 
 use swarm_plan_core::image;
 use swarm_plan_core::source::Span;
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
 
@@ -194,7 +195,12 @@ fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
 
     let get = |key: &str| node.get(key).and_then(Node::as_text);
     let is_plain = has_only(node, &["type", "source", "target", "read_only"]);
-    if !is_plain || !matches!(get("type"), Some("volume" | "bind")) {
+    if !is_plain
+        || !matches!(
+            get("type").and_then(MountType::parse),
+            Some(MountType::Volume | MountType::Bind)
+        )
+    {
         return None;
     }
 

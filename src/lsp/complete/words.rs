@@ -4,6 +4,7 @@ use std::path::Path;
 
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::stack::keys::{Shape, Type};
+use swarm_plan_core::value::keyword::ServiceMode;
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
@@ -11,7 +12,7 @@ use crate::lsp::complete::item::Item;
 /// The values for each path, most common first.
 const WORDS: &[(&str, &[&str])] = &[
     ("version", &["\"3.8\""]),
-    ("services.*.deploy.mode", &["replicated", "global", "replicated-job", "global-job"]),
+    ("services.*.deploy.mode", ServiceMode::KEYWORDS),
     ("services.*.deploy.endpoint_mode", &["vip", "dnsrr"]),
     ("services.*.deploy.update_config.failure_action", &["pause", "rollback", "continue"]),
     ("services.*.deploy.rollback_config.failure_action", &["pause", "continue"]),

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use swarm_plan_core::source::Span;
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::lsp::rename::Rename;
@@ -106,8 +107,10 @@ impl Rename<'_> {
     fn real_name(&self, tree: &Tree, texts: &[Arc<String>]) -> RealName {
         let mut deploys =
             self.jobs.iter().map(|it| &it.deploy).filter(|it| it.files.contains(&tree.path));
-        let mut names: BTreeSet<_> =
-            deploys.clone().map(|it| format!("{}_{}", it.stack_name(), self.symbol.name)).collect();
+        let mut names: BTreeSet<_> = deploys
+            .clone()
+            .map(|it| Namespace(&it.stack_name()).name_of(&self.symbol.name))
+            .collect();
 
         let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
         if self.symbol.kind != Kind::Volume && !is_used {

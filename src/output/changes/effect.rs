@@ -261,16 +261,12 @@ fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> Stri
 /// Describes an update from its `update_config` alone, for a diff without a plan.
 fn configured_pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
     let text = at_once(parallelism(spec), tasks);
-    if starts_first(spec) { format!("{text}, start-first") } else { text }
+    if spec.starts_first() { format!("{text}, start-first") } else { text }
 }
 
 /// Whether the `update_config` stops this number of tasks before a new one starts.
 fn stops_all(spec: &ServiceSpec, tasks: Option<u64>) -> bool {
-    !starts_first(spec) && is_one_batch(parallelism(spec), tasks)
-}
-
-fn starts_first(spec: &ServiceSpec) -> bool {
-    spec.update_config.as_ref().is_some_and(|it| it.order == "start-first")
+    !spec.starts_first() && is_one_batch(parallelism(spec), tasks)
 }
 
 fn parallelism(spec: &ServiceSpec) -> u64 {

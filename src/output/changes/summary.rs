@@ -7,6 +7,7 @@ use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Change, Object, Outcome, Remark};
 use swarm_plan_core::plural::{NAMED, count};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::changes::answer::Content;
 use crate::output::changes::effect::Restart;
@@ -88,7 +89,7 @@ impl Reviewed<'_> {
 
     /// Returns what the deploy does to an object, or `None` if it is not known to do anything.
     fn effect_on(&self, change: &Change, dependents: &Dependents) -> Option<Effect> {
-        let short = change.name.strip_prefix(self.diff.name).and_then(|it| it.strip_prefix('_'));
+        let short = Namespace(self.diff.name).key_of(&change.name);
         let mut name = change.key.as_deref().or(short).unwrap_or(&change.name).to_owned();
         let tasks = words::scaling(change);
         let scales_to_zero = matches!(tasks, Some((1.., 0)));
@@ -177,9 +178,9 @@ fn subject(effects: &[&Effect]) -> String {
 
 /// Says which objects have changed, for a stack that cannot be deployed.
 pub(super) fn changed_objects(stack: &Content) -> Option<String> {
-    let prefix = format!("{}_", stack.name);
+    let namespace = Namespace(&stack.name);
     let edited = stack.rows.iter().filter(|row| !row.edits.is_empty() && !row.has_no_effect);
-    let edited = edited.map(|row| row.name.strip_prefix(&prefix).unwrap_or(&row.name));
+    let edited = edited.map(|row| namespace.strip(&row.name));
     let names: IndexSet<_> =
         stack.effects.iter().map(|it| it.name.as_str()).chain(edited).collect();
 

@@ -3,6 +3,7 @@
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::changes::edit::{Edit, of_lines, top_key, with_short_masks};
 use crate::output::changes::place::Place;
@@ -72,7 +73,7 @@ pub(super) fn rows_of_stack(
     for UnshownEdit { file, edit, variables } in edits {
         let (name, keys) = match &edit.keys[..] {
             [section, service, keys @ ..] if section == "services" => {
-                (mask.text(&format!("{stack}_{service}")), keys)
+                (mask.text(&Namespace(stack).name_of(service)), keys)
             }
             keys => (file.clone(), keys),
         };

@@ -6,6 +6,7 @@ use std::hash::Hash;
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Span;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::finding::{FindingBlock, TextPattern};
 use crate::output::text::shortened;
@@ -117,7 +118,7 @@ impl FindingBlock {
         // A label can have a suffix, as in `shop (production)`. In a conflict, the stack names matter.
         let stack = self.stacks.first().filter(|_| self.conflict.is_none());
         let stack = stack.and_then(|it| it.split(' ').next());
-        let name = stack.and_then(|it| code.strip_prefix(it)?.strip_prefix('_')).unwrap_or(code);
+        let name = stack.and_then(|it| Namespace(it).key_of(code)).unwrap_or(code);
         (!self.services.iter().any(|it| it == name || it == code)).then_some(name)
     }
 

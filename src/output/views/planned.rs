@@ -8,6 +8,7 @@ use swarm_plan_core::ports::{self, Purpose};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::Unknowns;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
@@ -144,7 +145,7 @@ impl Planned {
                 .iter()
                 .filter(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
             for (key, broken) in lasting.filter_map(|it| it.service.as_ref().zip(it.broken())) {
-                let worst = found.entry(format!("{}_{key}", member.name)).or_insert(broken);
+                let worst = found.entry(Namespace(&member.name).name_of(key)).or_insert(broken);
                 *worst = broken.max(*worst);
             }
         }

@@ -4,6 +4,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::plan::undo::{UndoMethod, UndoTarget};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::rules::shared::data::{
     DataDirectory, data_mounts, data_writer, gets_same_data, is_scratch, major_jump, storage,
@@ -51,6 +52,6 @@ fn node_local_mount<'a>(target: &'a UndoTarget) -> Option<&'a Mount> {
     local_volumes(&target.spec).find(|it| !is_scratch(&it.target)).or_else(|| {
         // The nodes that a service may use often share a directory, so it only counts if those nodes change.
         let mount = DataDirectory::of(&target.spec)?.mount?;
-        (mount.kind == "bind" && target.has_other_constraints()).then_some(mount)
+        (mount.has_type(MountType::Bind) && target.has_other_constraints()).then_some(mount)
     })
 }

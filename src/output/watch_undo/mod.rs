@@ -162,8 +162,7 @@ impl Evidence {
         let restarted =
             service.versions().serving().count() - target.kept_tasks(UndoMethod::SetImage);
         if restarted > 0 {
-            let is_start_first =
-                service.spec.update_config.as_ref().is_some_and(|it| it.order == "start-first");
+            let is_start_first = service.spec.starts_first();
             let order = if is_start_first { "start-first" } else { "stop-first" };
             effects.push(format!("will restart {} ({order})", count(restarted, "healthy task")));
         }

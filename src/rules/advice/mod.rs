@@ -270,7 +270,7 @@ fn of_joining(service: &Service, call: Option<&Call>, stack: &Stack) -> Option<L
 /// Returns the cost of replacing the tasks of a healthy service.
 fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<Loss> {
     let workload = Workload::of_spec(service.spec);
-    let update = service.spec.update_config.as_ref().filter(|it| it.order != "start-first");
+    let update = service.spec.update_config.as_ref().filter(|it| !it.starts_first());
     let at_once = update.map_or(1, |it| it.parallelism);
 
     let losses = [

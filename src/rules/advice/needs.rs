@@ -4,6 +4,7 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::models::mounts::has_one_writer;
 use crate::models::services::{known, replicas, start_first};
@@ -33,7 +34,10 @@ pub(super) fn of_host_ports(service: &Service) -> Option<Loss> {
 /// Returns what a service that cannot start a task first lacks to be rolled back.
 pub(super) fn of_stop_first(service: &Service) -> Option<Loss> {
     let order = service.deploy.as_ref()?.rollback_config.as_ref()?.order.as_ref()?;
-    lacking(&[(order.value == "start-first", "that order in `rollback_config`")])
+    lacking(&[(
+        UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst),
+        "that order in `rollback_config`",
+    )])
 }
 
 fn lacking(settings: &[(bool, &'static str)]) -> Option<Loss> {

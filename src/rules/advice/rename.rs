@@ -2,6 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::{Object, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::mounts::{bind_source, holds};
 use crate::models::words::advice;
@@ -22,10 +23,10 @@ impl ObjectRename {
             diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
         };
         let name = next_name(&change.name, &exists);
-        let prefix = format!("{}_", diff.name);
-        let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
+        let namespace = Namespace(diff.name);
+        let is_key = namespace.key_of(&change.name) == change.key.as_deref();
 
-        match name.strip_prefix(&prefix) {
+        match namespace.key_of(&name) {
             Some(key) if shares_files && is_key => Self::Key(key.to_owned()),
             _ => Self::Name(name),
         }

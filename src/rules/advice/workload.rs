@@ -46,7 +46,7 @@ impl Workload {
             has_data_in_task: service.volumes.iter().all(|it| is_read_only(it, stack))
                 && known(service).as_ref().is_some_and(Known::is_keeper),
             has_several_nodes: nodes.let_move(service) != Holds::No,
-            is_global: service.mode().is(|it| it == "global"),
+            is_global: service.is_global(),
             host_port: host_ports.find_map(|port| match Field::of(&port.published) {
                 Field::Known(published) => Some(published.value),
                 _ => None,

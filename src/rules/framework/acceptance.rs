@@ -5,6 +5,7 @@
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::{Directive, Name, Silenced, Standing};
@@ -48,7 +49,7 @@ pub(crate) fn comment(name: &str) -> String {
 /// Returns a loss as one word that cannot end its comment. It lacks the prefix of the `stack`, because other stacks can
 /// have the same file.
 pub(crate) fn word(loss: &str, stack: &str) -> String {
-    let own = loss.strip_prefix(stack).and_then(|it| it.strip_prefix('_')).unwrap_or(loss);
+    let own = Namespace(stack).strip(loss);
     own.replace(|it: char| it.is_whitespace() || it.is_control() || ",[]`".contains(it), "_")
 }
 

@@ -60,6 +60,7 @@ use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::names;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::{Call, ServiceId, TASKS, Target, incoming};
 use crate::models::reach::known_name;
@@ -335,7 +336,7 @@ fn report_shared_name(
 /// Shows what a full name is: by a service of this stack if the stack's name is known, or else by a pattern.
 fn example_name(service: Option<&str>, stack: &Stack) -> String {
     match known_name(stack).zip(service) {
-        Some((prefix, key)) => format!("such as {}", code(&format!("{prefix}_{key}"))),
+        Some((prefix, key)) => format!("such as {}", code(&Namespace(prefix).name_of(key))),
         None => code("STACK_SERVICE"),
     }
 }

@@ -51,6 +51,7 @@
 //! The routing tables of the swarm before and after the change.
 
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::subject::Subject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
@@ -83,7 +84,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let key = first.key_in(diff.name);
         let removed =
-            key.filter(|it| stack.service(it).is_none()).map(|it| format!("{}_{it}", diff.name));
+            key.filter(|it| stack.service(it).is_none()).map(|it| Namespace(diff.name).name_of(it));
         let (how, help) = describe(first, removed.as_deref(), is_certain);
         let message = format!(
             "{} {verb} no longer be reachable{how}",

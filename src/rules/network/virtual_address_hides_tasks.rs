@@ -57,7 +57,7 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{Answer, Balancing, Call, Program, Source, TASKS, Target};
-use crate::models::services::{may_skip_virtual_ip, mode, named, replicas};
+use crate::models::services::{may_skip_virtual_ip, named, replicas};
 use crate::models::traefik::{Node, labels_of};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
@@ -186,5 +186,5 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
     replicas(service).is_some_and(|it| it > 1)
-        || mode(service) == "global" && stack.surroundings.nodes.let_move(service) == Holds::Yes
+        || service.is_global() && stack.surroundings.nodes.let_move(service) == Holds::Yes
 }

@@ -46,6 +46,7 @@
 
 use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::model::Network;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::words::code;
 use crate::rules::advice::Action;
@@ -92,7 +93,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 
     // The deploy can also create a default network that the file does not declare.
-    let name = format!("{}_default", deployment.name);
+    let name = Namespace(deployment.name).name_of("default");
     let is_implicit = overlays().all(|it| it.name.value != "default")
         && deployment.specs.networks.contains_key(&name);
     if is_implicit && !exists(&name) && least.value < DEFAULT_MTU {

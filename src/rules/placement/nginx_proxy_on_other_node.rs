@@ -45,6 +45,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
+use swarm_plan_core::value::keyword::ServiceMode;
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::reach::{Peer, Proxy};
@@ -86,7 +87,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         return;
     }
 
-    let is_on_all = nodes.len() == 1 || service.mode().may_be(|it| it == "global");
+    let is_on_all = nodes.len() == 1
+        || service.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global));
     let surely_has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
     let proxy_nodes = eligible(proxy, deployment.cluster);
     if let Some(node) = proxy_nodes.iter().find(|it| !surely_has_task(&it.name.value)) {

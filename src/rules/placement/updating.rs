@@ -9,6 +9,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::swarm::spec::Mode;
+use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::models::words::code;
 use crate::rules::advice::Action;
@@ -32,7 +33,7 @@ pub(super) fn report_blocked(
     let settled = OnceCell::new();
     for service in deployment.stack.services.iter().filter(|it| is_meant(it)) {
         let Field::Known(order) = service.update_order() else { continue };
-        if order.value == "start-first"
+        if UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst)
             && let Some(end) = find_dead_end(service, deployment, &settled)
             && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
         {
@@ -78,7 +79,7 @@ fn report(
     help: &str,
     found: &mut Findings,
 ) {
-    let patch = found.site(order.span()).and_then(|it| it.replace("stop-first"));
+    let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let fix = match end.kind {
         DeadEndKind::StartFirstHostPort => Patch::safe(patch, "use `stop-first`"),
         _ => Patch::risky(patch, "use `stop-first`"),

@@ -6,6 +6,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::fault::{Misread, MountFault};
 use swarm_plan_core::stack::problem::Object;
+use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
@@ -188,7 +189,9 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         Fact::FileSize { object, size } => file_size(reporter, *object, *size),
 
         Fact::UnknownMode { mode } => {
-            reporter.emit_with(&table::INVALID_ENUM, |found| choice(span, mode, MODES, found));
+            reporter.emit_with(&table::INVALID_ENUM, |found| {
+                choice(span, mode, ServiceMode::KEYWORDS, found)
+            });
         }
         Fact::ReplicasWithoutReplicated { mode } => {
             reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |found| {
@@ -360,9 +363,6 @@ fn local_network(name: &str, scope: &str, found: &Findings) -> Words {
         format!("run `{create} NAME`, and use this network"),
     )
 }
-
-/// The valid values of `deploy.mode`.
-const MODES: &[&str] = &["replicated", "global", "replicated-job", "global-job"];
 
 /// Reports a value with invalid syntax.
 fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {

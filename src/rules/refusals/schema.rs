@@ -3,6 +3,7 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{Names, Type};
+use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{change_to, code, did_you_mean, listed};
@@ -177,7 +178,7 @@ fn is_meant_to_end(service: &Node) -> bool {
     let condition = text(&["deploy", "restart_policy", "condition"]).or_else(|| text(&["restart"]));
 
     condition.is_some_and(|it| it == "none" || it.starts_with("on-failure"))
-        || text(&["deploy", "mode"]).is_some_and(|it| it.ends_with("-job"))
+        || text(&["deploy", "mode"]).is_some_and(ServiceMode::looks_like_job)
 }
 
 /// Returns a patch that replaces a long-form `env_file` item with its path.

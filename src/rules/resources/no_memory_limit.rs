@@ -97,8 +97,7 @@ pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &
 /// without one was then probably overlooked.
 pub(super) fn most_have_limits(stack: &Stack) -> bool {
     let runs_once = |service: &Service| {
-        service.mode().is(|mode| mode.ends_with("-job"))
-            || service.restart_condition().is(|condition| condition == "none")
+        service.is_job() || service.restart_condition().is(|condition| condition == "none")
     };
     let limited = stack.services.iter().filter(|it| has_limit(it) && !may_run_once(it)).count();
     let unlimited = stack.services.iter().filter(|it| !has_limit(it) && !runs_once(it)).count();

@@ -40,8 +40,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::services::{has_one_node, host_port, mode, replicas, start_first};
+use crate::models::services::{has_one_node, host_port, replicas, start_first};
 use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
@@ -74,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         _ => return,
     };
 
-    let patch = found.site(order.span()).and_then(|it| it.replace("stop-first"));
+    let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let message = format!(
         "the next update of {} cannot finish: the old task still uses port {port}",
         code(&service.name.value)
@@ -95,7 +96,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 pub(crate) fn blocked(service: &Named<Service>) -> Option<(&Text, u32)> {
     let order = start_first(service)?;
     let port = service.ports.iter().find_map(host_port)?;
-    let same_node = mode(service) == "global"
-        || has_one_node(service) && replicas(service).is_some_and(|it| it > 0);
+    let same_node =
+        service.is_global() || has_one_node(service) && replicas(service).is_some_and(|it| it > 0);
     same_node.then_some((order, port))
 }

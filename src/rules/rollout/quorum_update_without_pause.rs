@@ -41,7 +41,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, is_checked, known, mode, replicas, update};
+use crate::models::services::{head, is_checked, known, replicas, update};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -60,7 +60,7 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
-    let many = replicas(service).map_or(mode(service) == "global", |it| it > 1);
+    let many = replicas(service).map_or(service.is_global(), |it| it > 1);
     let delay = update(service).and_then(|it| it.delay.as_ref());
     if votes && many && !is_checked(service, stack) && !Field::of(delay).may_be(|it| *it != 0) {
         let at = delay.map_or_else(|| head(service), |it| it.place);

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
-use crate::models::services::{may_be_job, mode};
+use crate::models::services::may_be_job;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
@@ -116,7 +116,7 @@ fn report<'f>(
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
     finding.help(format!("remove `{key}`\nor add `window: 2m` to count only recent restarts"));
-    finding.note(if mode(service) == "global" {
+    finding.note(if service.is_global() {
         "Swarm counts all restarts since the service was last changed."
     } else {
         "Swarm counts all restarts since the service was last changed. Draining a node also counts."

@@ -36,6 +36,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::models::services::{rolls_back, start_first};
 use crate::models::words::code;
@@ -61,7 +62,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if rolls_back(service) && own.is_none_or(|it| it.order.is_none()) {
         let deploy = found.site(order.span()).and_then(|it| it.up()?.up());
         let order_of = ["rollback_config", "order"];
-        let patch = deploy.and_then(|it| it.insert(&order_of, New::text("start-first")));
+        let patch =
+            deploy.and_then(|it| it.insert(&order_of, New::text(UpdateOrder::StartFirst.as_str())));
         let message =
             format!("a rollback of {} will not use `start-first`", code(&service.name.value));
         found

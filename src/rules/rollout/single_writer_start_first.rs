@@ -50,6 +50,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Key, Operator};
+use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::deployers::command::Command;
 use crate::models::constraints::parsed_constraints;
@@ -89,7 +90,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
+    let patch =
+        found.site(order.place.span).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let message =
         format!("an update will run 2 copies of {} on the same data", code(&service.name.value));
     found

@@ -9,6 +9,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::image::{self, Kind, Product};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::services::{command_line, may_be_job, replicas};
 use crate::rules::storage::replicas_unconnected::has_links;
@@ -152,9 +153,9 @@ impl<'a> Mentions<'a> {
             let names = service.hostname.iter().chain([&service.name]);
             keys.extend(names.map(|it| (it.value.as_str(), service.name.value.as_str())));
         }
-        let prefix = format!("{}_", stack.surroundings.stack_name);
+        let namespace = Namespace(&stack.surroundings.stack_name);
         let key =
-            |word: &str| keys.get(word).or_else(|| keys.get(word.strip_prefix(&prefix)?)).copied();
+            |word: &str| keys.get(word).or_else(|| keys.get(namespace.key_of(word)?)).copied();
 
         let texts = stack
             .services

@@ -7,6 +7,7 @@ use swarm_plan_core::image::upgrade::Jump;
 use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::host_directory;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{ending, holds};
 
@@ -86,9 +87,9 @@ pub(crate) fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
     let paths: Vec<&str> =
         usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect();
-    lasting(spec).filter(move |mount| match mount.kind.as_str() {
-        "volume" => !is_scratch(&mount.target),
-        "bind" => is_data_directory(&mount.target, &paths),
+    lasting(spec).filter(move |mount| match mount.mount_type() {
+        Some(MountType::Volume) => !is_scratch(&mount.target),
+        Some(MountType::Bind) => is_data_directory(&mount.target, &paths),
         _ => false,
     })
 }

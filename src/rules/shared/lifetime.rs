@@ -10,10 +10,11 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::RestartPolicy;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
+use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::models::calls::{Call, ServiceId, Target, incoming};
-use crate::models::services::{mode, update};
+use crate::models::services::update;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::edit::{New, Patch};
@@ -86,7 +87,9 @@ pub(crate) struct JobRecipe {
 
 impl JobRecipe {
     pub(crate) fn new(service: &Named<Service>, found: &Findings) -> Self {
-        let job = if mode(service) == "global" { "global-job" } else { "replicated-job" };
+        let job =
+            if service.is_global() { ServiceMode::GlobalJob } else { ServiceMode::ReplicatedJob };
+        let job = job.as_str();
         let help = format!("make it a job: set `deploy.mode` to `{job}`");
         // Swarm refuses a job with an `update_config`.
         if update(service).is_some() {

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::mounts::bind_source;
-use crate::models::services::{known, mode};
+use crate::models::services::known;
 
 /// The paths that show the state of a node.
 const OF_NODE: &[&str] =
@@ -28,7 +28,7 @@ pub(crate) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
 
 /// Returns the mount because of which the tasks of a global service give different answers on a port.
 pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
-    if mode(service) != "global" {
+    if !service.is_global() {
         return None;
     }
 

@@ -1,5 +1,6 @@
 //! Replaces `tmpfs` and `shm_size`, which Swarm ignores, with mounts under `volumes`.
 
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::size;
 
 use crate::rules::framework::edit::{New, Patch, Site};
@@ -41,7 +42,10 @@ fn parse_mount(text: &str) -> Option<New> {
 
 fn mount(target: &str, bytes: Option<i64>) -> New {
     let entry = |key: &str, value: New| (key.to_owned(), value);
-    let mut entries = vec![entry("type", New::text("tmpfs")), entry("target", New::text(target))];
+    let mut entries = vec![
+        entry("type", New::text(MountType::Tmpfs.as_str())),
+        entry("target", New::text(target)),
+    ];
     if let Some(bytes) = bytes {
         entries.push(entry("tmpfs", New::Map(vec![entry("size", New::Inline(bytes.to_string()))])));
     }

@@ -42,6 +42,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{could_mount, holds, volume};
 use crate::models::services::{head, known, variable};
@@ -105,7 +106,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
         let is_unnamed = !Field::of(&mount.source).may_be(|it| !it.is_empty());
-        let is_volume = text(mount.kind.as_ref()) == "volume";
+        let is_volume = mount.has_type(MountType::Volume);
         if !is_volume || !is_unnamed || mount.place.is_unset() {
             continue;
         }

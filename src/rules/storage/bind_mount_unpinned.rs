@@ -42,9 +42,10 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::{Mount, Text, text};
+use swarm_plan_core::stack::model::{Mount, Text};
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{holds, host_path};
 use crate::models::services::{may_be_global, named};
@@ -135,5 +136,5 @@ fn in_variable<'a>(
     let variable = uses.map(|it| found.text(it.span)).find(|it| written.starts_with(it))?;
     let rest = written.get(variable.len()..).filter(|it| it.starts_with('/'))?;
     let length = rest.find(['"', '\'', ':']).unwrap_or(rest.len());
-    (text(mount.kind.as_ref()) == "bind").then_some((source, &written[..variable.len() + length]))
+    mount.has_type(MountType::Bind).then_some((source, &written[..variable.len() + length]))
 }

@@ -36,8 +36,9 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::model::{Mount, is_true, text};
+use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::{Object, Service, Stack, Volume};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::deployers::command::Command;
 use crate::models::mounts::volume;
@@ -63,7 +64,7 @@ fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volu
 }
 
 fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "cluster") {
+    for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Cluster)) {
         let Some(volume) = declared_volume(mount, stack).filter(|it| !is_true(&it.external)) else {
             continue;
         };
@@ -88,7 +89,7 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Reports `type: volume` mounts of volumes that the inventory lists as cluster volumes.
 fn external(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "volume") {
+    for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Volume)) {
         let external = declared_volume(mount, deployment.stack).filter(|it| is_true(&it.external));
         let Some(volume) = external else { continue };
         let name = volume.value.name.as_ref().map_or(&volume.name.value, |it| &it.value);

@@ -41,8 +41,9 @@
 
 use swarm_plan_core::image::Known;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{holds, volume};
 use crate::models::services::known;
@@ -80,9 +81,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 fn is_in_memory(mount: &Mount, stack: &Stack) -> bool {
-    match text(mount.kind.as_ref()) {
-        "tmpfs" => true,
-        "volume" => {
+    match mount.mount_type() {
+        Some(MountType::Tmpfs) => true,
+        Some(MountType::Volume) => {
             let volume = mount.source.as_ref().and_then(|it| volume(stack, &it.value));
             let mut options = volume.and_then(|it| it.driver_opts.as_ref()).into_iter().flatten();
             options.any(|it| it.name.value == "type" && it.value.value == "tmpfs")

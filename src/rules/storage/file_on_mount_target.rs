@@ -49,6 +49,7 @@ use swarm_plan_core::source::{Named, clean};
 use swarm_plan_core::stack::beside::mounts_in_read_only;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::files::{config_path, secret_path};
 use crate::models::services::may_be_on_windows;
@@ -93,8 +94,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         });
         let Some((mount, target, is_same)) = conflict else { continue };
 
-        let may_be_file =
-            is_same && !matches!(text(mount.kind.as_ref()), "volume" | "tmpfs" | "cluster");
+        let may_be_file = is_same
+            && !matches!(
+                mount.mount_type(),
+                Some(MountType::Volume | MountType::Tmpfs | MountType::Cluster)
+            );
         let message =
             format!("the {object} is the file {}, where the service has a mount", path(&file));
         let finding = found

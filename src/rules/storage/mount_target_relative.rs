@@ -37,8 +37,9 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::path::is_windows_absolute;
 
 use crate::models::services::named;
@@ -61,7 +62,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let has_known_path =
-        |mount: &&Mount| text(mount.kind.as_ref()) != "npipe" && !mount.place.is_unset();
+        |mount: &&Mount| !mount.has_type(MountType::NamedPipe) && !mount.place.is_unset();
     for mount in service.volumes.iter().filter(has_known_path) {
         let Field::Known(target) = Field::of(&mount.target) else {
             continue;

@@ -47,6 +47,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::nodes::{Holds, Nodes};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{bound_directory, ending, holds};
 use crate::models::services::may_be_global;
@@ -78,7 +79,7 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NO
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
-        let is_bind = text(mount.kind.as_ref()) == "bind";
+        let is_bind = mount.has_type(MountType::Bind);
         let source = if is_bind { mount.source.as_ref() } else { None };
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
         if stack.surroundings.shared_paths.holds(&source.value) {

@@ -39,8 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::has_unknown_target;
 use crate::models::services::{
-    has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, mode, named,
-    replicas,
+    has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, named, replicas,
 };
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
@@ -92,7 +91,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (place, message) = if let Some(count) = replicas(service).filter(|it| *it > 1) {
         let message = format!("the {count} replicas of {name} do not share their data");
         (deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place), message)
-    } else if mode(service) == "global" && !service.ports.iter().any(may_be_of_node) {
+    } else if service.is_global() && !service.ports.iter().any(may_be_of_node) {
         let message =
             format!("{name} runs on every node, and its replicas do not share their data");
         (deploy.and_then(|it| it.mode.as_ref()).map(|it| it.place), message)

@@ -32,6 +32,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -50,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "tmpfs") {
+    for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Tmpfs)) {
         if mount.tmpfs.unwrap_or_default() == 0 {
             let message = format!(
                 "the `tmpfs` at {} can use half of the memory of its node",

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::subject::Subject;
 use crate::models::words::code;
@@ -83,7 +84,7 @@ impl Key for Use {
             stack.services.iter().flat_map(|it| &it.names).map(|(network, _)| network.as_str());
         let joined: BTreeSet<&str> = joined.collect();
         let keys = joined.iter().filter_map(|name| {
-            let key = name.strip_prefix(&stack.name)?.strip_prefix('_')?;
+            let key = Namespace(&stack.name).key_of(name)?;
             stack.creates(name).then_some(key)
         });
         (stack.networks.iter().cloned().map(Self::Creates))
@@ -126,7 +127,7 @@ fn check_prefixes(stack: &Stack, found: &mut Findings) {
         }
 
         let file = code(&other.file);
-        let real = format!("{}_{}", other.name, name.value);
+        let real = Namespace(&other.name).name_of(&name.value);
         found.draft().stopping(Stops::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
             .note("Docker puts the name of the stack before the name of each network that it creates.")
             .help(format!("add `name: {real}`"));

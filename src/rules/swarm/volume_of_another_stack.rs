@@ -52,6 +52,8 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::NeighborStack;
+use swarm_plan_core::value::keyword::MountType;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::words::code;
 use crate::rules::advice::Action;
@@ -85,9 +87,9 @@ enum Use {
 impl Key for Use {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
         let mounts = stack.services.iter().flat_map(|it| &it.service.volumes);
-        let volumes = mounts.filter(|it| text(it.kind.as_ref()) == "volume");
+        let volumes = mounts.filter(|it| it.has_type(MountType::Volume));
         let names = volumes.map(|it| text(it.source.as_ref()));
-        let keys = names.clone().filter_map(|it| it.strip_prefix(&stack.name)?.strip_prefix('_'));
+        let keys = names.clone().filter_map(|it| Namespace(&stack.name).key_of(it));
         let keys = keys.map(|it| Self::Prefixes(it.to_owned()));
         names.map(|it| Self::Mounts(it.to_owned())).chain(keys).collect()
     }
@@ -114,7 +116,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
 
         let file = code(&other.file);
-        let real = format!("{}_{name}", other.name);
+        let real = Namespace(&other.name).name_of(name);
         let message = format!("{file} creates {}, not {}", code(&real), code(name));
         found
             .report(volume.name.place, message)

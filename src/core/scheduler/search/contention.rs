@@ -10,7 +10,6 @@ use crate::scheduler::filter::ADMITTED;
 use crate::scheduler::node_state::NodeState;
 use crate::scheduler::run::Service;
 use crate::scheduler::state::State;
-use crate::swarm::spec::Mode;
 
 /// The tasks of a service that need room in addition to the running ones.
 #[derive(Clone, Copy)]
@@ -178,7 +177,7 @@ impl<'s, 'a> Competitor<'s, 'a> {
                 TaskScope::Missing => missing,
                 TaskScope::All => all,
             },
-            is_global: matches!(service.spec.mode, Mode::Global(_) | Mode::GlobalJob(_)),
+            is_global: service.spec.mode.is_per_node(),
             nodes_at_limit: other_tasks
                 .checked_div(service.demand.max_replicas)
                 .unwrap_or_default(),

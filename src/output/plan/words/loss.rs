@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::{constraint, needs};
@@ -153,8 +154,7 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
     let name = |(service, tasks): (&usize, &usize)| {
         // With several stacks, the name of the stack is not the title, and has to stay.
         let name = plan.services[*service].name;
-        let name =
-            name.strip_prefix(plan.stack).and_then(|it| it.strip_prefix('_')).unwrap_or(name);
+        let name = Namespace(plan.stack).strip(name);
         if *tasks == 1 { name.to_owned() } else { format!("{name}\u{a0}×{tasks}") }
     };
     let line = |((_, word), services): (&(u8, &str), &BTreeMap<usize, usize>)| {

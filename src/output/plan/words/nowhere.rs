@@ -3,7 +3,6 @@
 use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::{Pending, Plan, Reason};
 use swarm_plan_core::scheduler::Lack;
-use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator, read};
 
 use crate::output::plan::words::{constraint, lacks, nodes};
@@ -13,7 +12,7 @@ use crate::output::plan::words::{constraint, lacks, nodes};
 pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     let spec = plan.services.get(pending.service).map(|it| it.spec);
     let Some(first) = pending.reasons.first() else { return "no node is suitable".to_owned() };
-    if spec.is_some_and(|it| matches!(it.mode, Mode::Global(_) | Mode::GlobalJob(_))) {
+    if spec.is_some_and(|it| it.mode.is_per_node()) {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
     let of = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));

@@ -78,7 +78,7 @@ impl Entrances {
     /// Like [`Self::downtime`], for an update that was not simulated, and in which some task always runs.
     pub(in crate::output) fn downtime_without_plan(&self, spec: &ServiceSpec) -> Option<Downtime> {
         let entrance = self.of(spec);
-        let starts_first = spec.update_config.as_ref().is_some_and(|it| it.order == "start-first");
+        let starts_first = spec.starts_first();
         match &entrance.way {
             Way::ResolvedOnce(proxy) => Some(Downtime::Whole(format!("until {proxy} restarts"))),
             Way::HostPort if starts_first => Some(Downtime::PortMoves),

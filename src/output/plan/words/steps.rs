@@ -1,6 +1,7 @@
 //! The wording of the order of updates across services.
 
 use swarm_plan_core::plan::{Plan, Service};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::replaces;
@@ -51,12 +52,14 @@ pub(in crate::output) fn order_sentence(
     known_to_change: bool,
 ) -> Option<String> {
     let steps = dependencies.without_independent(steps);
-    let prefix = format!("{stack}_");
+    let namespace = Namespace(stack);
     // Next to the services of other stacks, a name without its stack would be ambiguous.
-    let is_one_stack = steps.iter().flatten().all(|it| it.starts_with(&prefix));
-    let start = if is_one_stack { prefix.len() } else { 0 };
+    let is_one_stack = steps.iter().flatten().all(|it| namespace.key_of(it).is_some());
     let describe = |names: &Vec<&str>| {
-        let keys: Vec<&str> = names.iter().map(|it| &it[start..]).collect();
+        let keys: Vec<&str> = names
+            .iter()
+            .map(|&name| if is_one_stack { namespace.strip(name) } else { name })
+            .collect();
         shortened(&keys, MAX_NAMES, "and")
     };
 

@@ -3,7 +3,6 @@
 use swarm_plan_core::plan::{Plan, Service, Spread, Why};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::scheduler::Lack;
-use swarm_plan_core::swarm::spec::Mode;
 
 use crate::output::plan::words;
 use crate::output::text::listed;
@@ -27,7 +26,7 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
         return None;
     }
 
-    let is_global = matches!(service.spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
+    let is_global = service.spec.mode.is_per_node();
     if why.stays && !is_global {
         return Some("its tasks already run there".to_owned());
     }

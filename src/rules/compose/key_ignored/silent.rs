@@ -2,6 +2,7 @@
 
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::models::words::code;
@@ -73,7 +74,7 @@ fn tmpfs_help(problem: &Problem, found: &Findings) -> String {
 fn restarts(service: &Node) -> bool {
     let deploy = service.get("deploy");
     let is_job =
-        deploy.and_then(|it| it.get("mode")?.as_text()).is_some_and(|it| it.ends_with("-job"));
+        deploy.and_then(|it| it.get("mode")?.as_text()).is_some_and(ServiceMode::looks_like_job);
     let policy = deploy.and_then(|it| it.get("restart_policy"));
 
     // Docker ignores `restart` next to a policy.

@@ -27,6 +27,7 @@ use swarm_plan_core::stack::exposure::Exposure;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deployers::command::SwarmSelection;
 use crate::models::calls::{Call, Calls};
@@ -405,9 +406,7 @@ impl<'a> Findings<'a> {
         let is_service = |name: &&str| stack.services.iter().any(|it| it.name.value == *name);
 
         let names = message.pieces().skip(1).step_by(2).filter_map(|name| {
-            Some(name)
-                .filter(is_service)
-                .or_else(|| name.strip_prefix(known_name(stack)?)?.strip_prefix('_'))
+            Some(name).filter(is_service).or_else(|| Namespace(known_name(stack)?).key_of(name))
         });
         names.map(str::to_owned).collect()
     }

@@ -4,6 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::ServiceMode;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::services::has_one_node;
@@ -46,7 +47,8 @@ fn shares_node(proxy: &Named<Service>, service: &Named<Service>, stack: &Stack) 
         [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == Holds::No)
             && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
     let may_run_everywhere =
-        proxy.mode().may_be(|it| it == "global") && constraints(proxy).is_empty();
+        proxy.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global))
+            && constraints(proxy).is_empty();
     let has_same_node = has_one_node(proxy) && constraints(proxy) == constraints(service);
 
     std::ptr::eq(proxy, service) || may_be_pinned_together || may_run_everywhere || has_same_node

@@ -4,7 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{mode, replicas};
+use crate::models::services::replicas;
 use crate::models::traefik::{is_traefik, options};
 use crate::models::words::code;
 use crate::rules::advice::Action;
@@ -48,5 +48,5 @@ fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
     if replicas(service).is_some_and(|it| it > 1) {
         return true;
     }
-    mode(service) == "global" && stack.surroundings.nodes.let_move(service) == Holds::Yes
+    service.is_global() && stack.surroundings.nodes.let_move(service) == Holds::Yes
 }

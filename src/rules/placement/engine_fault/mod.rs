@@ -64,6 +64,7 @@ use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::model::{Port, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::release::Version;
 
 use crate::models::calls::{Call, Role};
@@ -273,8 +274,8 @@ fn on_network<'a>(
         return None;
     }
 
-    let name =
-        declared.map_or(format!("{}_{key}", deployment.name), |it| it.real_name(deployment.name));
+    let name = declared
+        .map_or(Namespace(deployment.name).name_of(key), |it| it.real_name(deployment.name));
     // A deploy does not change an existing network.
     let existing = cluster.networks.iter().flatten().find(|it| it.name.value == name);
     let (driver, is_encrypted) = if let Some(existing) = existing {

@@ -9,6 +9,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
 use crate::models::traefik::Version;
@@ -124,7 +125,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
     );
 
     let unconfirmed = new.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
-        let first_user = format!("{}_{}", diff.name, uses[0].entry.service);
+        let first_user = Namespace(diff.name).name_of(&uses[0].entry.service);
         let old = earlier.get(first_user.as_str());
         check(name, uses, old.map_or(&[], |it| &it[..]), &known, stack)
     });

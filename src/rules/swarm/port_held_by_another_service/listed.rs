@@ -5,6 +5,7 @@ use swarm_plan_core::cluster;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deployers::command::Command;
 use crate::models::words::code;
@@ -79,7 +80,7 @@ fn report(
     finding.service = Some(service.name.value.clone());
     finding.related(other.name.place.span, "the running service");
 
-    let is_orphan = name.starts_with(&format!("{}_", deployment.name));
+    let is_orphan = Namespace(deployment.name).is_prefix_of(name);
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
         Action::Remove(&other.spec, deployment.all).advise(format!(
             "run `{}` before the deploy, if that service was removed from the stack file",

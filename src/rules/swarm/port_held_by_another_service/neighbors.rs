@@ -7,8 +7,9 @@ use swarm_plan_core::stack::neighborhood::{Key, Resident};
 use swarm_plan_core::stack::neighbors::NeighborService;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::services::{mode, replicas};
+use crate::models::services::replicas;
 use crate::models::subject::Subject;
 use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
@@ -125,7 +126,7 @@ impl PortOwner<'_> {
 
     /// Returns the service's full name in the swarm.
     fn name(&self) -> String {
-        format!("{}_{}", self.stack.name, self.service.name.value)
+        Namespace(&self.stack.name).name_of(&self.service.name.value)
     }
 }
 
@@ -177,7 +178,7 @@ fn are_crowded(service: &Named<Service>, user: &PortOwner, cluster: &Cluster) ->
 
 /// Returns on how many of its `nodes` a service needs its host-mode port, if that is known.
 fn occupied_nodes(service: &Service, nodes: usize) -> Option<usize> {
-    if mode(service) == "global" {
+    if service.is_global() {
         return Some(nodes);
     }
     Some(usize::try_from(replicas(service)?).map_or(nodes, |tasks| tasks.min(nodes)))
