@@ -214,8 +214,7 @@ fn reports_judge_nothing() {
 /// Other code only compares a sign, or matches on it.
 #[test]
 fn only_the_analysis_builds_a_sign() {
-    let built =
-        r"([^=!<>]= |=> |: |\{ +|Some\(|return )(outcome::)?DeploySign::(Works|Risk|Fails) *[;,})]";
+    let built = r"([^=!<>]= |=> |: |\{ +|Some\(|return )(outcome::)?DeployStatus::(Works|Risk|Fails) *[;,})]";
     assert_eq!(files_outside_analysis_with(built), [""; 0]);
 }
 

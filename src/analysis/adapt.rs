@@ -9,11 +9,16 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::images::{self, with_tag};
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::prepare::Context;
-use crate::deployers::Flags;
+use crate::analysis::prepare::DeployContext;
+use crate::deployers::DeployFlags;
 
 /// Adapts the specs, and adds the facts that they have no fields for.
-pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, context: &Context) {
+pub(super) fn adapt(
+    specs: &mut Specs,
+    facts: &mut SpecFacts,
+    stack: &Stack,
+    context: &DeployContext,
+) {
     images::apply(stack, specs, facts);
 
     let Some(running) = context.running() else { return };
@@ -56,7 +61,7 @@ pub fn keep_images(specs: &mut Specs, running: &Running) {
 fn resolve_images(
     specs: &mut Specs,
     stack: &Stack,
-    flags: Flags,
+    flags: DeployFlags,
     running: &Running,
     facts: &mut SpecFacts,
 ) {

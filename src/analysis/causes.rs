@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use indexmap::IndexMap;
 use swarm_plan_core::plural::count;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
@@ -18,13 +18,13 @@ const MAX_EFFECTS: usize = 8;
 pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
     let is_of_port = |finding: &mut Finding| {
         [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&finding.rule)
-            && finding.origin != Origin::Change
+            && finding.origin != FindingOrigin::Change
     };
 
     let mut ranges: IndexMap<_, Vec<Finding>> = IndexMap::new();
     for finding in findings.extract_if(.., is_of_port) {
         let stacks = match finding.conflict() {
-            Some(Subject::Shared { stacks, .. }) => Some(stacks.clone()),
+            Some(FindingSubject::Shared { stacks, .. }) => Some(stacks.clone()),
             _ => None,
         };
         let key = (finding.rule, finding.span, finding.severity, finding.service.clone(), stacks);

@@ -6,15 +6,15 @@ use std::collections::BTreeSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::problem::FileStep;
-use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::stack::{Fact, Object, Problem, Stack, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Group, Rule, Stops};
 use crate::rules::framework::suppression::Directive;
 
@@ -94,7 +94,7 @@ impl<'a> Uncertainty<'a> {
 
     /// Returns what a finding assumes about where its stacks run.
     fn about_role(&self, finding: &Finding) -> Option<Assumption> {
-        if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
+        if let Some(FindingSubject::Shared { stacks, .. }) = finding.conflict() {
             return self
                 .stack
                 .neighborhood()
@@ -119,7 +119,7 @@ impl<'a> Uncertainty<'a> {
         };
 
         let entry = rules::find(finding.rule)?;
-        let is_of_file = finding.origin == Origin::State
+        let is_of_file = finding.origin == FindingOrigin::State
             && finding.conflict().is_none()
             && entry.rule.group != Group::Secrets
             && self.stack.files.iter().any(|it| it.source == finding.span.source);
@@ -189,7 +189,7 @@ impl<'a> Uncertainty<'a> {
 
         // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
         let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
-            || !matches!(partial, Partial::SuppliedBy(_));
+            || !matches!(partial, PartialStack::SuppliedBy(_));
 
         // These would stay warnings, although the rest of the stack probably resolves them.
         let is_probably_resolved = if rules::is_of_absence(rule) {

@@ -10,13 +10,13 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::prepare::Context;
+use crate::analysis::prepare::DeployContext;
 
 /// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
-pub(super) fn removed_services(specs: &Specs, context: &Context) -> BTreeSet<String> {
-    let clearance = Clearance::of(context);
+pub(super) fn removed_services(specs: &Specs, context: &DeployContext) -> BTreeSet<String> {
+    let clearance = ServiceRemoval::of(context);
     let Some(cluster) = context.request.cluster else { return BTreeSet::new() };
-    if clearance == Clearance::Nothing {
+    if clearance == ServiceRemoval::Nothing {
         return BTreeSet::new();
     }
 
@@ -25,15 +25,15 @@ pub(super) fn removed_services(specs: &Specs, context: &Context) -> BTreeSet<Str
 
 /// Which of its running services a deploy removes first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Clearance {
+pub(super) enum ServiceRemoval {
     #[default]
     Nothing,
     Prune,
     All,
 }
 
-impl Clearance {
-    pub(super) fn of(context: &Context) -> Self {
+impl ServiceRemoval {
+    pub(super) fn of(context: &DeployContext) -> Self {
         if context.method.removal.is_some() && !context.is_export {
             Self::All
         } else if context.flags.prunes() {
@@ -66,7 +66,7 @@ fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
 }
 
 /// Returns the names of the jobs that the deploy runs. It also runs those that have not changed.
-pub(crate) fn started_jobs(specs: &Specs, context: &Context) -> BTreeSet<String> {
+pub(crate) fn started_jobs(specs: &Specs, context: &DeployContext) -> BTreeSet<String> {
     let jobs = specs.services.values().filter(|it| it.mode.is_job() && !context.is_export);
     jobs.map(|it| it.name.clone()).collect()
 }

@@ -14,33 +14,33 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::judge::Observer;
+use crate::analysis::judge::ChangeObserver;
 use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
-use crate::analysis::swarm::{Member, StackInSwarm};
+use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Scope, manual_changes};
+use crate::analysis::{JudgmentScope, PreparedDeploy, manual_changes};
 use crate::models::traefik::route_change;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::collected::Collected;
+use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::Found;
-use crate::rules::framework::rule::{self, Deployment, Rule, Simulated, Subjects};
+use crate::rules::framework::rule::{self, Deployment, Rule, SimulationView, Subjects};
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.
 pub(super) fn run(
-    prepared: &Prepared,
+    prepared: &PreparedDeploy,
     diff: Option<&Diff>,
-    observer: Option<Observer>,
+    observer: Option<ChangeObserver>,
     unparsed: &UnparsedLines,
     sources: &Sources,
-    scope: Scope,
-    found: &mut Collected,
+    scope: JudgmentScope,
+    found: &mut CollectedFindings,
 ) {
-    let Prepared { stack, specs, context, .. } = prepared;
+    let PreparedDeploy { stack, specs, context, .. } = prepared;
     let Some(cluster) = prepared.swarm.as_deref() else { return };
     let runner = Runner { prepared, sources, scope, unparsed, refused: refused_services(stack) };
 
@@ -98,7 +98,7 @@ fn refused_services(stack: &Stack) -> FxHashSet<&str> {
 }
 
 /// Returns what the deploy changes beyond its specs. Without an observer, only its routes are known.
-fn change_facts(diff: &Diff, stack: &Stack, observer: Option<Observer>) -> ChangeFacts {
+fn change_facts(diff: &Diff, stack: &Stack, observer: Option<ChangeObserver>) -> ChangeFacts {
     if let Some(observe) = observer {
         return observe(diff);
     }
@@ -109,9 +109,9 @@ fn change_facts(diff: &Diff, stack: &Stack, observer: Option<Observer>) -> Chang
 
 /// Runs rules on one deploy, without its faulty services.
 struct Runner<'a> {
-    prepared: &'a Prepared<'a>,
+    prepared: &'a PreparedDeploy<'a>,
     sources: &'a Sources,
-    scope: Scope,
+    scope: JudgmentScope,
     unparsed: &'a UnparsedLines<'a>,
     refused: FxHashSet<&'a str>,
 }
@@ -142,11 +142,11 @@ impl Runner<'_> {
         selected: impl Iterator<Item = &'static Rule>,
         deployment: Deployment,
         view: Option<&View>,
-        found: &mut Collected,
+        found: &mut CollectedFindings,
     ) {
-        let Prepared { context, calls, .. } = self.prepared;
+        let PreparedDeploy { context, calls, .. } = self.prepared;
         let levels = context.request.levels;
-        let view = view.map(|it| it as &dyn Simulated);
+        let view = view.map(|it| it as &dyn SimulationView);
 
         for rule in selected.filter(|it| self.scope.includes(it) && !levels.is_off(it)) {
             let options = levels.options(rule.id);
@@ -154,7 +154,12 @@ impl Runner<'_> {
         }
     }
 
-    fn check_placement(&self, deployment: Deployment, view: Option<&View>, found: &mut Collected) {
+    fn check_placement(
+        &self,
+        deployment: Deployment,
+        view: Option<&View>,
+        found: &mut CollectedFindings,
+    ) {
         let before = found.listed.len();
         self.run(rules::about(Subjects::CLUSTER), deployment, view, found);
 
@@ -168,7 +173,7 @@ impl Runner<'_> {
 
     /// Compares the services that have no error with what runs.
     fn diff_of_rest(&self) -> Option<Diff<'_>> {
-        let Prepared { stack, context, .. } = self.prepared;
+        let PreparedDeploy { stack, context, .. } = self.prepared;
         let mut diff = self.prepared.compare()?;
 
         // A service that could not be read has not been removed from the file.
@@ -192,7 +197,7 @@ impl Runner<'_> {
         &self,
         in_swarm: &StackInSwarm,
         deployment: Deployment,
-        found: &mut Collected,
+        found: &mut CollectedFindings,
     ) {
         let context = &self.prepared.context;
         if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
@@ -204,7 +209,7 @@ impl Runner<'_> {
         let view = View::new(in_swarm, &last, deployment);
         let capacity_rules =
             rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);
-        let mut more = Collected::for_swarm(context.swarm);
+        let mut more = CollectedFindings::for_swarm(context.swarm);
         self.run(capacity_rules, deployment, Some(&view), &mut more);
 
         drop_passing_waits(in_swarm, &last, &mut more);
@@ -229,7 +234,11 @@ fn is_of_pending(finding: &Finding) -> bool {
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
-fn drop_passing_waits(in_swarm: &StackInSwarm, simulation: &Simulation, found: &mut Collected) {
+fn drop_passing_waits(
+    in_swarm: &StackInSwarm,
+    simulation: &Simulation,
+    found: &mut CollectedFindings,
+) {
     if simulation.cluster().tasks.is_none() || !found.listed.iter().any(is_of_pending) {
         return;
     }
@@ -265,7 +274,7 @@ impl<'a> View<'a> {
     }
 }
 
-impl Simulated for View<'_> {
+impl SimulationView for View<'_> {
     fn certain_schedule(&self) -> Option<&Schedule<'_>> {
         let schedule = self.simulation.schedule();
         let is_same = self.deployment.schedule.is_some_and(|it| std::ptr::addr_eq(it, schedule));
@@ -304,13 +313,13 @@ impl Rule {
         let Deployment { name, specs, stack, policy, cluster, .. } = *deployment;
         let in_swarm = deployment.schedule.map(|_| {
             let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
-            let member = Member {
+            let member = SwarmMember {
                 name: name.to_owned(),
                 specs: specs.clone(),
                 uncertain: uncertain.map(|it| it.name.value.clone()).collect(),
                 survive: policy.survive.iter().map(|it| it.word().to_owned()).collect(),
                 min_available: policy.min_available.clone(),
-                ..Member::default()
+                ..SwarmMember::default()
             };
             let is_same_state = false;
             StackInSwarm::of(member, cluster, None, is_same_state)
@@ -319,9 +328,9 @@ impl Rule {
         let view = in_swarm
             .as_ref()
             .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
-        let view = view.as_ref().map(|it| it as &dyn Simulated);
+        let view = view.as_ref().map(|it| it as &dyn SimulationView);
 
-        Collected::fill(out, |out| {
+        CollectedFindings::fill(out, |out| {
             self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
         });
     }

@@ -7,14 +7,14 @@ use swarm_plan_core::source::conflict::{MARKER, first_line};
 use swarm_plan_core::source::{SourceId, Sources, Span, decode};
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::Context;
+use crate::analysis::DeployContext;
 
 /// Returns the first marker of each input. `env_files` are the absolute paths of those that the deploy loads.
 ///
 /// An `env_file` of a service needs no search, because Docker refuses the markers there.
 pub(super) fn find(
     stack: &Stack,
-    context: &Context,
+    context: &DeployContext,
     env_files: &BTreeSet<PathBuf>,
     sources: &mut Sources,
 ) -> Vec<Span> {

@@ -13,7 +13,7 @@ use crate::analysis::Request;
 
 /// How much of the files of configs and secrets goes into the specs.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Contents<'a> {
+pub(crate) enum ContentLoading<'a> {
     /// They are read only if there is a running state to compare them with. Otherwise only their sizes
     /// are checked.
     IfCompared,
@@ -24,7 +24,7 @@ pub(crate) enum Contents<'a> {
     Earlier(&'a BTreeSet<PathBuf>),
 }
 
-impl Contents<'_> {
+impl ContentLoading<'_> {
     /// Calls `convert` with the files, the existing objects, and whether to read the contents.
     pub(super) fn with_files<T>(
         self,

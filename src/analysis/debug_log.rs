@@ -3,7 +3,7 @@
 use log::{Level, debug, log_enabled};
 use swarm_plan_core::source::Sources;
 
-use crate::rules::framework::assumption::{Assumption, Decision};
+use crate::rules::framework::assumption::{Assumption, FindingVisibility};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 
@@ -21,18 +21,18 @@ pub(crate) fn rule_and_location(finding: &Finding, sources: &Sources) -> String 
 pub(super) fn severity(
     finding: &Finding,
     reported: Severity,
-    decision: Decision,
+    decision: FindingVisibility,
     sources: &Sources,
 ) {
     if !log_enabled!(Level::Debug) {
         return;
     }
     let result = match decision {
-        Decision::Hidden => "hidden".to_owned(),
-        Decision::Shown if finding.severity < reported => {
+        FindingVisibility::Hidden => "hidden".to_owned(),
+        FindingVisibility::Shown if finding.severity < reported => {
             format!("lowered from {reported} to {}", finding.severity)
         }
-        Decision::Shown => return,
+        FindingVisibility::Shown => return,
     };
 
     let mut reasons: Vec<_> =

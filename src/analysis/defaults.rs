@@ -11,7 +11,9 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Problem;
 
 use crate::analysis::certainty::Uncertainty;
-use crate::analysis::{Context, Depth, Prepared, Request, Scope, judge, prepare};
+use crate::analysis::{
+    DeployContext, JudgmentScope, PreparationDepth, PreparedDeploy, Request, judge, prepare,
+};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -21,12 +23,12 @@ pub(super) fn unavoidable_refusals(
     refusals: &[&Problem],
     uncertainty: &Uncertainty,
     sources: &Sources,
-    context: &Context,
+    context: &DeployContext,
 ) -> BTreeSet<Span> {
     let doubted: Vec<_> = refusals.iter().filter(|it| uncertainty.rests_on_default(it)).collect();
     let variables = uncertainty.variables_at(doubted.iter().map(|it| it.span));
 
-    let context = Context { depth: Depth::Specs, ..*context };
+    let context = DeployContext { depth: PreparationDepth::Specs, ..*context };
     with_unknown_variables(&variables, sources, &context, |prepared, _| {
         let remains = |own: &Problem| {
             let mut nearby = prepared.stack.problems.iter().filter(|it| overlap(it.span, own.span));
@@ -42,7 +44,7 @@ pub(super) fn confirm_errors(
     findings: &mut [Finding],
     uncertainty: &Uncertainty,
     sources: &Sources,
-    context: &Context,
+    context: &DeployContext,
 ) {
     let is_default = |it: &Assumption| matches!(it, Assumption::Default { .. });
     let errors = findings.iter_mut().filter(|it| it.severity == Severity::Error);
@@ -54,9 +56,10 @@ pub(super) fn confirm_errors(
     let variables = uncertainty.variables_at(doubted.iter().map(|it| it.span));
     let mut levels = context.request.levels.clone();
     levels.run_only(doubted.iter().map(|it| it.rule).collect());
-    let context = Context { request: Request { levels: &levels, ..context.request }, ..*context };
+    let context =
+        DeployContext { request: Request { levels: &levels, ..context.request }, ..*context };
     let remaining = with_unknown_variables(&variables, sources, &context, |prepared, sources| {
-        judge(prepared, sources, Scope::default()).report.findings
+        judge(prepared, sources, JudgmentScope::default()).report.findings
     });
 
     for finding in doubted {
@@ -75,8 +78,8 @@ pub(super) fn confirm_errors(
 fn with_unknown_variables<T: Default>(
     variables: &BTreeSet<String>,
     sources: &Sources,
-    context: &Context,
-    inspect: impl FnOnce(&Prepared, &Sources) -> T,
+    context: &DeployContext,
+    inspect: impl FnOnce(&PreparedDeploy, &Sources) -> T,
 ) -> T {
     let known = context.request.environment;
     if variables.iter().all(|it| known.given().names.contains(it) && !known.contains_key(it)) {
@@ -87,7 +90,7 @@ fn with_unknown_variables<T: Default>(
     let request = Request { environment: &environment, ..context.request };
     let mut sources = sources.clone();
     let prepared =
-        prepare(&mut sources, Context { request, loaded: None, history: None, ..*context });
+        prepare(&mut sources, DeployContext { request, loaded: None, history: None, ..*context });
     inspect(&prepared, &sources)
 }
 

@@ -9,9 +9,9 @@ use swarm_plan_core::source::{SourceId, Sources, Spanned};
 use swarm_plan_core::value::release::Version;
 
 use crate::analysis::inventory::assume;
-use crate::analysis::{Prepared, Scope};
+use crate::analysis::{JudgmentScope, PreparedDeploy};
 use crate::rules;
-use crate::rules::framework::collected::Collected;
+use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::rule::Deployment;
 
 /// Returns the swarm in which each node runs `engine`, if that is given.
@@ -34,12 +34,12 @@ pub(super) fn newest(swarm: Option<&Cluster>, engine: Option<Version>) -> Option
 
 /// Runs the rules about versions of Docker on assumed nodes, if a version is given but no node is known.
 pub(super) fn run_on_assumed(
-    prepared: &Prepared,
+    prepared: &PreparedDeploy,
     sources: &Sources,
-    scope: Scope,
-    found: &mut Collected,
+    scope: JudgmentScope,
+    found: &mut CollectedFindings,
 ) {
-    let Prepared { stack, specs, context, calls, .. } = prepared;
+    let PreparedDeploy { stack, specs, context, calls, .. } = prepared;
     let levels = context.request.levels;
     if levels.engine.is_none() || context.inventory().known().is_some() {
         return;

@@ -7,11 +7,11 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::models::subject::{Subject, step};
+use crate::models::subject::{FindingSubject, step};
 use crate::rules;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::identity::{Identity, Marked};
-use crate::rules::framework::paths::Paths;
+use crate::rules::framework::identity::{FindingIdentity, MarkedText};
+use crate::rules::framework::paths::SpanPaths;
 use crate::rules::framework::rule::Stops;
 
 /// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
@@ -25,7 +25,7 @@ pub(super) fn identify(
         return;
     }
 
-    let mut paths = Paths::new(stack, sources, findings.iter().map(|it| it.span));
+    let mut paths = SpanPaths::new(stack, sources, findings.iter().map(|it| it.span));
     let values = value_hashes(stack, environment);
     let images = image_hashes(stack);
     let mounted_files = mounted_file_hashes(stack);
@@ -42,9 +42,9 @@ pub(super) fn identify(
         if finding.subjects.is_empty() {
             let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
                 let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
-                Subject::named(name.trim_matches(['"', '\'']))
+                FindingSubject::named(name.trim_matches(['"', '\'']))
             } else {
-                Subject::Key { service: finding.service.clone(), path }
+                FindingSubject::Key { service: finding.service.clone(), path }
             };
             finding.subjects.push(subject);
         }
@@ -105,17 +105,17 @@ fn image_hashes(stack: &Stack) -> BTreeMap<&str, u64> {
 }
 
 fn identity(
-    subject: &Subject,
-    marked: Marked,
+    subject: &FindingSubject,
+    marked: MarkedText,
     mounted_file: Option<u64>,
     images: &BTreeMap<&str, u64>,
-) -> Identity {
+) -> FindingIdentity {
     let image = match subject {
-        Subject::Key { service: Some(name), .. } if !marked.is_secret => {
+        FindingSubject::Key { service: Some(name), .. } if !marked.is_secret => {
             images.get(name.as_str()).copied()
         }
         _ => None,
     };
-    let mounted_file = mounted_file.filter(|_| matches!(subject, Subject::Key { .. }));
-    Identity { image, mounted_file, ..Identity::of(subject, marked) }
+    let mounted_file = mounted_file.filter(|_| matches!(subject, FindingSubject::Key { .. }));
+    FindingIdentity { image, mounted_file, ..FindingIdentity::of(subject, marked) }
 }

@@ -6,7 +6,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::assumed_nodes::{AssumedNodes, shows_second_node};
 use swarm_plan_core::stack::field::has_unknown;
-use swarm_plan_core::stack::nodes::{NodeSigns, Nodes};
+use swarm_plan_core::stack::nodes::{NodeSigns, SwarmNodes};
 use swarm_plan_core::swarm::spec::{Mode, Specs};
 use swarm_plan_core::value::constraint::Role;
 
@@ -44,10 +44,10 @@ impl<'a> Inventory<'a> {
     }
 
     /// Returns the facts about a stack's nodes that rules need.
-    pub(super) fn nodes_of(self, stack: &Stack) -> Nodes {
+    pub(super) fn nodes_of(self, stack: &Stack) -> SwarmNodes {
         match self {
             Self::Live(cluster) | Self::Given(cluster) => known_nodes(stack, cluster),
-            Self::Assumed(signs) => Nodes::Assumed(NodeSigns {
+            Self::Assumed(signs) => SwarmNodes::Assumed(NodeSigns {
                 has_second_node: has_second_node(stack, signs),
                 is_sign_elsewhere: signs.has_second_node && !shows_second_node(stack),
                 is_complete: signs.is_complete || signs.is_for_development,
@@ -59,7 +59,7 @@ impl<'a> Inventory<'a> {
 }
 
 /// Counts the nodes of the swarm, and those that each constrained service can run on.
-fn known_nodes(stack: &Stack, cluster: &Cluster) -> Nodes {
+fn known_nodes(stack: &Stack, cluster: &Cluster) -> SwarmNodes {
     let constrained = stack.services.iter().filter(|it| !it.constraints().is_empty());
     let eligible: Vec<_> =
         constrained.map(|it| (&it.name.value, rules::eligible(it, cluster))).collect();
@@ -67,7 +67,7 @@ fn known_nodes(stack: &Stack, cluster: &Cluster) -> Nodes {
         !nodes.is_empty() && nodes.iter().all(|it| it.role.value != Role::Manager)
     });
 
-    Nodes::Known {
+    SwarmNodes::Known {
         count: (0..cluster.nodes.len()).filter(|it| cluster.living_twin(*it).is_none()).count(),
         has_workers: cluster.nodes.iter().any(|it| it.role.value != Role::Manager),
         eligible: eligible.iter().map(|(name, nodes)| ((*name).clone(), nodes.len())).collect(),

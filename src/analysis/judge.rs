@@ -13,17 +13,19 @@ use crate::analysis::filters::{
     drop_covered, explain_invisible, explain_merges, limit_syntax_errors,
 };
 use crate::analysis::identify::identify;
-use crate::analysis::outcome::{Judgment, Report};
+use crate::analysis::outcome::{DeployFindings, Judgment};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
-use crate::analysis::suppressions::{self, Suppressed, classify_unused, directives, take_refused};
+use crate::analysis::suppressions::{
+    self, SuppressedFindings, classify_unused, directives, take_refused,
+};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Request, causes, cluster_rules, debug_log, manual_changes};
+use crate::analysis::{PreparedDeploy, Request, causes, cluster_rules, debug_log, manual_changes};
 use crate::rules;
-use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
+use crate::rules::framework::assumption::{self, Assumption, FindingVisibility, SeverityFactors};
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::collected::{self, Collected};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::collected::{self, CollectedFindings};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::place;
 use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
 use crate::rules::framework::suppression::Directive;
@@ -33,14 +35,14 @@ pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
 
 /// The parts of an outcome that a command needs. The default is all findings, and no simulation.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Scope {
-    pub rules: Rules,
+pub(crate) struct JudgmentScope {
+    pub rules: RulesToRun,
     pub simulation: Option<PlanRequest>,
 }
 
 /// The rules that run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Rules {
+pub(crate) enum RulesToRun {
     #[default]
     All,
     /// Those whose findings decide the sign of an unchanged stack.
@@ -59,7 +61,7 @@ pub(crate) struct PlanRequest {
     pub is_brief: bool,
 }
 
-impl Scope {
+impl JudgmentScope {
     /// Whether the findings of a rule are needed.
     pub(super) fn includes(self, rule: &Rule) -> bool {
         let is_of_change = || {
@@ -67,31 +69,35 @@ impl Scope {
                 || Subjects::of(&rule.check).intersects(Subjects::CHANGES)
         };
         match self.rules {
-            Rules::All => true,
-            Rules::Plan if rules::traits(rule.id).loses_variable => true,
-            Rules::Verdict | Rules::Plan => {
+            RulesToRun::All => true,
+            RulesToRun::Plan if rules::traits(rule.id).loses_variable => true,
+            RulesToRun::Verdict | RulesToRun::Plan => {
                 rules::traits(rule.id).stops != Stops::Nothing || is_of_change()
             }
-            Rules::AssumedChange if self.simulation.is_some() => is_of_change(),
-            Rules::AssumedChange => Subjects::of(&rule.check).intersects(Subjects::CHANGES),
+            RulesToRun::AssumedChange if self.simulation.is_some() => is_of_change(),
+            RulesToRun::AssumedChange => Subjects::of(&rule.check).intersects(Subjects::CHANGES),
         }
     }
 }
 
 /// Judges a deploy that was prepared with these sources.
-pub(crate) fn judge<'a>(prepared: &'a Prepared, sources: &Sources, scope: Scope) -> Judgment<'a> {
+pub(crate) fn judge<'a>(
+    prepared: &'a PreparedDeploy,
+    sources: &Sources,
+    scope: JudgmentScope,
+) -> Judgment<'a> {
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
 /// Returns what a deploy with this diff changes beyond its specs.
-pub(crate) type Observer<'a> = &'a dyn Fn(&Diff) -> ChangeFacts;
+pub(crate) type ChangeObserver<'a> = &'a dyn Fn(&Diff) -> ChangeFacts;
 
 /// Like [`judge`], if the question is what the deploy changes.
 pub(crate) fn judge_change<'a>(
-    prepared: &'a Prepared,
+    prepared: &'a PreparedDeploy,
     sources: &Sources,
-    scope: Scope,
-    observer: Observer,
+    scope: JudgmentScope,
+    observer: ChangeObserver,
 ) -> Judgment<'a> {
     let trial = start([(prepared, sources)], scope).pop();
     trial.map(|it| it.finish(Some(observer))).unwrap_or_default()
@@ -100,22 +106,22 @@ pub(crate) fn judge_change<'a>(
 /// Like [`judge`] for several deploys. Each rule runs for all of them before the next starts, to keep
 /// its code in the instruction cache.
 pub(crate) fn judge_all<'a, 's>(
-    deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
-    scope: Scope,
+    deploys: impl IntoIterator<Item = (&'a PreparedDeploy<'a>, &'s Sources)>,
+    scope: JudgmentScope,
 ) -> Vec<Judgment<'a>> {
     start(deploys, scope).into_iter().map(|it| it.finish(None)).collect()
 }
 
 /// Runs the rules that need only the files.
 fn start<'a, 's>(
-    deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
-    scope: Scope,
+    deploys: impl IntoIterator<Item = (&'a PreparedDeploy<'a>, &'s Sources)>,
+    scope: JudgmentScope,
 ) -> Vec<Trial<'a, 's>> {
-    let trial = |(prepared, sources): (&'a Prepared<'a>, _)| Trial {
+    let trial = |(prepared, sources): (&'a PreparedDeploy<'a>, _)| Trial {
         prepared,
         sources,
         scope,
-        found: Collected::for_swarm(prepared.context.swarm),
+        found: CollectedFindings::for_swarm(prepared.context.swarm),
     };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
 
@@ -135,10 +141,10 @@ pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
         && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_whole)
 }
 
-impl Prepared<'_> {
+impl PreparedDeploy<'_> {
     /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough. For an
     /// assumed change, only a plan that fails is of interest.
-    fn plan(&self, sources: &Sources, scope: Scope) -> Option<Plan<'_>> {
+    fn plan(&self, sources: &Sources, scope: JudgmentScope) -> Option<Plan<'_>> {
         let PlanRequest { assumptions, is_brief } = scope.simulation?;
         let in_swarm = self.in_swarm(sources)?;
         if self.refusal().is_some() {
@@ -155,7 +161,7 @@ impl Prepared<'_> {
         if is_too_slow || simulation.excess().is_some() {
             return None;
         }
-        if scope.rules == Rules::AssumedChange && simulation.ending().succeeds {
+        if scope.rules == RulesToRun::AssumedChange && simulation.ending().succeeds {
             return None;
         }
 
@@ -170,16 +176,16 @@ impl Prepared<'_> {
 
 /// The state of one deploy while it is judged.
 struct Trial<'a, 's> {
-    prepared: &'a Prepared<'a>,
+    prepared: &'a PreparedDeploy<'a>,
     sources: &'s Sources,
-    scope: Scope,
-    found: Collected,
+    scope: JudgmentScope,
+    found: CollectedFindings,
 }
 
 impl<'a> Trial<'a, '_> {
     /// Returns the kinds of input that this stack has for rules.
     fn subjects(&self) -> Subjects {
-        let Prepared { stack, context, .. } = self.prepared;
+        let PreparedDeploy { stack, context, .. } = self.prepared;
         Subjects::STACK
             .and(Subjects::PROBLEMS.unless(stack.problems.is_empty()))
             .and(Subjects::EXPOSURES.unless(stack.exposures.is_empty()))
@@ -194,14 +200,14 @@ impl<'a> Trial<'a, '_> {
         }
 
         let options = levels.options(rule.id);
-        let Prepared { stack, calls, .. } = self.prepared;
+        let PreparedDeploy { stack, calls, .. } = self.prepared;
         rule.run_with(stack, calls, self.sources, options, &mut self.found);
         if !inventory.is_empty() {
             rule.check_inventory(inventory, self.sources, options, &mut self.found);
         }
     }
 
-    fn finish(self, observer: Option<Observer>) -> Judgment<'a> {
+    fn finish(self, observer: Option<ChangeObserver>) -> Judgment<'a> {
         let mut diff = self.prepared.diff();
         let plan = self.prepared.plan(self.sources, self.scope);
         let report = self.report(diff.as_ref(), observer);
@@ -213,7 +219,7 @@ impl<'a> Trial<'a, '_> {
 
     /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and
     /// applies the suppression comments.
-    fn report(mut self, diff: Option<&Diff>, observer: Option<Observer>) -> Report {
+    fn report(mut self, diff: Option<&Diff>, observer: Option<ChangeObserver>) -> DeployFindings {
         let Self { prepared, sources, scope, .. } = self;
         let Request { levels, environment, stack_name, .. } = prepared.context.request;
         let stack = &prepared.stack;
@@ -228,7 +234,7 @@ impl<'a> Trial<'a, '_> {
         let mut findings = found.into_vec();
         super::tool_findings::adjust_findings(&mut findings, stack);
         self.add_assumptions(&mut findings, &unparsed, &uncertainty);
-        if scope.rules == Rules::All {
+        if scope.rules == RulesToRun::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
         }
 
@@ -237,14 +243,14 @@ impl<'a> Trial<'a, '_> {
         if let Some(origins) = prepared.context.variable_origins {
             super::value_origin::add_notes(&mut findings, stack, sources, origins);
         }
-        let Suppressed { all: silenced, unnamed_harms } =
+        let SuppressedFindings { all: silenced, unnamed_harms } =
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
         identify(&mut findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(Finding::as_unlisted).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
-        Report { findings, unlisted, silenced, unnamed_harms, change }
+        DeployFindings { findings, unlisted, silenced, unnamed_harms, change }
     }
 
     /// Records what each finding assumes about broken lines, other files, unknown inputs and the old state.
@@ -267,7 +273,7 @@ impl<'a> Trial<'a, '_> {
         uncertainty.add_assumptions(findings);
         confirm_errors(findings, uncertainty, self.sources, &self.prepared.context);
 
-        if self.scope.rules == Rules::AssumedChange {
+        if self.scope.rules == RulesToRun::AssumedChange {
             for finding in findings {
                 if !rules::traits(finding.rule).is_of_repository {
                     finding.assumptions.push(Assumption::BaseRuns);
@@ -282,7 +288,7 @@ impl<'a> Trial<'a, '_> {
         findings: &mut Vec<Finding>,
         unparsed: &UnparsedLines,
         uncertainty: &Uncertainty,
-    ) -> Suppressed {
+    ) -> SuppressedFindings {
         let Self { prepared, sources, .. } = *self;
         let request = &prepared.context.request;
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
@@ -308,7 +314,7 @@ impl<'a> Trial<'a, '_> {
     /// Runs the rules about suppression comments.
     fn check_comments(&self, directives: &[Directive]) -> Vec<Finding> {
         let levels = self.prepared.context.request.levels;
-        let mut found = Collected::default();
+        let mut found = CollectedFindings::default();
         for rule in rules::about(Subjects::SUPPRESSIONS.unless(directives.is_empty())) {
             if self.scope.includes(rule) && !levels.is_off(rule) {
                 rule.check_comments(directives, self.sources, levels.options(rule.id), &mut found);
@@ -346,7 +352,7 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
         // finding about the change can be that cause here.
         let is_cause =
-            |it: &Finding| it.origin == Origin::Change || it.is_certain && !change.is_asked;
+            |it: &Finding| it.origin == FindingOrigin::Change || it.is_certain && !change.is_asked;
         causes::join_routes(findings, stack_name, &change.routes, is_cause);
         causes::join_removals(findings);
     }
@@ -356,7 +362,7 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
 pub(super) fn decide_all(findings: &mut Vec<Finding>, sources: &Sources, levels: &Levels) {
     findings.retain_mut(|finding| {
         let rule = finding.rule;
-        let standing = rules::find(rule).map(|entry| Standing {
+        let standing = rules::find(rule).map(|entry| SeverityFactors {
             traits: entry.traits,
             usual: entry.rule.severity,
             is_of_absence: rules::is_of_absence(entry.rule),
@@ -367,6 +373,6 @@ pub(super) fn decide_all(findings: &mut Vec<Finding>, sources: &Sources, levels:
             levels.severity(rule, usual, level)
         });
         debug_log::severity(finding, reported, decision, sources);
-        decision == Decision::Shown
+        decision == FindingVisibility::Shown
     });
 }

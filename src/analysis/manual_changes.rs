@@ -5,20 +5,24 @@ use std::fmt::Debug;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Diff, FieldNote, Outcome};
 
-use crate::analysis::{Prepared, Rules, Scope};
+use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};
 use crate::models::manual_change::{REPLICAS_PATH, ServiceHistories, candidates};
 use crate::rules;
 
 /// The earlier revisions of a stack.
-pub(crate) trait History: Debug + Sync {
+pub(crate) trait RevisionHistory: Debug + Sync {
     /// Compares the `services` of a swarm, given by their full names, with the revisions.
     fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories;
 }
 
 /// Returns the histories of the services that might have manual changes. Searches only if the result is reported.
-pub(super) fn search(prepared: &Prepared, diff: &Diff, scope: Scope) -> ServiceHistories {
+pub(super) fn search(
+    prepared: &PreparedDeploy,
+    diff: &Diff,
+    scope: JudgmentScope,
+) -> ServiceHistories {
     let context = &prepared.context;
-    let is_reported = matches!(scope.rules, Rules::All | Rules::Plan)
+    let is_reported = matches!(scope.rules, RulesToRun::All | RulesToRun::Plan)
         && rules::ABOUT_MANUAL_CHANGES.iter().any(|it| !context.request.levels.is_off(it));
     let Some((swarm, history)) =
         context.request.cluster.zip(context.history).filter(|_| is_reported)

@@ -35,10 +35,10 @@ mod unparsed;
 pub(crate) mod value_origin;
 pub(crate) mod waiting;
 
-pub(crate) use contents::Contents;
-pub(crate) use judge::{PlanRequest, Rules, Scope, judge};
+pub(crate) use contents::ContentLoading;
+pub(crate) use judge::{JudgmentScope, PlanRequest, RulesToRun, judge};
 pub(crate) use outcome::Judgment;
-pub(crate) use prepare::{Context, Depth, Prepared, prepare, refusal};
+pub(crate) use prepare::{DeployContext, PreparationDepth, PreparedDeploy, prepare, refusal};
 
 use std::path::Path;
 use std::sync::Arc;
@@ -52,7 +52,7 @@ use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::outcome::Report;
+use crate::analysis::outcome::DeployFindings;
 use crate::analysis::settings::Levels;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::found::Unlisted;
@@ -140,7 +140,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let neighborhoods: Vec<_> = lists.iter().map(|it| Neighborhood::of(it)).collect();
 
     let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
-        (sources, Context::plain(request, neighbors))
+        (sources, DeployContext::plain(request, neighbors))
     };
     let checked = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
 
@@ -154,29 +154,33 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
 
 /// The stack, specs and findings of an analyzed deploy.
 #[derive(Debug, Default)]
-pub(crate) struct Analyzed {
+pub(crate) struct AnalyzedDeploy {
     pub stack: Stack,
     pub specs: Specs,
-    pub report: Report,
+    pub report: DeployFindings,
 }
 
 /// Prepares and judges several deploys, and keeps only their stacks, specs and findings.
-pub(crate) fn findings_of(deploys: Vec<(&mut Sources, Context)>) -> Vec<Analyzed> {
+pub(crate) fn findings_of(deploys: Vec<(&mut Sources, DeployContext)>) -> Vec<AnalyzedDeploy> {
     let prepared = deploys.into_iter().map(|(sources, it)| (prepare(sources, it), &*sources));
-    let prepared: Vec<(Prepared, &Sources)> = prepared.collect();
+    let prepared: Vec<(PreparedDeploy, &Sources)> = prepared.collect();
 
     let deploys = prepared.iter().map(|(deploy, sources)| (deploy, *sources));
-    let outcomes = judge::judge_all(deploys, Scope::default());
-    let reports: Vec<Report> = outcomes.into_iter().map(|it| it.report).collect();
+    let outcomes = judge::judge_all(deploys, JudgmentScope::default());
+    let reports: Vec<DeployFindings> = outcomes.into_iter().map(|it| it.report).collect();
 
-    let analyzed = |((Prepared { stack, specs, .. }, _), report)| Analyzed { stack, specs, report };
+    let analyzed = |((PreparedDeploy { stack, specs, .. }, _), report)| AnalyzedDeploy {
+        stack,
+        specs,
+        report,
+    };
     prepared.into_iter().zip(reports).map(analyzed).collect()
 }
 
 impl Analysis {
     #[expect(deprecated, reason = "the field `untold` is part of the released API")]
-    pub(crate) fn of(Analyzed { stack, specs, report }: Analyzed) -> Self {
-        let Report { findings, unlisted, silenced, .. } = report;
+    pub(crate) fn of(AnalyzedDeploy { stack, specs, report }: AnalyzedDeploy) -> Self {
+        let DeployFindings { findings, unlisted, silenced, .. } = report;
         let diagnostics = findings.into_iter().map(|it| it.diagnostic).collect();
         Self { stack, specs, diagnostics, untold: unlisted.clone(), unlisted, silenced }
     }

@@ -9,7 +9,7 @@ use serde::ser::{Serialize, Serializer};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Kind {
+pub(crate) enum GapKind {
     /// Whether external networks exist. The names are their keys in the stack file.
     ExternalNetworks,
     /// Whether external secrets exist.
@@ -66,7 +66,7 @@ pub(crate) enum Kind {
     EarlierValues,
 }
 
-impl Kind {
+impl GapKind {
     /// Returns advice on how to make the check.
     pub(crate) fn remedy(self) -> &'static str {
         match self {
@@ -150,15 +150,15 @@ impl Gap {
 
 /// A part of a file that its reader does not follow.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct GivenUp {
+pub(crate) struct UnreadFilePart {
     pub path: String,
     /// The one-based line, unless it is the whole file.
     pub line: Option<usize>,
     pub reason: &'static str,
 }
 
-impl From<GivenUp> for Gap {
-    fn from(GivenUp { path, line, reason }: GivenUp) -> Self {
+impl From<UnreadFilePart> for Gap {
+    fn from(UnreadFilePart { path, line, reason }: UnreadFilePart) -> Self {
         let name = line.map_or_else(|| path.clone(), |line| format!("{path}:{line}"));
         Self::new(name, reason, None)
     }
@@ -187,7 +187,7 @@ impl Serialize for Gap {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(description = "The checks that would matter and could not be made."))]
 pub(crate) struct NotChecked(
-    #[cfg_attr(test, schemars(with = "Vec<Entry>"))] BTreeMap<Kind, BTreeSet<Gap>>,
+    #[cfg_attr(test, schemars(with = "Vec<Entry>"))] BTreeMap<GapKind, BTreeSet<Gap>>,
 );
 
 /// A check that could not be made, and the things that it would cover.
@@ -195,7 +195,7 @@ pub(crate) struct NotChecked(
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Entry<'a> {
     /// New kinds can be added.
-    kind: Kind,
+    kind: GapKind,
     #[cfg_attr(test, schemars(with = "BTreeSet<String>"))]
     names: &'a BTreeSet<Gap>,
     /// How to make the check.
@@ -204,7 +204,7 @@ struct Entry<'a> {
 
 impl NotChecked {
     /// Records names of one kind. Without names, nothing is recorded.
-    pub(crate) fn add(&mut self, kind: Kind, names: impl IntoIterator<Item = impl Into<Gap>>) {
+    pub(crate) fn add(&mut self, kind: GapKind, names: impl IntoIterator<Item = impl Into<Gap>>) {
         for name in names {
             self.0.entry(kind).or_default().insert(name.into());
         }
@@ -218,7 +218,7 @@ impl NotChecked {
     }
 
     /// Forgets a kind that does not matter for a report.
-    pub(crate) fn remove(&mut self, kind: Kind) {
+    pub(crate) fn remove(&mut self, kind: GapKind) {
         self.0.remove(&kind);
     }
 
@@ -238,7 +238,7 @@ impl NotChecked {
     /// Forgets the skipped and changed files that are checked after all.
     pub(crate) fn remove_files(&mut self, is_checked: impl Fn(&Path) -> bool) {
         self.0.retain(|kind, gaps| {
-            if matches!(kind, Kind::SkippedFiles | Kind::ChangedFiles) {
+            if matches!(kind, GapKind::SkippedFiles | GapKind::ChangedFiles) {
                 gaps.retain(|it| !is_checked(Path::new(&it.name)));
             }
             !gaps.is_empty()
@@ -246,22 +246,22 @@ impl NotChecked {
     }
 
     /// Forgets all kinds but one.
-    pub(crate) fn keep(&mut self, kind: Kind) {
+    pub(crate) fn keep(&mut self, kind: GapKind) {
         self.0.retain(|it, _| *it == kind);
     }
 
     /// Whether it has this gap.
-    pub(crate) fn has(&self, kind: Kind, gap: &Gap) -> bool {
+    pub(crate) fn has(&self, kind: GapKind, gap: &Gap) -> bool {
         self.0.get(&kind).is_some_and(|gaps| gaps.contains(gap))
     }
 
     /// Returns each gap with its kind.
-    pub(crate) fn each(&self) -> impl Iterator<Item = (Kind, &Gap)> {
+    pub(crate) fn each(&self) -> impl Iterator<Item = (GapKind, &Gap)> {
         self.iter().flat_map(|(kind, gaps)| gaps.iter().map(move |gap| (kind, gap)))
     }
 
     /// The kinds and their gaps, in the order of the kinds.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (Kind, &BTreeSet<Gap>)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (GapKind, &BTreeSet<Gap>)> {
         self.0.iter().map(|(kind, names)| (*kind, names))
     }
 }

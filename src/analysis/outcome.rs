@@ -11,7 +11,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::rule::{Group, Stops};
 use crate::rules::framework::suppression::Silenced;
@@ -23,12 +23,12 @@ pub(crate) struct Judgment<'a> {
     pub diff: Option<Diff<'a>>,
     /// The simulation on the nodes, if it was asked for and they are known.
     pub plan: Option<Plan<'a>>,
-    pub report: Report,
+    pub report: DeployFindings,
 }
 
 /// The findings of a deploy.
 #[derive(Debug, Default)]
-pub(crate) struct Report {
+pub(crate) struct DeployFindings {
     /// The findings, sorted by file and position.
     pub findings: Vec<Finding>,
     /// The findings beyond each rule's limit.
@@ -43,7 +43,7 @@ pub(crate) struct Report {
 
 /// How a deploy ends, from best to worst.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum DeploySign {
+pub(crate) enum DeployStatus {
     #[default]
     Works,
     /// No harm was found, but a changed input was not understood.
@@ -56,14 +56,14 @@ pub(crate) enum DeploySign {
 
 /// A finding that keeps a deploy from getting a tick.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Concern<'a> {
+pub(crate) struct StatusFinding<'a> {
     pub finding: &'a Finding,
-    pub sign: DeploySign,
+    pub sign: DeployStatus,
 }
 
 impl Judgment<'_> {
     /// Returns the findings that affect the sign, the worst first.
-    pub(crate) fn concerns(&self) -> Vec<Concern<'_>> {
+    pub(crate) fn concerns(&self) -> Vec<StatusFinding<'_>> {
         let fates = self.fates();
         let is_of_change = self.report.change.as_ref().is_some_and(|it| it.is_asked);
 
@@ -71,11 +71,11 @@ impl Judgment<'_> {
         for finding in &self.report.findings {
             let known_fate = finding.service.as_deref().and_then(|it| fates.get(it));
             let fate = known_fate.copied().unwrap_or(Fate::Starts);
-            let concern = Concern { finding, sign: sign_of_finding(finding, fate) };
+            let concern = StatusFinding { finding, sign: sign_of_finding(finding, fate) };
 
             // A change is judged by what it changes.
             let is_aside = is_of_change && fate == Fate::Stays && concern.is_old_risk();
-            if concern.sign > DeploySign::Works && !is_aside {
+            if concern.sign > DeployStatus::Works && !is_aside {
                 concerns.push(concern);
             }
         }
@@ -93,24 +93,24 @@ impl Judgment<'_> {
     }
 }
 
-impl Concern<'_> {
+impl StatusFinding<'_> {
     /// Whether it is a risk that the service had before, and that neither a restart nor a placement brings up.
     fn is_old_risk(self) -> bool {
-        self.sign == DeploySign::Risk
+        self.sign == DeployStatus::Risk
             && !self.finding.is_new()
-            && self.finding.origin != Origin::Restart
+            && self.finding.origin != FindingOrigin::Restart
             && doubted_service(self.finding).is_none()
     }
 }
 
 /// Drops an old concern if a new conflict at its place is at least as bad. Another stack counts both as a file and as
 /// running, so a new conflict with it is found twice.
-fn drop_repeated_conflicts(concerns: &mut Vec<Concern>) {
+fn drop_repeated_conflicts(concerns: &mut Vec<StatusFinding>) {
     let key = |finding: &Finding| (finding.rule, finding.span);
     let new = concerns.iter().filter(|it| it.finding.is_new() && it.finding.conflict().is_some());
     let new_signs: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.sign)).collect();
 
-    concerns.retain(|Concern { finding, sign }| {
+    concerns.retain(|StatusFinding { finding, sign }| {
         finding.is_new() || new_signs.get(&key(finding)).is_none_or(|new| new < sign)
     });
 }
@@ -141,13 +141,13 @@ impl Fate {
 pub(crate) fn sign(
     diff: Option<&Diff>,
     plan: Option<&Plan>,
-    concerns: impl IntoIterator<Item = DeploySign>,
-) -> DeploySign {
+    concerns: impl IntoIterator<Item = DeployStatus>,
+) -> DeployStatus {
     if diff.is_some_and(|it| !it.succeeds()) {
-        return DeploySign::Fails;
+        return DeployStatus::Fails;
     }
     if plan.is_some_and(|it| !failures(it).is_empty()) {
-        return DeploySign::Fails;
+        return DeployStatus::Fails;
     }
 
     concerns.into_iter().max().unwrap_or_default()
@@ -171,10 +171,10 @@ pub(crate) fn failures(plan: &Plan) -> Vec<Problem> {
 }
 
 /// Returns the sign that a plan has by its own problems.
-pub(crate) fn sign_of_problems(plan: &Plan) -> DeploySign {
+pub(crate) fn sign_of_problems(plan: &Plan) -> DeployStatus {
     plan.problems()
         .iter()
-        .map(|it| DeploySign::of_concern(it.cause.is_fatal()))
+        .map(|it| DeployStatus::of_concern(it.cause.is_fatal()))
         .max()
         .unwrap_or_default()
 }
@@ -209,7 +209,7 @@ pub(crate) fn fails_only_for<'a>(plan: &Plan, doubted: impl IntoIterator<Item = 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PlanBasis {
     /// The worst sign that a stack gets from its own findings and changes.
-    pub stacks: DeploySign,
+    pub stacks: DeployStatus,
     /// Whether Docker refuses a stack, so that it is not in the plan.
     pub has_refused: bool,
     /// Whether an unknown value decides how many tasks run, or where.
@@ -220,21 +220,21 @@ pub(crate) struct PlanBasis {
 }
 
 /// Returns the sign of the plan of a swarm.
-pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
+pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
     if basis.has_refused {
-        return DeploySign::Fails;
+        return DeployStatus::Fails;
     }
 
-    let most = if basis.is_certain { DeploySign::Fails } else { DeploySign::Risk };
+    let most = if basis.is_certain { DeployStatus::Fails } else { DeployStatus::Risk };
     let sign = sign_of_problems(plan).min(most).max(basis.stacks);
 
     let is_doubtful = basis.has_unknown
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
-    if is_doubtful { sign.max(DeploySign::Risk) } else { sign }
+    if is_doubtful { sign.max(DeployStatus::Risk) } else { sign }
 }
 
-impl DeploySign {
+impl DeployStatus {
     /// The sign of a stack whose files Docker refuses.
     pub(crate) const REFUSED: Self = Self::Fails;
 
@@ -272,12 +272,12 @@ impl DeploySign {
 }
 
 /// Returns the sign that a finding gives a deploy in which its service has this `fate`.
-fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
+fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
     if rules::is_doubt(finding.rule, finding.severity) {
-        return DeploySign::Unknown;
+        return DeployStatus::Unknown;
     }
     if finding.severity < Severity::Warning {
-        return DeploySign::Works;
+        return DeployStatus::Works;
     }
 
     let entry = rules::find(finding.rule);
@@ -292,33 +292,33 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_old_and_untouched => {
             let is_serious = fails || breaks_policy || doubted_service(finding).is_some();
-            if is_serious { DeploySign::Risk } else { DeploySign::Works }
+            if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
         }
         // If both stacks of a conflict run, they are in different swarms.
         Stops::Deploy if is_old_and_untouched && !fails && finding.conflict().is_some() => {
-            DeploySign::Works
+            DeployStatus::Works
         }
-        Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
+        Stops::Deploy | Stops::Tasks => DeployStatus::of_concern(fails),
 
-        Stops::Nothing if breaks_policy || adds_outage => DeploySign::of_concern(fails),
-        Stops::Nothing if finding.is_new() && !is_about_nodes => DeploySign::Risk,
-        Stops::Nothing if finding.origin == Origin::Restart => DeploySign::Risk,
+        Stops::Nothing if breaks_policy || adds_outage => DeployStatus::of_concern(fails),
+        Stops::Nothing if finding.is_new() && !is_about_nodes => DeployStatus::Risk,
+        Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         Stops::Nothing if fate == Fate::Restarts && rules::traits(finding.rule).is_of_restart => {
-            DeploySign::Risk
+            DeployStatus::Risk
         }
-        Stops::Nothing => DeploySign::Works,
+        Stops::Nothing => DeployStatus::Works,
     }
 }
 
 impl Finding {
     /// Whether a change can have this effect on purpose.
     pub(crate) fn can_be_planned(&self) -> bool {
-        self.origin == Origin::Change && rules::traits(self.rule).can_be_planned
+        self.origin == FindingOrigin::Change && rules::traits(self.rule).can_be_planned
     }
 
     /// Whether it follows from comparing two states, and takes the tick from the change.
     pub(crate) fn is_consequence(&self) -> bool {
-        self.origin == Origin::Change
+        self.origin == FindingOrigin::Change
             && (self.severity >= Severity::Warning || rules::is_doubt(self.rule, self.severity))
     }
 
@@ -334,12 +334,12 @@ impl Finding {
 
     /// Whether it can keep a deploy from getting a tick.
     pub(crate) fn is_concern(&self) -> bool {
-        sign_of_finding(self, Fate::Starts) > DeploySign::Works
+        sign_of_finding(self, Fate::Starts) > DeployStatus::Works
     }
 
     /// Whether a deploy that starts the tasks of its service certainly fails.
     pub(crate) fn fails_deploy(&self) -> bool {
-        sign_of_finding(self, Fate::Starts) == DeploySign::Fails
+        sign_of_finding(self, Fate::Starts) == DeployStatus::Fails
     }
 }
 

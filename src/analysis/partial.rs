@@ -10,13 +10,13 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::judge::decide_all;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::directives;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::collected::Collected;
+use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Origin};
-use crate::rules::framework::identity::{Identity, Marked};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::rule::{Deployment, Options, Stops, Subjects};
 use crate::rules::framework::suppression;
 
@@ -31,11 +31,11 @@ pub(crate) fn finding_in_file(
         return None;
     }
 
-    let subject = Subject::named(&sources.get(diagnostic.span.source).name);
+    let subject = FindingSubject::named(&sources.get(diagnostic.span.source).name);
     let mut finding = Finding::new(diagnostic);
-    finding.identities.push(Identity::of(&subject, Marked::default()));
+    finding.identities.push(FindingIdentity::of(&subject, MarkedText::default()));
     finding.subjects.push(subject);
-    finding.origin = Origin::Change;
+    finding.origin = FindingOrigin::Change;
     // The deploy does not get past a certain fault of its script.
     if finding.severity == Severity::Error {
         finding.stated_stops = Some(Stops::Deploy);
@@ -62,7 +62,7 @@ pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
         diff: Some(diff),
     };
 
-    let mut found = Collected::default();
+    let mut found = CollectedFindings::default();
     found.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     let calls = std::sync::OnceLock::new();
     for rule in rules::about(Subjects::CHANGES) {

@@ -7,7 +7,7 @@ use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
-use swarm_plan_core::plan::diff::{self, Circumstances, Diff};
+use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
 use swarm_plan_core::source::{Sources, clean};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
@@ -18,21 +18,21 @@ use swarm_plan_core::swarm::{convert, manager, newer, unknown};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::certainty::Uncertainty;
-use crate::analysis::contents::Contents;
+use crate::analysis::contents::ContentLoading;
 use crate::analysis::inventory::Inventory;
-use crate::analysis::manual_changes::History;
+use crate::analysis::manual_changes::RevisionHistory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
-use crate::analysis::swarm::{Member, StackInSwarm};
+use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt, clearance, defaults};
 use crate::deployers::command::SwarmSelection;
-use crate::deployers::{Flags, Method};
-use crate::models::calls::{self, Calls};
+use crate::deployers::{DeployFlags, DeployMethod};
+use crate::models::calls::{self, ServiceCalls};
 use crate::rules;
 
 /// The inputs of a deploy.
 #[derive(Clone, Copy)]
-pub(crate) struct Context<'a> {
+pub(crate) struct DeployContext<'a> {
     /// The files, and the swarm before the deploy. `cluster.running` is what the deploy is compared with.
     pub request: Request<'a>,
     /// The other stacks of the swarm, as far as they are known.
@@ -48,28 +48,28 @@ pub(crate) struct Context<'a> {
     /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
     /// The tool that deploys.
-    pub method: &'a Method,
+    pub method: &'a DeployMethod,
     /// The swarm that suggested commands reach. `None` is the default swarm.
     pub swarm: Option<&'a Arc<SwarmSelection>>,
     /// Where the variables are set, if the deploy can have env files.
     pub variable_origins: Option<&'a dyn VariableOrigins>,
-    pub flags: Flags,
-    pub contents: Contents<'a>,
+    pub flags: DeployFlags,
+    pub contents: ContentLoading<'a>,
     /// The stack, if it has been loaded from the same sources. Preparing takes it.
     pub loaded: Option<&'a Mutex<Option<Stack>>>,
     /// The facts about the running services, if they come from earlier stack files.
     pub earlier: &'a SpecFacts,
     /// The earlier revisions of the files, which show what was changed by hand.
-    pub history: Option<&'a dyn History>,
+    pub history: Option<&'a dyn RevisionHistory>,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
     /// How much is read besides the stack files.
-    pub depth: Depth,
+    pub depth: PreparationDepth,
 }
 
 /// How much preparing finds out about a stack. Each includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Depth {
+pub(crate) enum PreparationDepth {
     Specs,
     /// The files that the stack names, and the rest of the deploy, which rules need.
     Surroundings,
@@ -78,8 +78,8 @@ pub(crate) enum Depth {
 }
 
 /// A deploy that is ready to be judged.
-pub(crate) struct Prepared<'a> {
-    pub context: Context<'a>,
+pub(crate) struct PreparedDeploy<'a> {
+    pub context: DeployContext<'a>,
     /// The merged stack files, with the problems that Docker and the manager have with them.
     pub stack: Stack,
     /// The specs as the tool sends them.
@@ -96,12 +96,12 @@ pub(crate) struct Prepared<'a> {
     stored: OnceCell<Specs>,
     in_swarm: OnceCell<Option<StackInSwarm>>,
     /// The table of calls, once something has asked for it.
-    pub(super) calls: OnceLock<Calls>,
+    pub(super) calls: OnceLock<ServiceCalls>,
 }
 
 /// Loads and converts a stack, and adapts its specs to the tool and the swarm. Env files are added to
 /// `sources`.
-pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepared<'a> {
+pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> PreparedDeploy<'a> {
     let request = &context.request;
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
     let interpolate = true;
@@ -112,10 +112,10 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
 
-    if context.depth >= Depth::Surroundings {
+    if context.depth >= PreparationDepth::Surroundings {
         read_surroundings(&mut stack, &context);
     }
-    if context.depth >= Depth::Secrets {
+    if context.depth >= PreparationDepth::Secrets {
         find_secrets(&mut stack, sources, &context);
     }
 
@@ -125,7 +125,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let removed = clearance::removed_services(&specs, &context);
     let swarm = swarm_at_start(&specs, &removed, &context);
 
-    Prepared {
+    PreparedDeploy {
         context,
         stack,
         specs,
@@ -141,7 +141,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
 }
 
 /// Adds the secrets, and the markers of unfinished merges, in the stack files and in the files that the deploy loads.
-fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &Context) {
+fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContext) {
     let Request { environment, disk, .. } = context.request;
     stack.exposures = exposure::find(stack, sources, disk);
 
@@ -162,7 +162,7 @@ fn with_running_values(
     specs: &Specs,
     facts: &mut SpecFacts,
     stack: &Stack,
-    context: &Context,
+    context: &DeployContext,
 ) -> Option<Specs> {
     let running = context.running()?;
     let names = &stack.unknown_values.names;
@@ -186,7 +186,7 @@ fn with_running_values(
 fn swarm_at_start<'a>(
     specs: &Specs,
     removed: &BTreeSet<String>,
-    context: &Context<'a>,
+    context: &DeployContext<'a>,
 ) -> Option<Cow<'a, Cluster>> {
     let cluster = context.request.cluster?;
     let jobs = clearance::started_jobs(specs, context);
@@ -199,7 +199,7 @@ fn convert(
     stack: &mut Stack,
     facts: &mut SpecFacts,
     sources: &Sources,
-    context: &Context,
+    context: &DeployContext,
 ) -> (Specs, Option<Verdict>) {
     let request = &context.request;
     let (mut specs, problems) =
@@ -231,7 +231,7 @@ fn certain_verdict(
     specs: &Specs,
     facts: &mut SpecFacts,
     sources: &Sources,
-    context: &Context,
+    context: &DeployContext,
 ) -> Option<Verdict> {
     // The tool that merges the files of a partial stack may be Compose, which understands more keys.
     let is_partial = stack.unknown.partial.is_some();
@@ -260,7 +260,7 @@ fn certain_verdict(
 }
 
 /// Adds what rules know besides the stack files: the files that they name, and the rest of the deploy.
-fn read_surroundings(stack: &mut Stack, context: &Context) {
+fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
     if loads_ignored_dotenv(stack, context) {
@@ -299,10 +299,10 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
 }
 
-impl<'a> Context<'a> {
+impl<'a> DeployContext<'a> {
     /// A `docker stack deploy` without options.
     pub(crate) fn plain(request: Request<'a>, neighbors: &'a Neighborhood) -> Self {
-        static DOCKER: LazyLock<Method> = LazyLock::new(Method::default);
+        static DOCKER: LazyLock<DeployMethod> = LazyLock::new(DeployMethod::default);
         static NO_PATHS: LazyLock<SharedPaths> = LazyLock::new(SharedPaths::default);
 
         Self {
@@ -312,8 +312,8 @@ impl<'a> Context<'a> {
             method: &DOCKER,
             swarm: None,
             variable_origins: None,
-            flags: Flags::DOCKER,
-            contents: Contents::IfCompared,
+            flags: DeployFlags::DOCKER,
+            contents: ContentLoading::IfCompared,
             earlier: SpecFacts::NONE,
             in_swarm: None,
             is_swarm_current: false,
@@ -322,7 +322,7 @@ impl<'a> Context<'a> {
             loaded: None,
             history: None,
             is_export: false,
-            depth: Depth::Secrets,
+            depth: PreparationDepth::Secrets,
         }
     }
 
@@ -337,22 +337,22 @@ impl<'a> Context<'a> {
     }
 }
 
-impl Prepared<'_> {
+impl PreparedDeploy<'_> {
     /// Docker's error, if it refuses the files before it changes anything in the swarm.
     pub(crate) fn refusal(&self) -> Option<&Verdict> {
         self.verdict.as_ref().filter(|it| it.step < Step::Networks)
     }
 
     /// Returns the calls of the stack, which was prepared with these sources.
-    pub(crate) fn calls(&self, sources: &Sources) -> &Calls {
-        self.calls.get_or_init(|| Calls::new(&self.stack, sources))
+    pub(crate) fn calls(&self, sources: &Sources) -> &ServiceCalls {
+        self.calls.get_or_init(|| ServiceCalls::new(&self.stack, sources))
     }
 
     /// Returns the place of the stack in its swarm, or `None` if the nodes are only assumed.
     pub(super) fn in_swarm(&self, sources: &Sources) -> Option<&StackInSwarm> {
-        let Context { in_swarm, is_swarm_current, .. } = self.context;
+        let DeployContext { in_swarm, is_swarm_current, .. } = self.context;
         let of = |cluster| {
-            StackInSwarm::of(Member::of(self, sources), cluster, in_swarm, is_swarm_current)
+            StackInSwarm::of(SwarmMember::of(self, sources), cluster, in_swarm, is_swarm_current)
         };
         self.in_swarm.get_or_init(|| self.context.inventory().known().map(of)).as_ref()
     }
@@ -396,7 +396,7 @@ impl Prepared<'_> {
         running: &'s Running,
         earlier: &'s SpecFacts,
     ) -> Diff<'s> {
-        let Context { request, method, flags, .. } = self.context;
+        let DeployContext { request, method, flags, .. } = self.context;
         let compared = diff::Request {
             name: request.stack_name,
             stack: &self.stack,
@@ -406,7 +406,7 @@ impl Prepared<'_> {
             cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
         };
         let removes_stack = method.removal.is_some();
-        let circumstances = Circumstances { facts: &self.facts, earlier, removes_stack };
+        let circumstances = ExtraDiffInputs { facts: &self.facts, earlier, removes_stack };
 
         let mut diff = diff::diff_with(&compared, circumstances);
         if !flags.resolves_all_images() {
@@ -422,7 +422,7 @@ pub fn refusal(stack: &Stack) -> Option<Verdict> {
 }
 
 /// Whether the deploy script loads the `.env` next to the stack, whose values we leave unknown because Git ignores it.
-fn loads_ignored_dotenv(stack: &Stack, context: &Context) -> bool {
+fn loads_ignored_dotenv(stack: &Stack, context: &DeployContext) -> bool {
     let (Some(root), Some(dotenv)) = (&stack.unknown.files.repository, beside::dotenv_path(stack))
     else {
         return false;

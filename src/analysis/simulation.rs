@@ -8,19 +8,19 @@ use rustc_hash::FxHashSet;
 use self_cell::self_cell;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{
-    self, Assumptions, Frozen, Plan, Policy, Progress, Stacks, Survive, WhatIf,
+    self, Assumptions, DeployedStacks, FrozenValue, Plan, Policy, Progress, Survive, WhatIf,
 };
 use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 use crate::analysis::clearance;
-use crate::analysis::swarm::Member;
+use crate::analysis::swarm::SwarmMember;
 
 /// A stack in a simulation.
 #[derive(Clone, Debug)]
-pub(super) struct Part {
-    pub member: Arc<Member>,
+pub(super) struct SimulatedStack {
+    pub member: Arc<SwarmMember>,
     /// Whether it includes the services whose unknown values decide how much room they take.
     pub is_whole: bool,
     /// Whether its rows are read. Otherwise it only takes room, and its updates are not simulated.
@@ -32,7 +32,7 @@ pub(super) struct Part {
 /// The stacks and the nodes of a simulation.
 struct Input {
     /// In the order of their deploys.
-    parts: Vec<Part>,
+    parts: Vec<SimulatedStack>,
     /// The name of the only stack, or the number of the stacks.
     title: String,
     /// The swarm without the services that the deploys remove first.
@@ -56,7 +56,7 @@ self_cell!(
     }
 );
 
-type FrozenPlan<'a> = Frozen<'a, Plan<'a>>;
+type FrozenPlan<'a> = FrozenValue<'a, Plan<'a>>;
 
 self_cell!(
     struct OwnedPlan {
@@ -97,7 +97,7 @@ const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
 
 impl Simulation {
     /// Takes the stacks in the order of their deploys, and the swarm before the first.
-    pub(super) fn new(parts: Vec<Part>, before: &Cluster) -> Self {
+    pub(super) fn new(parts: Vec<SimulatedStack>, before: &Cluster) -> Self {
         let mut facts = SpecFacts::default();
         let mut removed = BTreeSet::new();
         let mut jobs = BTreeSet::new();
@@ -276,10 +276,10 @@ impl Input {
         self.search.get_or_init(|| self.stacks().search(&self.networks, &self.cluster, &self.facts))
     }
 
-    fn stacks(&self) -> Stacks<'_> {
+    fn stacks(&self) -> DeployedStacks<'_> {
         // If deploys add to one stack, the last one that has a service decides.
         let mut names = FxHashSet::default();
-        let stacks = self.parts.iter().rev().map(|Part { member, is_whole, .. }| {
+        let stacks = self.parts.iter().rev().map(|SimulatedStack { member, is_whole, .. }| {
             let services = member
                 .specs
                 .services
@@ -291,7 +291,7 @@ impl Input {
 
         let mut services: Vec<_> = stacks.collect();
         services.reverse();
-        Stacks { services, sequences: self.parts.iter().map(|it| it.sequence).collect() }
+        DeployedStacks { services, sequences: self.parts.iter().map(|it| it.sequence).collect() }
     }
 
     /// Returns the full names of the services whose rows are read.
@@ -325,9 +325,9 @@ impl Input {
 }
 
 /// Returns the networks of all stacks. The first stack that declares a network creates it.
-fn joint_networks(parts: &[Part]) -> Specs {
+fn joint_networks(parts: &[SimulatedStack]) -> Specs {
     let mut all = Specs::default();
-    for Part { member, .. } in parts {
+    for SimulatedStack { member, .. } in parts {
         for (name, network) in &member.specs.networks {
             all.networks.entry(name.clone()).or_insert_with(|| network.clone());
         }
@@ -341,9 +341,9 @@ fn joint_networks(parts: &[Part]) -> Specs {
 }
 
 /// Returns the requirements of all stacks, with the full names of their services.
-fn joint_policy(parts: &[Part], cluster: &Cluster) -> Policy {
+fn joint_policy(parts: &[SimulatedStack], cluster: &Cluster) -> Policy {
     let mut policy = Policy::default();
-    for Part { member, .. } in parts {
+    for SimulatedStack { member, .. } in parts {
         for failure in member.survive.iter().filter_map(|it| Survive::read(it, cluster)) {
             if !policy.survive.contains(&failure) {
                 policy.survive.push(failure);

@@ -9,11 +9,11 @@ use swarm_plan_core::source::{Source, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Comment;
 
-use crate::analysis::{Prepared, Request};
+use crate::analysis::{PreparedDeploy, Request};
 use crate::rules;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Rule, Subjects};
 use crate::rules::framework::suppression::{self, Directive, Silenced, Standing};
 
@@ -87,7 +87,7 @@ fn portable(loss: &str, request: &Request) -> String {
 }
 
 /// The findings that comments have taken out of a report.
-pub(super) struct Suppressed {
+pub(super) struct SuppressedFindings {
     pub all: Vec<Silenced>,
     /// The harms of the change whose comments do not name them, and so may have been written for earlier ones.
     pub unnamed_harms: Vec<Diagnostic>,
@@ -99,13 +99,13 @@ pub(super) fn apply(
     stack: &str,
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<Finding>,
-) -> Suppressed {
+) -> SuppressedFindings {
     let mut all = acceptance::accept(directives, stack, &line_of, findings);
 
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing = |finding: &Finding| finding.can_be_planned() && finding.losses.is_empty();
     let is_harm = |finding: &&Finding| {
-        finding.origin == Origin::Change && finding.severity >= Severity::Warning
+        finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };
     let harms = findings.iter().filter(is_harm).filter(|it| !is_standing(it));
     let harms: BTreeSet<_> = harms.map(|it| (it.rule, it.span)).collect();
@@ -115,7 +115,7 @@ pub(super) fn apply(
         silenced.iter().map(|it| &it.diagnostic).filter(|it| harms.contains(&(it.rule, it.span)));
     let unnamed_harms = unnamed.cloned().collect();
     all.extend(silenced);
-    Suppressed { all, unnamed_harms }
+    SuppressedFindings { all, unnamed_harms }
 }
 
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.
@@ -129,7 +129,7 @@ pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
 /// returns true is not marked as unused, because it may apply to unparsed lines or unknown values.
 pub(super) fn classify_unused(
     directives: &mut [Directive],
-    prepared: &Prepared,
+    prepared: &PreparedDeploy,
     refused: &[Finding],
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
@@ -153,7 +153,7 @@ pub(super) fn classify_unused(
 }
 
 /// Returns the standing of a rule or policy that a comment names, and that has no finding there.
-fn why_unused(id: &str, is_uncertain: bool, prepared: &Prepared) -> Standing {
+fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> Standing {
     let levels = prepared.context.request.levels;
     let is_active_policy = || levels.active_policies().iter().any(|it| it.declaration.id == id);
 
@@ -169,7 +169,7 @@ fn why_unused(id: &str, is_uncertain: bool, prepared: &Prepared) -> Standing {
 
 /// Whether a rule has had all that it can find something in. One about changes never has: which state the comment
 /// was written for is not known.
-fn has_run(rule: &Rule, Prepared { stack, context, .. }: &Prepared) -> bool {
+fn has_run(rule: &Rule, PreparedDeploy { stack, context, .. }: &PreparedDeploy) -> bool {
     let needs = |subjects| Subjects::of(&rule.check).intersects(subjects);
     let lacks_images = || stack.services.iter().any(|it| stack.images.facts(it).is_none());
     !(context.request.levels.is_off(rule)

@@ -13,31 +13,31 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::identity::Identity;
+use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::Subjects;
 
 /// The findings of the state before a change.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tally<'a>(Vec<Entry<'a>>);
+pub(crate) struct FindingTally<'a>(Vec<TallyEntry<'a>>);
 
 /// A finding at one of its subjects.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entry<'a> {
+pub(crate) struct TallyEntry<'a> {
     pub rule: &'a str,
     /// A number for its stack or its file, which is the same in both states.
     pub home: u64,
-    pub identity: Identity,
+    pub identity: FindingIdentity,
     pub severity: Severity,
     /// Whether all later findings of its home are compared, so that it is gone if none is the same.
     pub can_leave: bool,
 }
 
-/// The result of matching later findings with a [`Tally`].
+/// The result of matching later findings with a [`FindingTally`].
 pub(crate) struct Matches<'a> {
     /// For each later finding, whether the earlier state lacks it.
     pub are_new: Vec<bool>,
     /// The earlier findings that are gone.
-    pub gone: Vec<Entry<'a>>,
+    pub gone: Vec<TallyEntry<'a>>,
 }
 
 /// A reason to take two entries for the same.
@@ -66,8 +66,8 @@ impl Likeness {
     ];
 
     /// Returns the parts that must be equal, or `None` if this reason does not apply to the entry.
-    fn key<'a>(self, entry: &Entry<'a>, is_earlier: bool) -> Option<(&'a str, [u64; 3])> {
-        let Identity { subject, value, content, .. } = entry.identity;
+    fn key<'a>(self, entry: &TallyEntry<'a>, is_earlier: bool) -> Option<(&'a str, [u64; 3])> {
+        let FindingIdentity { subject, value, content, .. } = entry.identity;
         let last = match self {
             Self::Content => content?,
             Self::Value => value?,
@@ -88,7 +88,7 @@ impl Likeness {
     }
 
     /// Whether two entries with equal keys are the same. A finding does not move to a service with another image.
-    fn allows(self, earlier: &Entry, later: &Entry) -> bool {
+    fn allows(self, earlier: &TallyEntry, later: &TallyEntry) -> bool {
         let images = earlier.identity.image.zip(later.identity.image);
         !matches!(self, Self::Moved) || images.is_none_or(|(old, new)| old == new)
     }
@@ -97,12 +97,12 @@ impl Likeness {
     /// which is set if its level has risen.
     fn remove_pairs<'a>(
         self,
-        earlier: &mut Vec<Entry<'a>>,
-        later: &mut Vec<(usize, Entry<'a>)>,
+        earlier: &mut Vec<TallyEntry<'a>>,
+        later: &mut Vec<(usize, TallyEntry<'a>)>,
         are_new: &mut [bool],
     ) {
-        let earlier_key = |entry: &Entry<'a>| self.key(entry, true);
-        let later_key = |entry: &Entry<'a>| self.key(entry, false);
+        let earlier_key = |entry: &TallyEntry<'a>| self.key(entry, true);
+        let later_key = |entry: &TallyEntry<'a>| self.key(entry, false);
 
         let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
         for (index, entry) in earlier.iter().enumerate() {
@@ -112,7 +112,7 @@ impl Likeness {
         }
 
         // `earlier` is sorted by level, so the last candidate has the highest.
-        let mut take_partner = |entry: &Entry<'a>| {
+        let mut take_partner = |entry: &TallyEntry<'a>| {
             let alike = candidates.get_mut(&later_key(entry)?)?;
             let position = alike.iter().rposition(|index| self.allows(&earlier[*index], entry))?;
             Some(alike.remove(position))
@@ -137,7 +137,7 @@ pub(crate) fn is_of_leaks(rule: &str) -> bool {
     rules::find(rule).is_some_and(|it| Subjects::of(&it.rule.check) == Subjects::EXPOSURES)
 }
 
-fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<Entry<'static>> {
+fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<TallyEntry<'static>> {
     let mut identities = finding.identities.clone();
     // Repeated uses of one name count as one subject.
     identities.sort_unstable();
@@ -145,23 +145,23 @@ fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<Entry<'static>>
 
     let rule = finding.rule;
     let severity = finding.severity;
-    let entry = |identity| Entry { rule, home, identity, severity, can_leave };
+    let entry = |identity| TallyEntry { rule, home, identity, severity, can_leave };
     identities.into_iter().map(entry).collect()
 }
 
-impl<'a> FromIterator<Entry<'a>> for Tally<'a> {
-    fn from_iter<I: IntoIterator<Item = Entry<'a>>>(entries: I) -> Self {
+impl<'a> FromIterator<TallyEntry<'a>> for FindingTally<'a> {
+    fn from_iter<I: IntoIterator<Item = TallyEntry<'a>>>(entries: I) -> Self {
         Self(entries.into_iter().collect())
     }
 }
 
-impl<'a> Tally<'a> {
+impl<'a> FindingTally<'a> {
     /// Takes the findings of one stack.
     pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> Self {
         findings.into_iter().flat_map(|it| entries(0, it, true)).collect()
     }
 
-    /// Adds a finding. [`Entry`] describes the other arguments.
+    /// Adds a finding. [`TallyEntry`] describes the other arguments.
     pub(crate) fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
         self.0.extend(entries(home, finding, can_leave));
     }
@@ -189,7 +189,7 @@ impl<'a> Tally<'a> {
         }
 
         // A fault that only got another value is not gone.
-        let place = |it: &Entry<'a>| (it.rule, it.home, it.identity.subject);
+        let place = |it: &TallyEntry<'a>| (it.rule, it.home, it.identity.subject);
         let replaced: FxHashSet<_> = later.iter().map(|(_, entry)| place(entry)).collect();
         earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
 

@@ -10,7 +10,7 @@ use swarm_plan_core::yaml::{Document, Map};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Check;
 use crate::rules::framework::rule::{Group, Rule};
 use crate::rules::framework::suppression::Directive;
@@ -100,7 +100,7 @@ impl<'a> UnparsedLines<'a> {
 
         // A template never becomes readable, so hiding what a change does to it would hide that for good.
         for finding in
-            findings.iter_mut().filter(|it| self.is_broken || it.origin != Origin::Change)
+            findings.iter_mut().filter(|it| self.is_broken || it.origin != FindingOrigin::Change)
         {
             if rules::find(finding.rule)
                 .is_some_and(|it| self.might_explain(it.rule, finding, sources))

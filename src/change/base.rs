@@ -11,17 +11,19 @@ use swarm_plan_core::stack::unknown::Doubt;
 use crate::change::earlier::EarlierProject;
 use crate::change::read::OrLog;
 use crate::change::unused_inputs::StackText;
-use crate::change::{Relation, Request, destination};
-use crate::deploy::report::{Baseline, Stacks};
-use crate::deploy::{Error, Memory, StackDeploy, Texts, Workspace, full_path, relative};
-use crate::repository::discovery::{Evidence, Inventories, Project, Reason};
+use crate::change::{ChangeProximity, ChangeRequest, destination};
+use crate::deploy::report::{Baseline, StacksToCheck};
+use crate::deploy::{
+    InputError, ParseCache, SharedFileSource, StackDeploy, Workspace, full_path, relative,
+};
+use crate::repository::discovery::{DeployEvidence, Inventories, Project, Reason};
 
 /// One base of a change.
-pub(super) struct Base {
+pub(super) struct ChangeBase {
     /// The stacks of the commit. The chosen ones precede one of today's chosen stacks, or are missing today.
-    pub stacks: Stacks,
+    pub stacks: StacksToCheck,
     /// The predecessor of each of today's chosen stacks.
-    pub predecessors: Vec<Past>,
+    pub predecessors: Vec<Predecessor>,
     /// The stacks that are gone today.
     pub removed: Vec<Removed>,
 }
@@ -36,14 +38,14 @@ pub(super) struct Removed {
 
 /// Where the earlier findings of a stack are. Holds an index into the chosen stacks of the base.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Past {
+pub(super) enum Predecessor {
     SameStack(usize),
     /// The stack is new, but this one had one of its files.
     SharedFile(usize),
     None,
 }
 
-impl Past {
+impl Predecessor {
     pub(super) fn index(self) -> Option<usize> {
         match self {
             Self::SameStack(index) | Self::SharedFile(index) => Some(index),
@@ -52,7 +54,7 @@ impl Past {
     }
 }
 
-impl Base {
+impl ChangeBase {
     /// Pairs the stacks of an `earlier` commit with those of `today`.
     ///
     /// `project_if_first_parent` is the result of today's discovery, or `None` for the other parents of a merge. The first
@@ -63,10 +65,10 @@ impl Base {
     /// If the settings of the commit cannot be read.
     pub(super) fn new(
         mut earlier: EarlierProject,
-        request: &Request,
-        today: &mut Stacks,
+        request: &ChangeRequest,
+        today: &mut StacksToCheck,
         mut project_if_first_parent: Option<&mut Project>,
-    ) -> Result<Self, Error> {
+    ) -> Result<Self, InputError> {
         let mut old_deploys = earlier.deploys()?;
         let mut predecessors =
             find_predecessors(&mut earlier, &mut old_deploys, &mut today.chosen, request)?;
@@ -82,7 +84,7 @@ impl Base {
             if let Some(mut deploy) = hidden {
                 (request.apply_options)(&mut deploy);
                 today.chosen.push(deploy);
-                predecessors.push(Past::SameStack(index));
+                predecessors.push(Predecessor::SameStack(index));
             } else {
                 missing.push(index);
             }
@@ -111,7 +113,7 @@ impl Base {
     fn renumber(&mut self, chosen: &BTreeSet<usize>) {
         let new_indexes: BTreeMap<usize, usize> = chosen.iter().copied().zip(0..).collect();
         for past in &mut self.predecessors {
-            if let Past::SameStack(index) | Past::SharedFile(index) = past {
+            if let Predecessor::SameStack(index) | Predecessor::SharedFile(index) = past {
                 *index = new_indexes[index];
             }
         }
@@ -122,7 +124,7 @@ impl Base {
 
     /// Returns the earlier version of today's stack with this index.
     pub(super) fn version(&self, index: usize) -> Option<&StackDeploy> {
-        let Past::SameStack(own) = self.predecessors[index] else { return None };
+        let Predecessor::SameStack(own) = self.predecessors[index] else { return None };
         Some(&self.stacks.chosen[own])
     }
 
@@ -133,8 +135,13 @@ impl Base {
 
     /// Decides how the change affects today's stack `new` with this index, by comparing how the two versions are
     /// deployed: their file names, variables, flags and scripts. Edits inside the files are detected elsewhere.
-    pub(super) fn relation(&self, index: usize, new: &StackDeploy, tree: &dyn Files) -> Relation {
-        let Some(old) = self.version(index) else { return Relation::Touched };
+    pub(super) fn relation(
+        &self,
+        index: usize,
+        new: &StackDeploy,
+        tree: &dyn Files,
+    ) -> ChangeProximity {
+        let Some(old) = self.version(index) else { return ChangeProximity::Touched };
 
         // Describing an existing deploy in `swarm-plan.toml` does not change it, so the old deploy also counts as the
         // same if it matches once it has today's description.
@@ -152,21 +159,21 @@ impl Base {
         let loses_script = old.script().is_some() && new.script().is_none();
         let changes_swarm = destination::between(old, new).is_some();
         if !uses_same_inputs || is_renamed || loses_script || changes_swarm {
-            Relation::Touched
+            ChangeProximity::Touched
         } else if old.script() != new.script()
             || !old.configuration_files().eq(new.configuration_files())
         {
-            Relation::Reconfigured
+            ChangeProximity::Reconfigured
         } else if has_same_inputs && old.unknown == new.unknown {
-            Relation::Unaffected
+            ChangeProximity::Unaffected
         } else {
             // The specs are the same, but what we know about the deploy differs, which can change its findings.
-            Relation::Bystander
+            ChangeProximity::Bystander
         }
     }
 
     /// Takes over today's loaded stacks for those that read the same.
-    pub(super) fn reuse(&self, today: &Stacks, is_same: impl Fn(usize) -> bool) {
+    pub(super) fn reuse(&self, today: &StacksToCheck, is_same: impl Fn(usize) -> bool) {
         let same = (0..today.chosen.len()).filter(|at| is_same(*at)).map(|at| &today.chosen[at]);
         self.stacks.workspace.memory.copy_from(&today.workspace.memory, same);
     }
@@ -177,8 +184,8 @@ fn find_predecessors(
     earlier: &mut EarlierProject,
     old_deploys: &mut Vec<StackDeploy>,
     chosen: &mut [StackDeploy],
-    request: &Request,
-) -> Result<Vec<Past>, Error> {
+    request: &ChangeRequest,
+) -> Result<Vec<Predecessor>, InputError> {
     let user_names_files = request.directory.is_none();
     let mut predecessors = Vec::new();
     for (mut paired, new) in earlier.pair(chosen).into_iter().zip(chosen) {
@@ -196,10 +203,12 @@ fn find_predecessors(
             let old = &mut old_deploys[index];
             new.name = new.name.take().or_else(|| old.name.clone());
             old.copy_selection_from(new);
-            predecessors.push(Past::SameStack(index));
+            predecessors.push(Predecessor::SameStack(index));
         } else {
             // A new `staging` deploy of an existing stack file does not make the findings in that file new.
-            predecessors.push(earlier.sharing_a_file(new).map_or(Past::None, Past::SharedFile));
+            predecessors.push(
+                earlier.sharing_a_file(new).map_or(Predecessor::None, Predecessor::SharedFile),
+            );
         }
     }
     Ok(predecessors)
@@ -209,9 +218,9 @@ fn find_predecessors(
 fn stacks_of_commit(
     deploys: Vec<StackDeploy>,
     wanted: &BTreeSet<usize>,
-    files: Texts,
-    request: &Request,
-) -> Stacks {
+    files: SharedFileSource,
+    request: &ChangeRequest,
+) -> StacksToCheck {
     let mut chosen = Vec::new();
     let mut others = Vec::new();
     for (index, deploy) in deploys.into_iter().enumerate() {
@@ -234,9 +243,9 @@ fn stacks_of_commit(
     let baselines = Baseline::all(request.baseline.as_deref(), &chosen, &*files)
         .or_log("the base is checked without its baseline")
         .unwrap_or_default();
-    let memory = Arc::new(Memory::of_whole_stacks());
+    let memory = Arc::new(ParseCache::of_whole_stacks());
     let workspace = Workspace { memory, ..Workspace::of(files) };
-    Stacks { chosen, others, baselines, workspace }
+    StacksToCheck { chosen, others, baselines, workspace }
 }
 
 /// Returns a deploy with its paths as the user sees them.
@@ -248,7 +257,11 @@ fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
 
 /// Returns today's version of a stack that the search no longer finds, although its files exist and belong to no
 /// other. A mistake in the file or in its script can have hidden it.
-fn hidden_stack(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<StackDeploy> {
+fn hidden_stack(
+    old: &StackDeploy,
+    today: &StacksToCheck,
+    project: &mut Project,
+) -> Option<StackDeploy> {
     let files = &*today.workspace.files;
     let exists = |it: &PathBuf| files.size(it).is_ok();
     let mut excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
@@ -259,7 +272,8 @@ fn hidden_stack(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Opt
         return None;
     }
 
-    let mut kept = StackDeploy { evidence: Evidence::Resembles, routes: Vec::new(), ..old.clone() };
+    let mut kept =
+        StackDeploy { evidence: DeployEvidence::Resembles, routes: Vec::new(), ..old.clone() };
     kept.sourced.retain(exists);
     kept.env_files.retain(exists);
     kept.listed_nodes = None;
@@ -284,8 +298,8 @@ enum NameReuse {
 /// Looks for the name of the `old` stack among today's. We must not suggest `docker stack rm` for a name that is in use.
 fn name_reuse(
     old: &StackDeploy,
-    today: &Stacks,
-    predecessors: &[Past],
+    today: &StacksToCheck,
+    predecessors: &[Predecessor],
     project: &Project,
 ) -> NameReuse {
     let has_inferred_name = |deploy: &StackDeploy| deploy.name.is_none() || deploy.unknown.name;
@@ -303,7 +317,8 @@ fn name_reuse(
 
         // The old name might also be used by `docker stack deploy "$NAME"`, or for a stack file that was just added.
         // Only the chosen stacks, which come first, have an entry among the predecessors.
-        let is_added = predecessors.get(index).is_some_and(|it| !matches!(it, Past::SameStack(_)));
+        let is_added =
+            predecessors.get(index).is_some_and(|it| !matches!(it, Predecessor::SameStack(_)));
         let could_have_any_name = has_inferred_name(new) && (is_added || new.script().is_some());
         is_possible |= has_same_name || could_have_any_name;
     }
@@ -327,7 +342,7 @@ impl StackDeploy {
 
         // No command deploys either version, so an edit to some script must not make old faults look new.
         let stays_guessed =
-            self.evidence == Evidence::Resembles && new.evidence == Evidence::Resembles;
+            self.evidence == DeployEvidence::Resembles && new.evidence == DeployEvidence::Resembles;
         if stays_guessed && new.unknown.doubt.is_none() {
             self.unknown.doubt.take_if(|it| matches!(it, Doubt::UnfollowedDeploy(_)));
         }

@@ -6,21 +6,23 @@ use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::Depth;
-use crate::analysis::Rules;
+use crate::analysis::PreparationDepth;
+use crate::analysis::RulesToRun;
 use crate::analysis::causes::join_routes;
 use crate::analysis::contents::running;
 use crate::analysis::swarm::StackInSwarm;
-use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
+use crate::analysis::{
+    self, ContentLoading, DeployContext, Judgment, JudgmentScope, PlanRequest, PreparedDeploy,
+};
 use crate::change::age::deploy::set_ages;
 use crate::change::history::FixedRejection;
 use crate::change::history::uncertain::UncertainBase;
 use crate::change::old_state::OldState;
 use crate::change::trial::TrialDeploy;
 use crate::change::{debug_log, repair};
-use crate::deploy::Inputs;
-use crate::deploy::footprint::Loaded;
-use crate::deploy::refused::Refused;
+use crate::deploy::DeployInputs;
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::refused::RejectedFiles;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
@@ -35,24 +37,25 @@ use crate::rules::framework::rule::Stops;
 ///
 /// If Docker rejects the new stack files.
 pub(crate) fn judge_after<T>(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
-    scope: Scope,
+    scope: JudgmentScope,
     compares_from: Option<Severity>,
-    work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
-) -> Result<T, Box<Refused>> {
-    let finish = |old: &OldState, prepared: &Prepared, mut outcome: Judgment, sources: &Sources| {
-        repair::add_harms(inputs, old, &mut outcome.report.findings);
-        if let Some(least) = compares_from {
-            set_ages(&mut outcome, old, sources, inputs, least);
-            add_outages_to_new_findings(&mut outcome, &prepared.stack);
-        } else {
-            name_compared_commit(&mut outcome.report.findings, old);
-        }
-        debug_log::deploy_outcome(&inputs.deploy, &outcome, sources);
-        work(prepared, &outcome, sources)
-    };
+    work: impl FnOnce(&PreparedDeploy, &Judgment, &Sources) -> T,
+) -> Result<T, Box<RejectedFiles>> {
+    let finish =
+        |old: &OldState, prepared: &PreparedDeploy, mut outcome: Judgment, sources: &Sources| {
+            repair::add_harms(inputs, old, &mut outcome.report.findings);
+            if let Some(least) = compares_from {
+                set_ages(&mut outcome, old, sources, inputs, least);
+                add_outages_to_new_findings(&mut outcome, &prepared.stack);
+            } else {
+                name_compared_commit(&mut outcome.report.findings, old);
+            }
+            debug_log::deploy_outcome(&inputs.deploy, &outcome, sources);
+            work(prepared, &outcome, sources)
+        };
 
     deploy_after(inputs, parsed, old, scope, |prepared, outcome, sources| {
         let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
@@ -72,12 +75,12 @@ pub(crate) fn judge_after<T>(
 
 /// Runs the rules for one deploy after `old`, among the other stacks of its swarm.
 fn deploy_after<T>(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
-    scope: Scope,
-    work: impl FnOnce(&Prepared, Judgment, &Sources) -> T,
-) -> Result<T, Box<Refused>> {
+    scope: JudgmentScope,
+    work: impl FnOnce(&PreparedDeploy, Judgment, &Sources) -> T,
+) -> Result<T, Box<RejectedFiles>> {
     let in_swarm = old.place(inputs);
     let trial = TrialDeploy {
         inputs,
@@ -102,7 +105,7 @@ fn replace_findings(findings: &mut Vec<Finding>, replacements: Vec<Finding>) {
 /// Docker rejects the `new` version.
 pub(super) fn judge_versions<T>(
     old: &OldState,
-    new: &Loaded,
+    new: &LoadedStack,
     rules: &BTreeSet<&'static str>,
     work: impl FnOnce(&Diff, Vec<Finding>) -> T,
 ) -> Option<T> {
@@ -110,10 +113,10 @@ pub(super) fn judge_versions<T>(
     let mut levels = inputs.deploy.levels.clone();
     levels.run_only(rules.clone());
 
-    let scope = Scope { rules: Rules::Verdict, simulation: None };
+    let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
     let mut context = context_after(inputs, old, None, scope);
     // A search of the history judges many versions, so the slow search for secrets is skipped.
-    context.depth = Depth::Surroundings;
+    context.depth = PreparationDepth::Surroundings;
     context.request.levels = &levels;
 
     let trial = TrialDeploy {
@@ -133,18 +136,21 @@ pub(super) fn judge_versions<T>(
 
 /// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.
 fn context_after<'a>(
-    inputs: &'a Inputs,
+    inputs: &'a DeployInputs,
     old: &'a OldState,
     in_swarm: Option<&'a StackInSwarm>,
-    scope: Scope,
-) -> Context<'a> {
+    scope: JudgmentScope,
+) -> DeployContext<'a> {
     // The shared simulation of the swarm can be used if it starts from this old state, or from the real swarm.
     let is_swarm_current =
         in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
-    let depth =
-        if scope.rules == Rules::AssumedChange { Depth::Surroundings } else { Depth::Secrets };
-    Context {
+    let depth = if scope.rules == RulesToRun::AssumedChange {
+        PreparationDepth::Surroundings
+    } else {
+        PreparationDepth::Secrets
+    };
+    DeployContext {
         earlier: old.facts(),
         in_swarm: in_swarm.or(inputs.deploy.in_swarm.as_ref()),
         is_swarm_current,
@@ -176,10 +182,10 @@ fn add_outages_to_new_findings(outcome: &mut Judgment, stack: &Stack) {
 /// People keep editing such files if a step of their deploy, such as `sed`, makes them valid. Returns `None` if Docker
 /// accepts the old version.
 pub(crate) fn judge_refused<T>(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     old: &OldState,
-    rules: Rules,
-    work: impl FnOnce(&Prepared, Vec<Finding>) -> T,
+    rules: RulesToRun,
+    work: impl FnOnce(&PreparedDeploy, Vec<Finding>) -> T,
 ) -> Option<T> {
     if !old.stack.as_ref()?.is_refused {
         return None;
@@ -188,8 +194,11 @@ pub(crate) fn judge_refused<T>(
     let trial = TrialDeploy {
         inputs,
         parsed: None,
-        context: Context { depth: Depth::Surroundings, ..inputs.context_on(old.on(inputs)) },
-        scope: Scope { rules, simulation: None },
+        context: DeployContext {
+            depth: PreparationDepth::Surroundings,
+            ..inputs.context_on(old.on(inputs))
+        },
+        scope: JudgmentScope { rules, simulation: None },
         allows_rejection: true,
         observe: &|prepared, diff| observe(inputs, old, prepared, diff),
     };
@@ -202,7 +211,12 @@ pub(crate) fn judge_refused<T>(
 }
 
 /// Collects the effects of a deploy that the `diff` of its specs does not show, for the rules about a change.
-fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) -> ChangeFacts {
+fn observe(
+    inputs: &DeployInputs,
+    old: &OldState,
+    prepared: &PreparedDeploy,
+    diff: &Diff,
+) -> ChangeFacts {
     let stack = &prepared.stack;
     // If the whole repository was compared with a commit, that has already found the changed routes and lost inputs.
     let of_repository = old.effect.as_ref().map(|it| &it.facts);
@@ -254,16 +268,16 @@ fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange
 ///
 /// Returns `None` if the shortcut does not apply, and the caller has to use [`judge_after`].
 pub(crate) fn judge_unchanged<T>(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     reported: &[Finding],
     old_name: &str,
     parsed: Option<(Sources, Stack)>,
     simulation: Option<PlanRequest>,
-    work: impl FnOnce(&Prepared, &Judgment, &Sources) -> Option<T>,
+    work: impl FnOnce(&PreparedDeploy, &Judgment, &Sources) -> Option<T>,
 ) -> Option<T> {
     let (mut sources, stack) = inputs.to_prepare(parsed);
     let mut context =
-        Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
+        DeployContext { contents: ContentLoading::Read, loaded: Some(&stack), ..inputs.context() };
 
     // A rule that found nothing for `check` will find nothing in the same files now.
     let mut levels = context.request.levels.clone();
@@ -279,7 +293,7 @@ pub(crate) fn judge_unchanged<T>(
     }
 
     // Run the rules that can make a deploy fail, and assume that the same specs already run.
-    let scope = Scope { rules: Rules::Verdict, simulation };
+    let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));

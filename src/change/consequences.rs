@@ -8,19 +8,19 @@ use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::outcome::{DeploySign, sign, starts_tasks};
-use crate::analysis::{Depth, Judgment, PlanRequest, Rules, Scope};
-use crate::change::base::Base;
+use crate::analysis::outcome::{DeployStatus, sign, starts_tasks};
+use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparationDepth, RulesToRun};
+use crate::change::base::ChangeBase;
 use crate::change::compare::{judge_after, judge_refused};
 use crate::change::old_state::OldState;
 use crate::change::read::OrLog;
-use crate::change::{Change, Effect, Relation, age};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::change::{ChangeProximity, RepositoryChange, StackImpact, age};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// What a deploy runs into if an earlier version is what runs.
 #[derive(Default)]
@@ -43,7 +43,7 @@ impl Consequences {
         let report = &outcome.report;
         let of_change = report.findings.iter().filter(|it| it.is_consequence());
         let concerns = outcome.concerns().into_iter().map(|it| it.finding);
-        let of_nodes = concerns.filter(|it| has_nodes && it.origin == Origin::State);
+        let of_nodes = concerns.filter(|it| has_nodes && it.origin == FindingOrigin::State);
 
         let changes = outcome.diff.iter().flat_map(Diff::changes);
         let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
@@ -52,19 +52,19 @@ impl Consequences {
             findings: of_change.chain(of_nodes).cloned().collect(),
             accepted: report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
             unnamed_harms: report.unnamed_harms.clone(),
-            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
+            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeployStatus::Fails,
             idle: idle.filter_map(|it| it.key.clone()).collect(),
         }
     }
 
     /// Moves the findings and the unnamed harms to the report of their `stack`, so that it has each fault once.
-    fn move_findings_to(&mut self, stack: &mut StackReport, relation: Relation) {
+    fn move_findings_to(&mut self, stack: &mut StackReport, relation: ChangeProximity) {
         let mut findings = std::mem::take(&mut self.findings);
         let is_old = |own: &Finding| {
-            relation == Relation::CountsInFull
+            relation == ChangeProximity::CountsInFull
                 || stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(own))
         };
-        findings.retain(|it| it.origin == Origin::Change || !is_old(it));
+        findings.retain(|it| it.origin == FindingOrigin::Change || !is_old(it));
         findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
 
         let specific = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
@@ -85,7 +85,7 @@ impl Consequences {
 /// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded. Unless it `is_simulated`,
 /// only the rules that compare two states run.
 pub(crate) fn consequences(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
     is_simulated: bool,
@@ -97,31 +97,31 @@ pub(crate) fn consequences(
 
     let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
     let simulation = is_simulated.then_some(request);
-    let scope = Scope { rules: Rules::AssumedChange, simulation };
+    let scope = JudgmentScope { rules: RulesToRun::AssumedChange, simulation };
     let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
         Consequences::of(outcome, inputs.cluster.is_some())
     });
 
     // If Docker rejects the new files, the deploy fails. The edits are still judged if it rejected the old files too.
     judged.unwrap_or_else(|_| Consequences {
-        findings: judge_refused(inputs, old, Rules::AssumedChange, |_, findings| findings)
+        findings: judge_refused(inputs, old, RulesToRun::AssumedChange, |_, findings| findings)
             .unwrap_or_default(),
         fails: true,
         ..Consequences::default()
     })
 }
 
-impl Change {
+impl RepositoryChange {
     /// Adds the consequences to each touched stack of `report`. In a merge, they must follow from every base.
     /// Returns the rest of them, without the findings, by the indexes of the stacks.
     pub(crate) fn add_consequences(
         &self,
-        today: &Stacks,
-        report: &mut Report,
+        today: &StacksToCheck,
+        report: &mut RepositoryReport,
         facts: &BTreeMap<usize, ChangeFacts>,
     ) -> BTreeMap<usize, Consequences> {
         let is_affected = |index: usize| {
-            self.relations[index] >= Relation::Touched
+            self.relations[index] >= ChangeProximity::Touched
                 || facts.get(&index).is_some_and(ChangeFacts::has_harm)
         };
         let affected: Vec<_> =
@@ -142,12 +142,12 @@ impl Change {
     fn common_consequences(
         &self,
         index: usize,
-        today: &Stacks,
+        today: &StacksToCheck,
         facts: Option<&ChangeFacts>,
     ) -> Option<Consequences> {
-        let after = |base: &Base, history| {
+        let after = |base: &ChangeBase, history| {
             let facts = facts.cloned().unwrap_or_default();
-            let effect = Effect { facts, history, ..Effect::default() };
+            let effect = StackImpact { facts, history, ..StackImpact::default() };
             base.consequences(index, &today.chosen[index], effect, &today.workspace)
         };
 
@@ -160,12 +160,16 @@ impl Change {
     }
 }
 
-impl Base {
+impl ChangeBase {
     /// Tells the swarms of today's stacks what the touched ones were in this base.
-    pub(super) fn share_earlier_stacks(&self, today: &Stacks, relations: &[Relation]) {
+    pub(super) fn share_earlier_stacks(
+        &self,
+        today: &StacksToCheck,
+        relations: &[ChangeProximity],
+    ) {
         for (index, new) in today.chosen.iter().enumerate() {
             if let Some(in_swarm) = &new.in_swarm
-                && relations[index] >= Relation::Touched
+                && relations[index] >= ChangeProximity::Touched
             {
                 in_swarm.set_earlier(|nodes| {
                     if let Some(known) = self.version(index).and_then(|it| it.in_swarm.as_ref()) {
@@ -186,7 +190,7 @@ impl Base {
         &self,
         index: usize,
         new: &StackDeploy,
-        effect: Effect,
+        effect: StackImpact,
         today: &Workspace,
     ) -> Option<Consequences> {
         // Read the old stack files with today's inventory, so that both versions run on the same nodes.
@@ -194,16 +198,16 @@ impl Base {
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
         let mut old = match self.before(index, new) {
             Some(old) => {
-                let loaded = Loaded::read(old, &on_same_nodes)
+                let loaded = LoadedStack::read(old, &on_same_nodes)
                     .or_log("the update from the base is not checked")?;
-                OldState::revision(loaded, "HEAD", Depth::Specs)
+                OldState::revision(loaded, "HEAD", PreparationDepth::Specs)
             }
             None => OldState::absent("HEAD"),
         };
         old.effect = Some(effect);
 
-        let Loaded { inputs, sources, stack } =
-            Loaded::read(new.clone(), today).or_log("the update from the base is not checked")?;
+        let LoadedStack { inputs, sources, stack } = LoadedStack::read(new.clone(), today)
+            .or_log("the update from the base is not checked")?;
         // A base that Docker rejects never ran, so the update starts from an older commit.
         old.skip_rejected_versions(&inputs, today);
 

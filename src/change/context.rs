@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::change::departed::Departed;
-use crate::change::reach::Reach;
+use crate::change::departed::DepartedServices;
+use crate::change::reach::ChangeReach;
 use crate::deploy::StackDeploy;
 
 /// What has changed around one stack.
@@ -14,9 +14,9 @@ pub(super) struct ChangeContext {
     /// The absolute paths of all files that Git lists as changed, if it was asked.
     pub changed_files: Option<Arc<BTreeSet<PathBuf>>>,
     /// The changed files that might affect a deploy through its scripts, if there are any.
-    pub reach: Option<Arc<Reach>>,
+    pub reach: Option<Arc<ChangeReach>>,
     /// The services that the change removes from the other stacks of the swarm.
-    pub departed: Vec<Arc<Departed>>,
+    pub departed: Vec<Arc<DepartedServices>>,
 }
 
 impl StackDeploy {

@@ -12,9 +12,9 @@ use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
 use crate::analysis::debug_log::rule_and_location;
-use crate::analysis::outcome::{DeploySign, sign};
-use crate::change::{Change, Relation};
-use crate::deploy::report::Report;
+use crate::analysis::outcome::{DeployStatus, sign};
+use crate::change::{ChangeProximity, RepositoryChange};
+use crate::deploy::report::RepositoryReport;
 use crate::deploy::{StackDeploy, relative};
 use crate::repository::disk::revision::Revision;
 use crate::rules::framework::age::Age;
@@ -47,7 +47,7 @@ pub(super) fn bases(revisions: &[Arc<Revision>]) {
 }
 
 /// Logs how the change affects each of `today`'s stacks, and what it does outside them.
-pub(super) fn relations(change: &Change, today: &[StackDeploy]) {
+pub(super) fn relations(change: &RepositoryChange, today: &[StackDeploy]) {
     if !log_enabled!(Level::Debug) {
         return;
     }
@@ -55,12 +55,16 @@ pub(super) fn relations(change: &Change, today: &[StackDeploy]) {
     for (index, (deploy, relation)) in today.iter().zip(&change.relations).enumerate() {
         let is_added = change.bases.first().is_some_and(|base| base.version(index).is_none());
         let statement = match relation {
-            Relation::Unaffected => "the change does not affect it",
-            Relation::Bystander => "it is unchanged, but the rest of the change could affect it",
-            Relation::Reconfigured => "it is unchanged, except for its settings, nodes or script",
-            Relation::Touched if is_added => "the base does not have it",
-            Relation::Touched => "its files or its deploy command have changed",
-            Relation::CountsInFull => "all of its findings count",
+            ChangeProximity::Unaffected => "the change does not affect it",
+            ChangeProximity::Bystander => {
+                "it is unchanged, but the rest of the change could affect it"
+            }
+            ChangeProximity::Reconfigured => {
+                "it is unchanged, except for its settings, nodes or script"
+            }
+            ChangeProximity::Touched if is_added => "the base does not have it",
+            ChangeProximity::Touched => "its files or its deploy command have changed",
+            ChangeProximity::CountsInFull => "all of its findings count",
         };
         stack(deploy, statement);
     }
@@ -78,7 +82,7 @@ pub(super) fn relations(change: &Change, today: &[StackDeploy]) {
 }
 
 /// Logs why each finding is new or not, except for existing ones at the info level.
-pub(super) fn ages(report: &Report) {
+pub(super) fn ages(report: &RepositoryReport) {
     if !log_enabled!(Level::Debug) {
         return;
     }
@@ -129,7 +133,7 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &Judgment, sources: 
     }
 
     let fails_without_findings =
-        sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails;
+        sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeployStatus::Fails;
     if fails_without_findings {
         stack(deploy, "the status is ✗, because Docker will stop or a task cannot run");
     } else if concerns.is_empty() {
@@ -162,11 +166,11 @@ fn changed_objects(deploy: &StackDeploy, diff: &Diff) {
     }
 }
 
-fn symbol(status: DeploySign) -> char {
+fn symbol(status: DeployStatus) -> char {
     match status {
-        DeploySign::Works => '✓',
-        DeploySign::Unknown => '?',
-        DeploySign::Risk => '!',
-        DeploySign::Fails => '✗',
+        DeployStatus::Works => '✓',
+        DeployStatus::Unknown => '?',
+        DeployStatus::Risk => '!',
+        DeployStatus::Fails => '✗',
     }
 }

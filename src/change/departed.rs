@@ -6,13 +6,13 @@ use std::sync::OnceLock;
 use swarm_plan_core::cluster::running::RunningService;
 
 use crate::analysis::contents::running;
-use crate::analysis::{Context, Depth, prepare};
+use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::read::{self, OrLog};
-use crate::deploy::{SharedFiles, StackDeploy, Texts, Workspace, full_path};
+use crate::deploy::{SharedFileSource, SharedFiles, StackDeploy, Workspace, full_path};
 
 /// The services with mounts that a stack had in a revision, and that today's files of it lack.
 #[derive(Debug)]
-pub(crate) struct Departed {
+pub(crate) struct DepartedServices {
     old: StackDeploy,
     files: SharedFiles,
     today: SharedFiles,
@@ -20,13 +20,13 @@ pub(crate) struct Departed {
     services: OnceLock<Vec<RunningService>>,
 }
 
-impl Departed {
+impl DepartedServices {
     /// Takes the deploy of the stack in the revision with these `files`, and the keys of the services that it has
     /// `kept`, if they are known.
     pub(super) fn new(
         old: StackDeploy,
-        files: Texts,
-        today: Texts,
+        files: SharedFileSource,
+        today: SharedFileSource,
         kept: Option<BTreeSet<String>>,
     ) -> Self {
         Self {
@@ -39,7 +39,11 @@ impl Departed {
     }
 
     /// Whether a stack file of a revision with these `files` is another today.
-    pub(super) fn has_edit(old: &StackDeploy, files: &Texts, today: &Texts) -> bool {
+    pub(super) fn has_edit(
+        old: &StackDeploy,
+        files: &SharedFileSource,
+        today: &SharedFileSource,
+    ) -> bool {
         old.files.iter().any(|it| read::differs(&**files, &**today, &full_path(it)))
     }
 
@@ -53,7 +57,7 @@ impl Departed {
 }
 
 /// Returns the services that today's files of a stack have, or `None` if they cannot be read.
-fn services_today(old: &StackDeploy, today: &Texts) -> Option<BTreeSet<String>> {
+fn services_today(old: &StackDeploy, today: &SharedFileSource) -> Option<BTreeSet<String>> {
     if old.files.iter().any(|it| today.size(it).is_err()) {
         return Some(BTreeSet::new());
     }
@@ -66,13 +70,17 @@ fn services_today(old: &StackDeploy, today: &Texts) -> Option<BTreeSet<String>> 
 }
 
 /// Returns the services with mounts that a stack had among `files`, except the `kept` ones.
-fn services(old: &StackDeploy, files: &Texts, kept: &BTreeSet<String>) -> Vec<RunningService> {
+fn services(
+    old: &StackDeploy,
+    files: &SharedFileSource,
+    kept: &BTreeSet<String>,
+) -> Vec<RunningService> {
     let inputs = old.without_nodes().read_from(&Workspace::of(files.clone()));
     let Some(inputs) = inputs.or_log("services that left a stack are not tracked") else {
         return Vec::new();
     };
 
-    let context = Context { depth: Depth::Specs, ..inputs.context() };
+    let context = DeployContext { depth: PreparationDepth::Specs, ..inputs.context() };
     let mut specs = prepare(&mut inputs.sources.clone(), context).specs;
     specs.services.retain(|key, spec| {
         // Whether its ports are still taken depends on how and when its stack is deployed.

@@ -2,7 +2,7 @@
 
 use crate::deploy::{StackDeploy, relative};
 use crate::deployers::Tool;
-use crate::repository::discovery::Route;
+use crate::repository::discovery::DeployRoute;
 use crate::rules::framework::change::NewDestination;
 
 /// Returns the destination that replaces one of the `old` deploy. A further way to deploy the stack is no move.
@@ -29,8 +29,8 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
 }
 
 /// Returns the first route of the deploy `own` whose target the `other` lacks.
-fn exclusive_route<'a>(own: &'a StackDeploy, other: &StackDeploy) -> Option<&'a Route> {
-    own.routes.iter().find(|Route { target, .. }| {
+fn exclusive_route<'a>(own: &'a StackDeploy, other: &StackDeploy) -> Option<&'a DeployRoute> {
+    own.routes.iter().find(|DeployRoute { target, .. }| {
         let mut others = other.routes.iter().map(|route| &route.target);
         others.all(|it| it.name() != target.name() || it.differs_from(target))
     })

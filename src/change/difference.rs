@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::tally::Entry;
-use crate::change::base::{Base, Past};
-use crate::change::departed::Departed;
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::tally::TallyEntry;
+use crate::change::base::{ChangeBase, Predecessor};
+use crate::change::departed::DepartedServices;
 use crate::change::history::StackHistory;
-use crate::change::lost::Version;
-use crate::change::{Change, Relation, debug_log, destination, excuses, lost};
-use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::deploy::{Error, StackDeploy, full_path};
+use crate::change::lost::ReportedVersion;
+use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, excuses, lost};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::{InputError, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
@@ -28,12 +28,12 @@ pub(crate) struct Difference {
     /// What follows from comparing the repositories, and not the specs of one stack.
     pub facts: BTreeMap<usize, ChangeFacts>,
     /// The labels of the stacks whose earlier version cannot be read, each with the reason.
-    pub unreadable: Vec<(String, Error)>,
+    pub unreadable: Vec<(String, InputError)>,
 }
 
 /// What a change does to one stack.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Effect {
+pub(crate) struct StackImpact {
     /// Whether it deploys something else, or has a new finding.
     pub is_touched: bool,
     /// Its findings, of which the new ones are marked.
@@ -46,13 +46,13 @@ pub(crate) struct Effect {
     pub history: Option<Arc<StackHistory>>,
 }
 
-impl Change {
+impl RepositoryChange {
     /// Decides which findings of `report` are new, and collects the other differences from the base. In stacks that the
     /// change does not edit, only findings of at least the severity `least` are compared.
     pub(crate) fn compare(
         &mut self,
-        today: &mut Stacks,
-        report: &mut Report,
+        today: &mut StacksToCheck,
+        report: &mut RepositoryReport,
         least: Severity,
     ) -> Difference {
         self.mark_candidates(report, least);
@@ -73,7 +73,11 @@ impl Change {
     }
 
     /// Checks the first base, subtracts its findings from `report`, and compares its routes and inputs with today's.
-    fn compare_with_first_base(&mut self, today: &mut Stacks, report: &mut Report) -> Difference {
+    fn compare_with_first_base(
+        &mut self,
+        today: &mut StacksToCheck,
+        report: &mut RepositoryReport,
+    ) -> Difference {
         let mut difference = Difference::default();
         let relations = &self.relations;
         let Some(base) = self.bases.first_mut() else { return difference };
@@ -99,14 +103,14 @@ impl Change {
     }
 
     /// Adds the files that the touched stacks need, and that the commit leaves out.
-    fn add_untracked_files(&self, report: &Report, difference: &mut Difference) {
+    fn add_untracked_files(&self, report: &RepositoryReport, difference: &mut Difference) {
         if !self.paths.is_commit || !self.has_base() {
             return;
         }
 
         let checkout = &self.paths.searched.checkout;
         for stack in &report.stacks {
-            if self.relations[stack.index] >= Relation::Touched {
+            if self.relations[stack.index] >= ChangeProximity::Touched {
                 let untracked = lost::untracked_files(stack, checkout, &self.paths.root);
                 difference.facts.entry(stack.index).or_default().lost.extend(untracked);
             }
@@ -128,7 +132,7 @@ impl Change {
 
     /// Whether a changed script still deploys something, although we can no longer tell what. It gets a `?` for that.
     fn is_only_unfollowed(&self, script: &str) -> bool {
-        self.gaps.has(Kind::ChangedFiles, &script.into())
+        self.gaps.has(GapKind::ChangedFiles, &script.into())
             && self
                 .paths
                 .reach
@@ -138,29 +142,34 @@ impl Change {
 }
 
 /// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
-fn repaired(gone: &[Entry], report: &Report) -> usize {
+fn repaired(gone: &[TallyEntry], report: &RepositoryReport) -> usize {
     // A new mistake that makes Docker refuse the files can hide the other findings.
     let is_refusal = |it: &Finding| it.is_new() && rules::is_refusal(it.rule, it.severity);
-    let is_repaired = |it: &&Entry| {
+    let is_repaired = |it: &&TallyEntry| {
         it.severity >= Severity::Warning
             && report.stack(it.home as usize).is_some_and(|it| !it.findings.iter().any(is_refusal))
     };
     gone.iter().filter(is_repaired).map(|it| (it.rule, it.identity)).collect::<BTreeSet<_>>().len()
 }
 
-impl Base {
+impl ChangeBase {
     /// Returns today's stacks that have a report in both states, each after its earlier one.
     fn pairs<'a>(
         &self,
-        earlier: &'a Report,
-        report: &'a Report,
+        earlier: &'a RepositoryReport,
+        report: &'a RepositoryReport,
     ) -> impl Iterator<Item = (&'a StackReport, &'a StackReport)> {
         let stacks = report.stacks.iter();
         stacks.filter_map(|new| Some((earlier.stack(self.predecessors[new.index].index()?)?, new)))
     }
 
     /// Removes the findings that may be `gone` only because less of a proxy can be read today.
-    fn drop_unverified_fixes(&self, earlier: &Report, report: &Report, gone: &mut Vec<Entry>) {
+    fn drop_unverified_fixes(
+        &self,
+        earlier: &RepositoryReport,
+        report: &RepositoryReport,
+        gone: &mut Vec<TallyEntry>,
+    ) {
         let pairs = self.pairs(earlier, report);
         let obscured = pairs.filter(|(old, new)| new.unread_routing > old.unread_routing);
         let obscured: BTreeSet<_> = obscured.map(|(_, new)| new.index as u64).collect();
@@ -169,7 +178,12 @@ impl Base {
 
     /// Tells each of today's deploys which services have left the other stacks of its swarm. If `db` moves from one
     /// stack to another, the rules can then see that its volume stays behind.
-    fn add_departed(&self, earlier: &Report, report: &Report, today: &mut Stacks) {
+    fn add_departed(
+        &self,
+        earlier: &RepositoryReport,
+        report: &RepositoryReport,
+        today: &mut StacksToCheck,
+    ) {
         let old_files = &self.stacks.workspace.files;
         let new_files = &today.workspace.files;
 
@@ -181,13 +195,17 @@ impl Base {
             self.removed.iter().map(|it| (&self.stacks.chosen[it.index], Some(BTreeSet::new())));
         let edited = self
             .unjudged_stacks(earlier, report)
-            .filter(|old| Departed::has_edit(old, old_files, new_files))
+            .filter(|old| DepartedServices::has_edit(old, old_files, new_files))
             .map(|old| (old, None));
 
         let mut departures = Vec::new();
         for (old, kept) in shrunk.chain(removed).chain(edited) {
-            let services =
-                Departed::new(old.clone(), Arc::clone(old_files), Arc::clone(new_files), kept);
+            let services = DepartedServices::new(
+                old.clone(),
+                Arc::clone(old_files),
+                Arc::clone(new_files),
+                kept,
+            );
             departures.push((old.stack_name(), old, Arc::new(services)));
         }
 
@@ -205,8 +223,8 @@ impl Base {
     /// Returns the earlier stacks that have lost a service, each with today's services.
     fn shrunk_stacks<'a>(
         &'a self,
-        earlier: &'a Report,
-        report: &'a Report,
+        earlier: &'a RepositoryReport,
+        report: &'a RepositoryReport,
     ) -> impl Iterator<Item = (&'a StackDeploy, &'a BTreeSet<String>)> {
         self.pairs(earlier, report).filter_map(|(old, new)| {
             let deploy = self.version(new.index)?;
@@ -219,13 +237,15 @@ impl Base {
     /// Returns the earlier stacks that are not chosen, or that lack a report in one of the two states.
     fn unjudged_stacks(
         &self,
-        earlier: &Report,
-        report: &Report,
+        earlier: &RepositoryReport,
+        report: &RepositoryReport,
     ) -> impl Iterator<Item = &StackDeploy> {
         let judged: BTreeSet<usize> =
             self.pairs(earlier, report).map(|(old, _)| old.index).collect();
         let chosen = self.predecessors.iter().filter_map(move |past| match past {
-            Past::SameStack(index) if !judged.contains(index) => Some(&self.stacks.chosen[*index]),
+            Predecessor::SameStack(index) if !judged.contains(index) => {
+                Some(&self.stacks.chosen[*index])
+            }
             _ => None,
         });
         chosen.chain(&self.stacks.others)
@@ -234,9 +254,9 @@ impl Base {
     /// Records in `out` how the inputs of each stack differ between the `earlier` report and today's `report`.
     fn compare_inputs(
         &self,
-        earlier: Report,
-        today: &Stacks,
-        report: &Report,
+        earlier: RepositoryReport,
+        today: &StacksToCheck,
+        report: &RepositoryReport,
         searched: &ReadAhead,
         out: &mut Difference,
     ) {
@@ -245,8 +265,8 @@ impl Base {
             // A new stack can be paired with one that shares its file, but has no earlier deploy of its own.
             let Some(old_deploy) = self.version(new.index) else { continue };
             let new_deploy = &today.chosen[new.index];
-            let before = Version { deploy: old_deploy, report: old };
-            let after = Version { deploy: new_deploy, report: new };
+            let before = ReportedVersion { deploy: old_deploy, report: old };
+            let after = ReportedVersion { deploy: new_deploy, report: new };
 
             let facts = out.facts.entry(new.index).or_default();
             facts.lost = lost::inputs(before, after, searched, &*self.stacks.workspace.files);

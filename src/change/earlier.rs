@@ -5,15 +5,16 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::stack::loader::Loss;
+use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::change::read;
-use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
+use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{
-    Deployment, Evidence, Inventories, Project, SettingsCache, Tree, deployed_by, name_of, path,
+    DeployEvidence, Deployment, Inventories, Project, SettingsCache, Tree, deployed_by, name_of,
+    path,
 };
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
@@ -87,8 +88,8 @@ impl Likeness {
     }
 }
 
-fn git_failed(error: &std::io::Error) -> Error {
-    Error::Invalid(format!("cannot run git: {error}"))
+fn git_failed(error: &std::io::Error) -> InputError {
+    InputError::Invalid(format!("cannot run git: {error}"))
 }
 
 /// Opens a tree of the repository at `root`, to compare it with the `later` one.
@@ -100,10 +101,10 @@ pub(crate) fn revision(
     later: &Checkout,
     root: &Path,
     source: &TreeSource,
-) -> Result<Revision, Error> {
+) -> Result<Revision, InputError> {
     let opened = Revision::before(later, root, source.clone()).map_err(|it| git_failed(&it))?;
     let name = if let TreeSource::Commit(name) = source { name } else { "HEAD" };
-    opened.ok_or_else(|| Error::Invalid(history::why_unknown(root, name)))
+    opened.ok_or_else(|| InputError::Invalid(history::why_unknown(root, name)))
 }
 
 impl EarlierProject {
@@ -118,7 +119,7 @@ impl EarlierProject {
         name: &str,
         settings: Option<PathBuf>,
         later: Option<&Project>,
-    ) -> Result<Self, Error> {
+    ) -> Result<Self, InputError> {
         let revision = revision(&Checkout::WorkTree, root, &TreeSource::Commit(name.to_owned()))?;
         Self::of(root, Arc::new(revision), settings, later)
     }
@@ -129,20 +130,20 @@ impl EarlierProject {
         revision: Arc<Revision>,
         settings: Option<PathBuf>,
         later: Option<&Project>,
-    ) -> Result<Self, Error> {
+    ) -> Result<Self, InputError> {
         let files =
-            revision.files_with_submodules().map_err(|it| Error::Invalid(it.to_string()))?;
+            revision.files_with_submodules().map_err(|it| InputError::Invalid(it.to_string()))?;
         let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
         let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
         if let Some(path) = revision.lost.get() {
-            return Err(Error::Invalid(revision.lacks(path).to_string()));
+            return Err(InputError::Invalid(revision.lacks(path).to_string()));
         }
         let unmatched = (0..project.stacks.len()).collect();
         Ok(Self { revision, project, inventories: Inventories::default(), files, unmatched })
     }
 
     /// The files of the revision.
-    pub(crate) fn texts(&self) -> Texts {
+    pub(crate) fn texts(&self) -> SharedFileSource {
         self.revision.clone()
     }
 
@@ -152,12 +153,12 @@ impl EarlierProject {
     }
 
     /// The deploys of all stacks of the revision, with absolute paths. Fails if their settings cannot be read.
-    pub(super) fn deploys(&mut self) -> Result<Vec<StackDeploy>, Error> {
+    pub(super) fn deploys(&mut self) -> Result<Vec<StackDeploy>, InputError> {
         (0..self.project.stacks.len()).map(|it| self.deploy(it)).collect()
     }
 
     /// The neighbors of each stack of the revision. Fails if their settings cannot be read.
-    pub(crate) fn neighbors(&mut self, today: &Workspace) -> Result<Vec<Neighborhood>, Error> {
+    pub(crate) fn neighbors(&mut self, today: &Workspace) -> Result<Vec<Neighborhood>, InputError> {
         let workspace = Workspace { memory: Arc::default(), ..today.with_files(self.texts()) };
         let mut deploys = self.deploys()?;
         neighbors::swarms(&mut deploys, &[], &workspace);
@@ -178,7 +179,7 @@ impl EarlierProject {
     pub(super) fn deploy_of_same_files(
         &mut self,
         new: &StackDeploy,
-    ) -> Result<Option<StackDeploy>, Error> {
+    ) -> Result<Option<StackDeploy>, InputError> {
         let files = self.old_paths(new);
         if files.iter().any(|it| self.files.binary_search(it).is_err()) {
             return Ok(None);
@@ -232,7 +233,7 @@ impl EarlierProject {
         index: Option<usize>,
         new: &mut StackDeploy,
         names_stacks: bool,
-    ) -> Result<Option<StackDeploy>, Error> {
+    ) -> Result<Option<StackDeploy>, InputError> {
         let old = match index {
             Some(index) => Some(self.deploy(index)?),
             None if names_stacks => self.deploy_of_same_files(new)?,
@@ -280,7 +281,7 @@ impl EarlierProject {
         Identity {
             name: deploy.stack_name(),
             is_guess: deploy.name.is_none(),
-            is_example: deploy.evidence == Evidence::Described,
+            is_example: deploy.evidence == DeployEvidence::Described,
             files: self.old_paths(deploy),
             label: deploy.label(),
             env_files: env_files.map(|it| self.project.relative(&it)).collect(),
@@ -312,7 +313,7 @@ impl EarlierProject {
     }
 
     /// The deploy of the stack at an index. Fails if its settings cannot be read.
-    pub(super) fn deploy(&mut self, index: usize) -> Result<StackDeploy, Error> {
+    pub(super) fn deploy(&mut self, index: usize) -> Result<StackDeploy, InputError> {
         let directory = self.project.folder(&self.project.stacks[index]);
         let configuration = self.project.configuration(&directory, &*self.revision)?;
         let mut deploy = StackDeploy::found(
@@ -355,8 +356,9 @@ impl StackDeploy {
     pub(crate) fn before(mut self, new: &Self, name: &str) -> Self {
         // Variables that are set at deploy time today presumably were before too, except those that `sudo` dropped.
         let lost = &self.method.lost_variables;
-        let was_dropped =
-            |name: &String| lost.iter().any(|it| it.cause == Loss::Sudo && it.name == *name);
+        let was_dropped = |name: &String| {
+            lost.iter().any(|it| it.cause == VariableLoss::Sudo && it.name == *name)
+        };
         self.given.names.extend(new.given.names.iter().filter(|it| !was_dropped(it)).cloned());
         self.rendering.placeholders.extend(new.rendering.placeholders.iter().cloned());
         if self.rendering.rewritten_by.is_none() {

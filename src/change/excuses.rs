@@ -6,10 +6,10 @@
 use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::debug_log::rule_and_location;
-use crate::change::Relation;
-use crate::change::base::{Base, Past};
-use crate::deploy::footprint::{Footprint, Purpose};
-use crate::deploy::report::{Report, Stacks};
+use crate::change::ChangeProximity;
+use crate::change::base::{ChangeBase, Predecessor};
+use crate::deploy::footprint::{Footprint, LoadPurpose};
+use crate::deploy::report::{RepositoryReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::discovery::ingress_ports;
 use crate::rules::framework::assumption::Assumption;
@@ -19,9 +19,13 @@ use crate::rules::framework::rule::Stops;
 
 /// Marks the stacks between which the change creates a port conflict, so that the conflict is not taken as evidence that
 /// they are on different swarms.
-pub(super) fn mark_disputed_ports(base: &mut Base, today: &mut Stacks, relations: &[Relation]) {
+pub(super) fn mark_disputed_ports(
+    base: &mut ChangeBase,
+    today: &mut StacksToCheck,
+    relations: &[ChangeProximity],
+) {
     for at in stacks_with_disputed_ports(base, today, relations) {
-        if let Some(Past::SameStack(old)) = base.predecessors.get(at) {
+        if let Some(Predecessor::SameStack(old)) = base.predecessors.get(at) {
             base.stacks.chosen[*old].has_disputed_port = true;
         }
         if let Some(deploy) = today.chosen.iter_mut().chain(&mut today.others).nth(at) {
@@ -32,7 +36,11 @@ pub(super) fn mark_disputed_ports(base: &mut Base, today: &mut Stacks, relations
 
 /// Returns the stacks that the change gives a new port, and the stacks that already publish that port. Pairs that had
 /// a port in common before are left out. The indexes count today's chosen stacks, and then the others.
-fn stacks_with_disputed_ports(base: &Base, today: &Stacks, relations: &[Relation]) -> Vec<usize> {
+fn stacks_with_disputed_ports(
+    base: &ChangeBase,
+    today: &StacksToCheck,
+    relations: &[ChangeProximity],
+) -> Vec<usize> {
     let deploys: Vec<_> = today.chosen.iter().chain(&today.others).collect();
     // Stacks that one script deploys are known to belong together, whatever their ports are.
     let have_one_script =
@@ -42,10 +50,11 @@ fn stacks_with_disputed_ports(base: &Base, today: &Stacks, relations: &[Relation
     }
 
     let published_ports = |deploy: &StackDeploy, workspace: &Workspace| {
-        let (footprint, ..) = Footprint::load(deploy, Purpose::None, workspace);
+        let (footprint, ..) = Footprint::load(deploy, LoadPurpose::None, workspace);
         ingress_ports(&footprint.stack)
     };
-    let touched = (0..relations.len()).filter(|index| relations[*index] == Relation::Touched);
+    let touched =
+        (0..relations.len()).filter(|index| relations[*index] == ChangeProximity::Touched);
     let gains = in_parallel(touched.collect(), |index| {
         let new = published_ports(deploys[index], &today.workspace);
         if new.is_empty() {
@@ -87,9 +96,14 @@ fn is_refusal(finding: &Finding) -> bool {
 ///
 /// Such findings are only warnings if the file passes through a program like `envsubst`, which might fix it. But that
 /// program had nothing to fix before, so it is unlikely to fix a new mistake.
-pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
+pub(super) fn confirm_refusals(
+    base: &ChangeBase,
+    today: &StacksToCheck,
+    earlier: &RepositoryReport,
+    report: &mut RepositoryReport,
+) {
     for stack in &mut report.stacks {
-        let Past::SameStack(old) = base.predecessors[stack.index] else { continue };
+        let Predecessor::SameStack(old) = base.predecessors[stack.index] else { continue };
         let deploy = &today.chosen[stack.index];
         // The owner says that this program changes the files, so it can also repair what is new.
         if deploy.rendering.rewritten_by.is_some() {

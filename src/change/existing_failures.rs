@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Cause, Plan, Problem};
 use swarm_plan_core::swarm::spec::Mode;
 
 use crate::analysis::Judgment;
-use crate::analysis::outcome::{DeploySign, failures};
+use crate::analysis::outcome::{DeployStatus, failures};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
@@ -92,7 +92,7 @@ impl<'a> ExistingOutage<'a> {
             && outcome
                 .concerns()
                 .iter()
-                .all(|it| it.sign < DeploySign::Fails || self.explains(it.finding))
+                .all(|it| it.sign < DeployStatus::Fails || self.explains(it.finding))
             && outcome
                 .plan
                 .iter()

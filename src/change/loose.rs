@@ -6,18 +6,18 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::not_checked::Kind;
+use crate::analysis::not_checked::GapKind;
 use crate::analysis::partial::finding_in_file;
-use crate::analysis::{Context, Depth, prepare};
+use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::lost::BrokenCommand;
 use crate::change::reach::deploy_start;
 use crate::change::read::{self, OrLog};
-use crate::change::{Change, Request};
-use crate::deploy::report::{StackReport, Stacks};
+use crate::change::{ChangeRequest, RepositoryChange};
+use crate::deploy::report::{StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::discovery::{Inventories, Project};
 use crate::rules;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::change::ScriptError;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -41,12 +41,12 @@ struct Draft {
     line: usize,
 }
 
-impl Change {
+impl RepositoryChange {
     /// Returns the findings about the broken `commands`, the removed stacks, and the changed files among the gaps.
     pub(super) fn loose_findings(
         &self,
-        request: &Request,
-        today: &Stacks,
+        request: &ChangeRequest,
+        today: &StacksToCheck,
         project: &mut Project,
     ) -> Vec<LooseFinding> {
         let broken = self.broken.iter().filter(|it| !it.is_generated);
@@ -59,7 +59,7 @@ impl Change {
 
     /// Returns a finding for each stack that was removed from the repository, and will keep running. If a command still
     /// deploys its missing file, the finding about that command is enough.
-    fn orphaned_stacks(&self, today: &Stacks) -> Vec<Draft> {
+    fn orphaned_stacks(&self, today: &StacksToCheck) -> Vec<Draft> {
         let remaining = LazyCell::new(|| {
             today.chosen.iter().map(|it| (it, specs(it, today))).collect::<Vec<_>>()
         });
@@ -75,7 +75,7 @@ impl Change {
 
             // Without a swarm, the help offers no `docker stack rm`, which would be unsafe if the name is still in use.
             let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
-            let action = Action::RemoveOrphanedStack {
+            let action = SuggestedAction::RemoveOrphanedStack {
                 specs: &specs(old, &self.bases[0].stacks),
                 others: &neighbors(old, &remaining),
             };
@@ -95,7 +95,7 @@ impl Change {
 
     /// Returns a finding for each changed file whose effect on the deploys is unknown.
     fn unknown_effects(&self, project: &Project) -> Vec<Draft> {
-        let changed_files = self.gaps.iter().filter(|(kind, _)| *kind == Kind::ChangedFiles);
+        let changed_files = self.gaps.iter().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
 
         let mut drafts = Vec::new();
         for gap in changed_files.flat_map(|(_, gaps)| gaps) {
@@ -116,12 +116,16 @@ impl Change {
 }
 
 /// Returns the specs of one of the `stacks`, or none if its files cannot be read.
-fn specs(deploy: &StackDeploy, stacks: &Stacks) -> Specs {
+fn specs(deploy: &StackDeploy, stacks: &StacksToCheck) -> Specs {
     let inputs = deploy.without_nodes().read_from(&stacks.workspace);
     let Some(inputs) = inputs.or_log("the advice about a removed stack omits some services") else {
         return Specs::default();
     };
-    prepare(&mut inputs.sources.clone(), Context { depth: Depth::Specs, ..inputs.context() }).specs
+    prepare(
+        &mut inputs.sources.clone(),
+        DeployContext { depth: PreparationDepth::Specs, ..inputs.context() },
+    )
+    .specs
 }
 
 /// Returns the services that are deployed to the same swarm as a removed stack, by their full names.
@@ -152,7 +156,7 @@ impl Draft {
 
     /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
     /// they silence it.
-    fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
+    fn decide(mut self, request: &ChangeRequest, project: &mut Project) -> Option<LooseFinding> {
         let name = self.file.display().to_string();
         let path = full_path(&self.file);
         let label = self.stack.unwrap_or_else(|| name.clone());

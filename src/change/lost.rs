@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 use memchr::memmem;
 use swarm_plan_core::source::Files;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::change::earlier::EarlierProject;
 use crate::change::prose::is_document;
 use crate::change::reach::required::{is_optional, is_required};
 use crate::change::read;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
-use crate::repository::discovery::{AbsentFile, Evidence, Origin, Project};
+use crate::repository::discovery::{AbsentFile, DeployEvidence, Origin, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Checkout, ReadAhead};
 use crate::rules::framework::change::{LostInput, UnreadEnvFile};
@@ -163,7 +163,7 @@ impl NotChecked {
     /// Adds the files that broken commands lack.
     pub(super) fn add_commands(&mut self, commands: &[BrokenCommand]) {
         for BrokenCommand { script, line, file, stack, .. } in commands {
-            let kind = if stack.is_some() { Kind::RemovedFiles } else { Kind::LostInputs };
+            let kind = if stack.is_some() { GapKind::RemovedFiles } else { GapKind::LostInputs };
             self.add(kind, [format!("{file} ({script}:{line})")]);
         }
     }
@@ -173,12 +173,12 @@ impl NotChecked {
         for input in inputs {
             match input {
                 LostInput::File(path) | LostInput::RequiredFile(path) => {
-                    self.add(Kind::LostInputs, [path]);
+                    self.add(GapKind::LostInputs, [path]);
                 }
-                LostInput::Untracked(path) => self.add(Kind::UntrackedFiles, [path]),
-                LostInput::Variable(name) => self.add(Kind::LostInputs, [format!("${name}")]),
+                LostInput::Untracked(path) => self.add(GapKind::UntrackedFiles, [path]),
+                LostInput::Variable(name) => self.add(GapKind::LostInputs, [format!("${name}")]),
                 LostInput::Command(script) => {
-                    self.add(Kind::LostInputs, [format!("the deploy of {label} in {script}")]);
+                    self.add(GapKind::LostInputs, [format!("the deploy of {label} in {script}")]);
                 }
             }
         }
@@ -187,12 +187,12 @@ impl NotChecked {
 
 /// A stack before or after the change.
 #[derive(Clone, Copy)]
-pub(super) struct Version<'a> {
+pub(super) struct ReportedVersion<'a> {
     pub deploy: &'a StackDeploy,
     pub report: &'a StackReport,
 }
 
-impl Version<'_> {
+impl ReportedVersion<'_> {
     /// Returns the env files that the deploy loads, but that do not exist.
     fn absent_env_files(self, root: &Path) -> BTreeSet<PathBuf> {
         let method = &self.deploy.method;
@@ -204,7 +204,7 @@ impl Version<'_> {
     fn absent_env_files_except(
         self,
         known: &BTreeSet<PathBuf>,
-        other: Version,
+        other: ReportedVersion,
     ) -> BTreeSet<PathBuf> {
         let mut files = &self.absent_env_files(&self.deploy.root) - known;
         // A `.env` outside Git moves together with the folder of its stack.
@@ -216,7 +216,7 @@ impl Version<'_> {
 
     /// Returns the files that the report lists as not checked.
     fn unchecked_files(self) -> BTreeSet<PathBuf> {
-        let of_files = self.report.not_checked.iter().filter(|(kind, _)| *kind == Kind::Files);
+        let of_files = self.report.not_checked.iter().filter(|(kind, _)| *kind == GapKind::Files);
         of_files.flat_map(|(_, gaps)| gaps).map(|it| full_path(Path::new(&it.name))).collect()
     }
 }
@@ -224,13 +224,14 @@ impl Version<'_> {
 /// Returns the files, variables and commands that the deploy of a stack had, and lacks today. The stacks
 /// were found in the `searched` files, and `base` has those before the change.
 pub(super) fn inputs(
-    old: Version,
-    new: Version,
+    old: ReportedVersion,
+    new: ReportedVersion,
     searched: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
     // A document shows one way to deploy, and need not show all of it.
-    let is_only_documented = [old, new].iter().any(|it| it.deploy.evidence == Evidence::Described);
+    let is_only_documented =
+        [old, new].iter().any(|it| it.deploy.evidence == DeployEvidence::Described);
 
     // A lost file explains a lost command, and both explain lost variables. Only the cause is reported.
     let files = lost_files(old, new, is_only_documented, searched, base);
@@ -255,8 +256,8 @@ pub(super) fn inputs(
 
 /// Returns the files that the `new` deploy still refers to, and that are missing because of the change.
 fn lost_files(
-    old: Version,
-    new: Version,
+    old: ReportedVersion,
+    new: ReportedVersion,
     is_only_documented: bool,
     searched: &ReadAhead,
     base: &dyn Files,
@@ -310,7 +311,7 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
 }
 
 /// Returns the env files outside the repository that only one version of a deploy loads, if the stack has variables.
-pub(super) fn unread_env_files(old: Version, new: Version) -> Vec<UnreadEnvFile> {
+pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Vec<UnreadEnvFile> {
     if new.report.variables.is_empty() || old.deploy.script().and(new.deploy.script()).is_none() {
         return Vec::new();
     }
@@ -364,7 +365,7 @@ fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: 
 }
 
 /// Returns the variables that had a value, and that nothing sets today.
-fn lost_variables(old: Version, new: Version) -> Vec<LostInput> {
+fn lost_variables(old: ReportedVersion, new: ReportedVersion) -> Vec<LostInput> {
     let mut lost = Vec::new();
     for (name, is_set) in &new.report.variables {
         let was_set = old.report.variables.get(name) == Some(&true);

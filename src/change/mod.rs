@@ -2,8 +2,8 @@
 //!
 //! The hook, `check --new` and `diff` all get their answers here, in three steps:
 //!
-//! 1. [`Change::open`] finds the changed paths, and pairs each stack with its version in the base.
-//! 2. [`Change::compare`] checks the base too, so that [`age`] can decide which findings are new.
+//! 1. [`RepositoryChange::open`] finds the changed paths, and pairs each stack with its version in the base.
+//! 2. [`RepositoryChange::compare`] checks the base too, so that [`age`] can decide which findings are new.
 //! 3. [`compare::judge_after`] simulates the deploy of each affected stack after its earlier version.
 
 pub(crate) mod age;
@@ -37,7 +37,7 @@ mod unused_inputs;
 mod written;
 
 pub(crate) use consequences::{Consequences, consequences};
-pub(crate) use difference::Effect;
+pub(crate) use difference::StackImpact;
 pub(crate) use loose::LooseFinding;
 pub(crate) use unshown::{SkippedEdits, edits_of_skipped_file};
 
@@ -47,20 +47,20 @@ use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::change::base::Base;
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::change::base::ChangeBase;
 use crate::change::earlier::EarlierProject;
 use crate::change::history::{BaseBranch, StackHistory};
 use crate::change::lost::BrokenCommand;
 use crate::change::paths::ChangedPaths;
-use crate::deploy::report::Stacks;
-use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
+use crate::deploy::report::StacksToCheck;
+use crate::deploy::{InputError, ParseCache, SharedFileSource, StackDeploy, relative};
 use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
 use crate::repository::disk::revision::{Revision, TreeSource};
 
 /// What a command wants to compare. All paths are absolute, unless they are as the user typed them.
-pub(crate) struct Request<'a> {
+pub(crate) struct ChangeRequest<'a> {
     /// The trees that the change starts from: none without Git, and several in a merge.
     pub bases: Vec<TreeSource>,
     /// With `--changed PATH…`, the paths that count as changed. Otherwise Git decides.
@@ -81,9 +81,13 @@ pub(crate) struct Request<'a> {
     pub apply_options: &'a dyn Fn(&mut StackDeploy),
 }
 
-impl Request<'_> {
+impl ChangeRequest<'_> {
     /// Opens the tree of each base in the repository at `root`.
-    fn open_revisions(&self, today: &Stacks, root: &Path) -> Result<Vec<Arc<Revision>>, Error> {
+    fn open_revisions(
+        &self,
+        today: &StacksToCheck,
+        root: &Path,
+    ) -> Result<Vec<Arc<Revision>>, InputError> {
         let unversioned = paths::unversioned(self, today);
         let mut revisions = Vec::new();
         for source in &self.bases {
@@ -96,7 +100,7 @@ impl Request<'_> {
 
 /// How a change affects a stack, from least to most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Relation {
+pub(crate) enum ChangeProximity {
     /// Its findings cannot differ from those in the base, or it is not part of the commit.
     Unaffected,
     /// It is unchanged, but the rest of the change can give it a new finding, as when another stack takes its port.
@@ -111,12 +115,12 @@ pub(crate) enum Relation {
 }
 
 /// The difference between the bases and today's tree.
-pub(crate) struct Change {
+pub(crate) struct RepositoryChange {
     paths: ChangedPaths,
     /// Empty if there is no base, or nothing to compare.
-    bases: Vec<Base>,
+    bases: Vec<ChangeBase>,
     /// The relation to each of today's chosen stacks.
-    pub relations: Vec<Relation>,
+    pub relations: Vec<ChangeProximity>,
     /// Whether a bystander differs from its earlier version only in its neighbors.
     only_neighbors_differ: bool,
     /// The inputs that the change loses, and that belong to none of these stacks.
@@ -128,7 +132,7 @@ pub(crate) struct Change {
     pub loose: Vec<LooseFinding>,
 }
 
-impl Change {
+impl RepositoryChange {
     /// Works out how the change affects each of `today`'s stacks, which discovery found in `project`.
     ///
     /// This also updates `today`. A stack without a known name gets the one that it had in the base, and a stack that
@@ -138,15 +142,15 @@ impl Change {
     ///
     /// If Git cannot read a base, or its settings cannot be read.
     pub(crate) fn open(
-        request: &Request,
-        today: &mut Stacks,
+        request: &ChangeRequest,
+        today: &mut StacksToCheck,
         project: &mut Project,
-    ) -> Result<Self, Error> {
+    ) -> Result<Self, InputError> {
         let revisions = request.open_revisions(today, &project.root)?;
         debug_log::bases(&revisions);
         let mut change = Self::of_paths(request, revisions.first().cloned(), today, project);
         // The following steps load each stack several times, so keep the parsed stacks in the cache.
-        today.workspace.memory = Arc::new(Memory::of_whole_stacks());
+        today.workspace.memory = Arc::new(ParseCache::of_whole_stacks());
         change.relate_by_paths(today);
 
         // Searching a base is costly, and needless if the change can reach no stack.
@@ -176,9 +180,9 @@ impl Change {
 
     /// Starts the analysis by finding the paths that differ from `base`. The stacks are paired later.
     fn of_paths(
-        request: &Request,
+        request: &ChangeRequest,
         base: Option<Arc<Revision>>,
-        today: &mut Stacks,
+        today: &mut StacksToCheck,
         project: &Project,
     ) -> Self {
         let branch = base
@@ -195,7 +199,7 @@ impl Change {
 
         let mut gaps = NotChecked::default();
         gaps.add(
-            Kind::ChangedFiles,
+            GapKind::ChangedFiles,
             with_unknown_effect.into_iter().map(|it| relative(it).display().to_string()),
         );
 
@@ -215,10 +219,10 @@ impl Change {
     fn add_bases(
         &mut self,
         revisions: Vec<Arc<Revision>>,
-        request: &Request,
-        today: &mut Stacks,
+        request: &ChangeRequest,
+        today: &mut StacksToCheck,
         project: &mut Project,
-    ) -> Result<(), Error> {
+    ) -> Result<(), InputError> {
         for revision in revisions {
             let earlier = EarlierProject::of(
                 &project.root,
@@ -232,9 +236,9 @@ impl Change {
                 // If discovery gives the same result on both sides, an unedited stack can only differ in its neighbors.
                 self.only_neighbors_differ = earlier.project().has_deploys_of(project);
                 self.broken = lost::broken_commands(&earlier, &revision, project);
-                Base::new(earlier, request, today, Some(project))?
+                ChangeBase::new(earlier, request, today, Some(project))?
             } else {
-                Base::new(earlier, request, today, None)?
+                ChangeBase::new(earlier, request, today, None)?
             };
             self.bases.push(base);
         }
@@ -242,50 +246,50 @@ impl Change {
     }
 
     /// Raises the relations of the stacks that the first base deploys or judges in another way, and of their neighbors.
-    fn relate_to_first_base(&mut self, today: &mut Stacks) {
+    fn relate_to_first_base(&mut self, today: &mut StacksToCheck) {
         let Some(base) = self.bases.first_mut() else { return };
         for (at, relation) in self.relations.iter_mut().enumerate() {
             *relation =
                 base.relation(at, &today.chosen[at], &*today.workspace.files).max(*relation);
         }
 
-        base.reuse(today, |at| self.relations[at] == Relation::Unaffected);
+        base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);
         excuses::mark_disputed_ports(base, today, &self.relations);
 
         // The stacks that are not chosen were not asked what they read.
         self.only_neighbors_differ &=
-            today.others.is_empty() && !self.relations.contains(&Relation::Bystander);
+            today.others.is_empty() && !self.relations.contains(&ChangeProximity::Bystander);
         self.add_bystanders(today);
     }
 
     /// Makes each unaffected stack a bystander, unless it is known to be on another swarm than all changed stacks.
-    fn add_bystanders(&mut self, today: &Stacks) {
+    fn add_bystanders(&mut self, today: &StacksToCheck) {
         let changed =
-            (0..today.chosen.len()).filter(|it| self.relations[*it] > Relation::Unaffected);
+            (0..today.chosen.len()).filter(|it| self.relations[*it] > ChangeProximity::Unaffected);
         let changed: Vec<_> = changed
             .flat_map(|it| self.bases[0].version(it).into_iter().chain([&today.chosen[it]]))
             .collect();
 
         for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
             if self.paths.leave_out(deploy) {
-                *relation = Relation::Unaffected;
+                *relation = ChangeProximity::Unaffected;
             } else if !self.only_neighbors_differ
                 || !changed.iter().all(|it| it.site().is_apart_from(deploy.site()))
             {
-                *relation = Relation::Bystander.max(*relation);
+                *relation = ChangeProximity::Bystander.max(*relation);
             }
         }
     }
 
     /// Adds the relations that follow from what the stacks read, for those that have none yet.
-    fn relate_by_paths(&mut self, today: &Stacks) {
+    fn relate_by_paths(&mut self, today: &StacksToCheck) {
         let open = today.chosen[self.relations.len()..].iter().collect();
         let paths = &self.paths;
         self.relations.extend(in_parallel(open, |it| paths.relation(it, &today.workspace)));
     }
 
     fn reaches_a_stack(&self) -> bool {
-        self.relations.iter().any(|it| *it > Relation::Unaffected)
+        self.relations.iter().any(|it| *it > ChangeProximity::Unaffected)
     }
 
     /// Whether there is a commit to compare with.
@@ -299,8 +303,8 @@ impl Change {
     }
 
     /// The files of the first base, if there is one.
-    pub(crate) fn files(&self) -> Option<Texts> {
-        self.paths.base.clone().map(|it| it as Texts)
+    pub(crate) fn files(&self) -> Option<SharedFileSource> {
+        self.paths.base.clone().map(|it| it as SharedFileSource)
     }
 
     /// Returns the deploy that the chosen stack `new` with this index follows, or `None` if the stack is new.
@@ -311,7 +315,7 @@ impl Change {
     /// Returns the history of the chosen stack with this index, if the first base has that stack.
     pub(crate) fn history(&self, index: usize) -> Option<Arc<StackHistory>> {
         let deploy = self.bases.first()?.version(index)?.clone();
-        let is_edited = self.relations[index] >= Relation::Touched;
+        let is_edited = self.relations[index] >= ChangeProximity::Touched;
         Some(Arc::new(StackHistory::new(self.branch.clone()?, deploy, is_edited)))
     }
 

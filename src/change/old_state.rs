@@ -11,24 +11,24 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::Fact;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::refused::Refused as Refusal;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::validate;
 
-use crate::analysis::Depth;
+use crate::analysis::PreparationDepth;
 use crate::analysis::contents::running;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::swarm::earlier::EarlierSwarm;
-use crate::analysis::tally::Tally;
-use crate::analysis::{self, Contents, Context};
-use crate::change::Effect;
+use crate::analysis::tally::FindingTally;
+use crate::analysis::{self, ContentLoading, DeployContext};
+use crate::change::StackImpact;
 use crate::change::history::FixedRejection;
-use crate::deploy::Inputs;
-use crate::deploy::footprint::Loaded;
-use crate::deploy::refused::Refused;
+use crate::deploy::DeployInputs;
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::refused::RejectedFiles;
 use crate::models::traefik::route_change::OtherStacks;
 
 /// What runs before a deploy. It belongs to one inventory.
@@ -38,7 +38,7 @@ pub(crate) struct OldState {
     /// The stack files that `running` was derived from; `None` for a real swarm.
     pub stack: Option<OldStack>,
     /// The new findings and lost inputs of the stack, if the state is a revision of its repository.
-    pub effect: Option<Effect>,
+    pub effect: Option<StackImpact>,
     /// The other stacks of the revision. Set only if they may also have changed and `effect` is `None`.
     pub others: Option<OtherStacks>,
     /// Set if Docker rejects the base of a change, but not the new version.
@@ -58,17 +58,17 @@ pub(crate) struct OldStack {
     pub is_refused: bool,
     /// Whether Docker might reject the files at any step, including for a missing config or secret file.
     pub(super) may_be_rejected: bool,
-    /// See [`Inputs::object_names`].
+    /// See [`DeployInputs::object_names`].
     pub(super) object_names: BTreeMap<PathBuf, String>,
     /// Its proxies with their files.
-    pub routing: Derived,
+    pub routing: DerivedCache,
     /// As much of its specs as can be made, also if Docker refuses the files.
     specs: Specs,
     facts: SpecFacts,
     /// `None` if the stack did not exist.
-    pub(super) inputs: Option<Inputs>,
+    pub(super) inputs: Option<DeployInputs>,
     /// The findings of `inputs`, analyzed on first use.
-    findings: OnceLock<Tally<'static>>,
+    findings: OnceLock<FindingTally<'static>>,
 }
 
 impl OldStack {
@@ -80,7 +80,7 @@ impl OldStack {
     /// Passes the difference between files that Docker refuses and a `new` version to `work`, as if both were valid.
     pub(crate) fn with_edits<T>(
         &self,
-        new: &analysis::Prepared,
+        new: &analysis::PreparedDeploy,
         work: impl FnOnce(&Diff) -> T,
     ) -> T {
         work(&new.compare_with(&running("", &self.specs), &self.facts))
@@ -102,16 +102,16 @@ impl OldStack {
         Some(&self.inputs.as_ref()?.environment)
     }
 
-    pub(super) fn findings(&self) -> &Tally<'static> {
+    pub(super) fn findings(&self) -> &FindingTally<'static> {
         self.findings.get_or_init(|| {
-            let Some(inputs) = &self.inputs else { return Tally::default() };
+            let Some(inputs) = &self.inputs else { return FindingTally::default() };
             // The new side always has a cluster, so the same rules must run here.
             let cluster =
                 Cluster { running: None, ..inputs.cluster.as_deref().cloned().unwrap_or_default() };
             let mut sources = inputs.sources.clone();
             let analyzed =
                 analysis::findings_of(vec![(&mut sources, inputs.context_on(&cluster))]).pop();
-            Tally::of(&analyzed.unwrap_or_default().report.findings)
+            FindingTally::of(&analyzed.unwrap_or_default().report.findings)
         })
     }
 }
@@ -142,11 +142,12 @@ impl OldState {
     ///
     /// If Docker refuses the files.
     pub(crate) fn deployed(
-        inputs: &Inputs,
+        inputs: &DeployInputs,
         name: &str,
         unversioned: &BTreeSet<PathBuf>,
-    ) -> Result<Self, Box<Refused>> {
-        let (state, refused) = Self::prepared(inputs, None, name, unversioned, Depth::Secrets);
+    ) -> Result<Self, Box<RejectedFiles>> {
+        let (state, refused) =
+            Self::prepared(inputs, None, name, unversioned, PreparationDepth::Secrets);
         refused.map_or(Ok(state), Err)
     }
 
@@ -154,18 +155,18 @@ impl OldState {
     /// load them. Reports call the state `name`. `loaded` saves parsing the files again. `unversioned` has the paths of
     /// the configs and secrets whose earlier content is unknown, for example because Git ignores them.
     fn prepared(
-        inputs: &Inputs,
+        inputs: &DeployInputs,
         loaded: Option<(Sources, Stack)>,
         name: &str,
         unversioned: &BTreeSet<PathBuf>,
-        depth: Depth,
-    ) -> (Self, Option<Box<Refused>>) {
+        depth: PreparationDepth,
+    ) -> (Self, Option<Box<RejectedFiles>>) {
         let (mut sources, stack) = inputs.to_prepare(loaded);
-        let contents = Contents::Earlier(unversioned);
+        let contents = ContentLoading::Earlier(unversioned);
         // Today's swarm says nothing about what existed at the time, so the specs are built without it.
         let empty = Cluster::default();
         let context =
-            Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
+            DeployContext { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
         let mut prepared = analysis::prepare(&mut sources, context);
 
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
@@ -183,7 +184,7 @@ impl OldState {
         let has_docker_error = prepared.verdict.is_some();
         let may_be_rejected = has_docker_error || object_names.keys().any(is_missing);
 
-        let load_error = Refused::unless(prepared, &sources).err();
+        let load_error = RejectedFiles::unless(prepared, &sources).err();
         let is_refused = load_error.is_some();
         let inputs = Some(inputs.clone());
         let findings = OnceLock::new();
@@ -204,8 +205,8 @@ impl OldState {
 
     /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`
     /// includes their secrets, no report may quote them.
-    pub(crate) fn revision(loaded: Loaded, name: &str, depth: Depth) -> Self {
-        let Loaded { mut inputs, sources, stack } = loaded;
+    pub(crate) fn revision(loaded: LoadedStack, name: &str, depth: PreparationDepth) -> Self {
+        let LoadedStack { mut inputs, sources, stack } = loaded;
         let mut unversioned = inputs.object_files(&stack);
         unversioned.retain(|path| inputs.tree().is_ignored(path));
 
@@ -252,14 +253,14 @@ impl OldState {
     }
 
     /// Leaves the old tasks unplaced if the deploy of `inputs` has the same specs. Returns whether it has.
-    pub(crate) fn skip_simulation(&mut self, inputs: &Inputs) -> bool {
+    pub(crate) fn skip_simulation(&mut self, inputs: &DeployInputs) -> bool {
         let in_swarm = inputs.deploy.in_swarm.as_ref();
         let same = in_swarm.and_then(|it| EarlierSwarm::unless_changed(self.specs(), it));
         same.is_some_and(|it| self.earlier.set(it).is_ok())
     }
 
     /// Returns `None` for a real swarm, and without an inventory.
-    fn earlier(&self, inputs: &Inputs) -> Option<&EarlierSwarm> {
+    fn earlier(&self, inputs: &DeployInputs) -> Option<&EarlierSwarm> {
         let nodes = self.stack.as_ref().and(inputs.cluster.as_ref())?;
         Some(self.earlier.get_or_init(|| {
             EarlierSwarm::new(self.specs(), &inputs.sources, &inputs.context(), nodes)
@@ -267,12 +268,12 @@ impl OldState {
     }
 
     /// Returns the place of a deploy among the others that follow these stack files.
-    pub(super) fn place(&self, inputs: &Inputs) -> Option<StackInSwarm> {
+    pub(super) fn place(&self, inputs: &DeployInputs) -> Option<StackInSwarm> {
         Some(self.earlier(inputs)?.place(inputs.deploy.in_swarm.as_ref()?))
     }
 
     /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
-    pub(super) fn on(&self, inputs: &Inputs) -> &Cluster {
+    pub(super) fn on(&self, inputs: &DeployInputs) -> &Cluster {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
             if let Some(earlier) = self.earlier(inputs) {
@@ -297,8 +298,17 @@ impl OldState {
 }
 
 /// Locates the secrets of a stack, if it was prepared to that depth.
-fn secrets(inputs: &Inputs, sources: &Sources, stack: &Stack, depth: Depth) -> Hidden {
-    if depth == Depth::Secrets { inputs.secrets(sources, stack) } else { Hidden::default() }
+fn secrets(
+    inputs: &DeployInputs,
+    sources: &Sources,
+    stack: &Stack,
+    depth: PreparationDepth,
+) -> Hidden {
+    if depth == PreparationDepth::Secrets {
+        inputs.secrets(sources, stack)
+    } else {
+        Hidden::default()
+    }
 }
 
 /// Removes the objects that no manager can have created, so that their repair is not taken for an update.

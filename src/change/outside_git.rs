@@ -16,11 +16,11 @@ use swarm_plan_core::value::interpolation::substitute;
 use crate::change::read;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::report::StackReport;
-use crate::deploy::{Inputs, StackDeploy, full_path, variables};
+use crate::deploy::{DeployInputs, StackDeploy, full_path, variables};
 use crate::deployers::shell_file;
 use crate::repository::disk::{Disk, is_in_index};
 
-impl Inputs {
+impl DeployInputs {
     /// Finds the edits since `old` that have no effect: the repository has a new value or default for a variable, but
     /// the caller overrides it. Returns the first use of each such variable.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {

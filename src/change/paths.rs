@@ -8,14 +8,14 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
 
-use crate::change::reach::Reach;
+use crate::change::reach::ChangeReach;
 use crate::change::unused_inputs::edits_only_unused_variables;
-use crate::change::{Relation, Request, prose, read};
-use crate::deploy::report::{Reads, Stacks};
-use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
+use crate::change::{ChangeProximity, ChangeRequest, prose, read};
+use crate::deploy::report::{StackReads, StacksToCheck};
+use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project};
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Question, ReadAhead};
+use crate::repository::disk::{FileAccess, ReadAhead};
 
 /// The paths that differ from a base, or those that the user gives in their place.
 pub(super) struct ChangedPaths {
@@ -26,7 +26,7 @@ pub(super) struct ChangedPaths {
     /// The files through which today's stacks were found.
     pub searched: Arc<ReadAhead>,
     /// Set by [`Self::record_changed_files`], if a changed file can reach a deploy.
-    pub reach: Option<Arc<Reach>>,
+    pub reach: Option<Arc<ChangeReach>>,
     given: Option<BTreeSet<PathBuf>>,
     counts_scripts: bool,
     is_merge: bool,
@@ -39,7 +39,7 @@ pub(super) struct ChangedPaths {
 }
 
 /// Returns the untracked files that describe today's swarm, and that the change does not add.
-pub(super) fn unversioned(request: &Request, today: &Stacks) -> BTreeSet<PathBuf> {
+pub(super) fn unversioned(request: &ChangeRequest, today: &StacksToCheck) -> BTreeSet<PathBuf> {
     let named = [&request.settings, &request.nodes, &request.baseline].into_iter().flatten();
     let mut files: BTreeSet<_> = named.map(|it| full_path(it)).collect();
     if request.is_commit {
@@ -67,7 +67,7 @@ fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
 impl ChangedPaths {
     /// Starts with the list of changed files that the hook was given, if any. Without a list, each file is compared with
     /// the `base` when it is needed.
-    pub(super) fn new(request: &Request, root: &Path, base: Option<Arc<Revision>>) -> Self {
+    pub(super) fn new(request: &ChangeRequest, root: &Path, base: Option<Arc<Revision>>) -> Self {
         let mut given = request.given.clone();
         let is_merge = request.bases.len() > 1;
         if let Some((given, base)) = given.as_mut().zip(base.as_ref()) {
@@ -150,7 +150,7 @@ impl ChangedPaths {
 
         self.has_several_stacks = project.stacks.len() > 1;
         let changed_files = Arc::new(changed.iter().map(|it| project.path(it)).collect());
-        self.reach = Reach::new(project, deploys, base, changed).map(Arc::new);
+        self.reach = ChangeReach::new(project, deploys, base, changed).map(Arc::new);
         for deploy in deploys {
             deploy.edit_change_context(|context| {
                 context.reach.clone_from(&self.reach);
@@ -196,18 +196,18 @@ impl ChangedPaths {
     }
 
     /// Returns the relation that follows from the paths that a stack reads.
-    pub(super) fn relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
+    pub(super) fn relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> ChangeProximity {
         let relation = self.closest_relation(deploy, workspace);
         match self.base {
             Some(_) => relation,
             // With nothing to compare, either all findings of a stack count or none.
-            None if relation > Relation::Bystander => Relation::CountsInFull,
-            None => Relation::Unaffected,
+            None if relation > ChangeProximity::Bystander => ChangeProximity::CountsInFull,
+            None => ChangeProximity::Unaffected,
         }
     }
 
     /// Looks for a changed path among the stack files and the script, and then among the other inputs of a deploy.
-    fn closest_relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
+    fn closest_relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> ChangeProximity {
         let mut stack_files = deploy.files.iter().filter(|it| self.has(it)).peekable();
         let has_script = match &deploy.from {
             Some(Origin::Deployed { path, .. }) if self.counts_scripts => {
@@ -218,15 +218,19 @@ impl ChangedPaths {
         if stack_files.peek().is_some() || has_script || !deploy.is_repeatable() {
             // `pre-commit run --all-files` passes unchanged files, and expects all their findings.
             let names_unchanged_file = !self.is_merge && stack_files.any(|it| !self.differs(it));
-            return if names_unchanged_file { Relation::CountsInFull } else { Relation::Touched };
+            return if names_unchanged_file {
+                ChangeProximity::CountsInFull
+            } else {
+                ChangeProximity::Touched
+            };
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
-        let by_reads = self.of_reads(deploy, &Reads::of(deploy, workspace));
-        if is_reconfigured { by_reads.max(Relation::Reconfigured) } else { by_reads }
+        let by_reads = self.of_reads(deploy, &StackReads::of(deploy, workspace));
+        if is_reconfigured { by_reads.max(ChangeProximity::Reconfigured) } else { by_reads }
     }
 
-    fn of_reads(&self, deploy: &StackDeploy, reads: &Reads) -> Relation {
+    fn of_reads(&self, deploy: &StackDeploy, reads: &StackReads) -> ChangeProximity {
         let questions = reads.record.questions();
         let relations = questions.filter_map(|(question, path)| {
             let relation = self.of_question(question, path)?;
@@ -234,41 +238,43 @@ impl ChangedPaths {
                 && self.base.as_ref().is_some_and(|base| {
                     edits_only_unused_variables(path, deploy, &**base, base.later())
                 });
-            Some(if is_for_others { Relation::Bystander } else { relation })
+            Some(if is_for_others { ChangeProximity::Bystander } else { relation })
         });
-        let relation = relations.max().unwrap_or(Relation::Unaffected);
+        let relation = relations.max().unwrap_or(ChangeProximity::Unaffected);
 
-        if relation < Relation::Touched
+        if relation < ChangeProximity::Touched
             && let Some((inputs, stack)) = &reads.stack
             && self.has_unread_input(inputs, stack)
         {
-            return Relation::Touched;
+            return ChangeProximity::Touched;
         }
         relation
     }
 
     /// Returns the relation to a stack that asks this about `path`, if the change can alter the answer.
-    fn of_question(&self, question: Question, path: &Path) -> Option<Relation> {
+    fn of_question(&self, question: FileAccess, path: &Path) -> Option<ChangeProximity> {
         match question {
-            Question::Hint => self.has(path).then_some(Relation::Bystander),
-            Question::IsIgnored => {
+            FileAccess::Hint => self.has(path).then_some(ChangeProximity::Bystander),
+            FileAccess::IsIgnored => {
                 let mut above =
                     path.ancestors().skip(1).take_while(|it| it.starts_with(&self.root));
-                above.any(|it| self.has(&it.join(".gitignore"))).then_some(Relation::Bystander)
+                above
+                    .any(|it| self.has(&it.join(".gitignore")))
+                    .then_some(ChangeProximity::Bystander)
             }
-            Question::Names => {
+            FileAccess::Names => {
                 let old = self.base.iter().flat_map(|it| it.file_names(path));
                 let mut names = self.searched.file_names(path).into_iter().chain(old);
-                names.any(|it| self.has(&path.join(it))).then_some(Relation::Touched)
+                names.any(|it| self.has(&path.join(it))).then_some(ChangeProximity::Touched)
             }
-            Question::Content | Question::Size | Question::IsTracked => {
-                self.has(path).then_some(Relation::Touched)
+            FileAccess::Content | FileAccess::Size | FileAccess::IsTracked => {
+                self.has(path).then_some(ChangeProximity::Touched)
             }
         }
     }
 
     /// Whether a file has changed that only the deploy or a container reads.
-    fn has_unread_input(&self, inputs: &Inputs, stack: &Stack) -> bool {
+    fn has_unread_input(&self, inputs: &DeployInputs, stack: &Stack) -> bool {
         let old = self.base.as_deref().map(|it| it as &dyn Files);
         let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
         if mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it)) {

@@ -6,7 +6,7 @@ use std::path::Path;
 use log::debug;
 use swarm_plan_core::source::{Files, decode};
 
-use crate::deploy::Error;
+use crate::deploy::InputError;
 use crate::repository::disk::shown;
 
 /// Replaces `Result::ok` where an error must leave a trace.
@@ -15,7 +15,7 @@ pub(super) trait OrLog<T> {
     fn or_log(self, consequence: &str) -> Option<T>;
 }
 
-impl<T> OrLog<T> for Result<T, Error> {
+impl<T> OrLog<T> for Result<T, InputError> {
     fn or_log(self, consequence: &str) -> Option<T> {
         self.inspect_err(|error| error.log(consequence)).ok()
     }

@@ -3,29 +3,29 @@
 
 use swarm_plan_core::source::Sources;
 
-use crate::analysis::{Context, Depth, Rules, Scope};
+use crate::analysis::{DeployContext, JudgmentScope, PreparationDepth, RulesToRun};
 use crate::change::old_state::OldState;
 use crate::change::trial::TrialDeploy;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// If Docker rejects the old files, judges the change as if their valid parts had been deployed, and adds the resulting
 /// warnings to `findings`. This catches a commit that both fixes a typo and upgrades PostgreSQL.
-pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Finding>) {
+pub(super) fn add_harms(inputs: &DeployInputs, old: &OldState, findings: &mut Vec<Finding>) {
     let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
     let assumed = rejected.as_if_accepted(&old.running.name);
 
     let trial = TrialDeploy {
         inputs,
         parsed: None,
-        context: Context {
+        context: DeployContext {
             earlier: assumed.facts(),
-            depth: Depth::Surroundings,
+            depth: PreparationDepth::Surroundings,
             ..inputs.context_on(assumed.on(inputs))
         },
-        scope: Scope { rules: Rules::AssumedChange, simulation: None },
+        scope: JudgmentScope { rules: RulesToRun::AssumedChange, simulation: None },
         allows_rejection: true,
         observe: &|_, _| ChangeFacts::default(),
     };
@@ -33,7 +33,7 @@ pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Find
         let mut warnings = outcome.report.findings;
         // A setting that the old files already had only seems new, as when the fix corrects the indentation of `volumes`.
         warnings.retain(|warning| {
-            warning.origin == Origin::Change
+            warning.origin == FindingOrigin::Change
                 && warning.severity >= Severity::Warning
                 && !points_at_old_text(warning, sources, &rejected.sources)
                 && !findings.iter().any(|known| known.is_at_place_of(warning))

@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighbors::Neighbors;
 
-use crate::change::Relation;
-use crate::change::base::{Base, Past};
+use crate::change::ChangeProximity;
+use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::read::OrLog;
-use crate::deploy::footprint::Loaded;
-use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
-use crate::models::reach::Proxy;
+use crate::models::reach::ProxyKind;
 use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
-use crate::models::traefik::side::Side;
+use crate::models::traefik::side::RoutingState;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
@@ -32,8 +32,8 @@ struct Edited<'a> {
 
 /// Loads a stack with its proxies and its neighbors.
 fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
-    let Loaded { inputs, mut stack, .. } =
-        Loaded::read(deploy.clone(), workspace).or_log("the routes of a stack are not compared")?;
+    let LoadedStack { inputs, mut stack, .. } = LoadedStack::read(deploy.clone(), workspace)
+        .or_log("the routes of a stack are not compared")?;
     stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, inputs.tree());
     stack.surroundings.neighborhood = deploy.neighbors.clone().into();
     stack.surroundings.stack_name = inputs.name;
@@ -54,17 +54,18 @@ impl StackDeploy {
     }
 }
 
-impl Base {
+impl ChangeBase {
     /// Returns the routes that the change adds, edits or removes. If a new finding in `report` is the reason why a route
     /// goes down, the finding records that route, so that the two are reported together.
     pub(super) fn routes(
         &self,
-        earlier: &Report,
-        today: &Stacks,
-        report: &mut Report,
-        relations: &[Relation],
+        earlier: &RepositoryReport,
+        today: &StacksToCheck,
+        report: &mut RepositoryReport,
+        relations: &[ChangeProximity],
     ) -> Changes {
-        let touched = report.stacks.iter().filter(|it| relations[it.index] == Relation::Touched);
+        let touched =
+            report.stacks.iter().filter(|it| relations[it.index] == ChangeProximity::Touched);
         let mut pending: Vec<_> =
             touched.filter_map(|it| self.edited(it, earlier, today)).collect();
         // One Traefik stack can serve both staging and production, so an application gives the more precise view of its
@@ -92,11 +93,11 @@ impl Base {
     fn edited<'a>(
         &self,
         report: &'a StackReport,
-        earlier: &'a Report,
-        today: &'a Stacks,
+        earlier: &'a RepositoryReport,
+        today: &'a StacksToCheck,
     ) -> Option<Edited<'a>> {
         let earlier = match self.predecessors[report.index] {
-            Past::SameStack(index) => Some(earlier.stack(index)?),
+            Predecessor::SameStack(index) => Some(earlier.stack(index)?),
             _ => None,
         };
 
@@ -119,15 +120,15 @@ impl Base {
         &self,
         stack: &Edited<'a>,
         pending: &mut Vec<Edited<'a>>,
-        today: &Stacks,
+        today: &StacksToCheck,
         out: &mut Changes,
     ) {
         let Some((files, neighbors)) = load(stack.deploy, &today.workspace) else { return };
         let old_version =
             self.version(stack.report.index).and_then(|it| load(it, &self.stacks.workspace));
-        let new = Side::of_files(&files, &stack.name, &neighbors);
+        let new = RoutingState::of_files(&files, &stack.name, &neighbors);
         let old = match &old_version {
-            Some((files, neighbors)) => Side::of_files(files, &stack.name, neighbors),
+            Some((files, neighbors)) => RoutingState::of_files(files, &stack.name, neighbors),
             None => new.without_stack(),
         };
 
@@ -174,7 +175,7 @@ impl Base {
 fn take_covered<'a>(
     pending: &mut Vec<Edited<'a>>,
     name: &str,
-    side: &Side,
+    side: &RoutingState,
     neighbors: &Neighbors,
 ) -> Vec<Edited<'a>> {
     let proxy_stacks: BTreeSet<String> = side.proxy_ids().into_iter().map(|it| it.stack).collect();
@@ -192,7 +193,7 @@ fn take_covered<'a>(
 
         let its_neighbors = &other.deploy.neighbors;
         let has_same_proxies = its_neighbors
-            .services(Proxy::Traefik)
+            .services(ProxyKind::Traefik)
             .all(|proxy| proxy_stacks.contains(&proxy.stack.name));
         // An edit to Traefik itself also affects the stacks that it serves outside this table.
         let serves_more_stacks =

@@ -5,23 +5,23 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::judge::judge_change;
-use crate::analysis::{self, Context, Judgment, Prepared, Scope};
-use crate::deploy::Inputs;
-use crate::deploy::refused::Refused;
+use crate::analysis::{self, DeployContext, Judgment, JudgmentScope, PreparedDeploy};
+use crate::deploy::DeployInputs;
+use crate::deploy::refused::RejectedFiles;
 use crate::rules::framework::change::ChangeFacts;
 
 /// A simulated deploy.
 pub(super) struct TrialDeploy<'a> {
-    pub inputs: &'a Inputs,
+    pub inputs: &'a DeployInputs,
     /// The stack and its sources, if they have already been loaded.
     pub parsed: Option<(Sources, Stack)>,
     /// Includes the state of the swarm before the deploy.
-    pub context: Context<'a>,
-    pub scope: Scope,
+    pub context: DeployContext<'a>,
+    pub scope: JudgmentScope,
     /// Whether to judge the valid parts of files that Docker rejects, instead of failing.
     pub allows_rejection: bool,
     /// Returns what the deploy changes beyond its specs, which the rules about a change need.
-    pub observe: &'a dyn Fn(&Prepared, &Diff) -> ChangeFacts,
+    pub observe: &'a dyn Fn(&PreparedDeploy, &Diff) -> ChangeFacts,
 }
 
 impl TrialDeploy<'_> {
@@ -32,13 +32,13 @@ impl TrialDeploy<'_> {
     /// If Docker rejects the stack files, unless that is allowed.
     pub(super) fn run<T>(
         self,
-        work: impl FnOnce(&Prepared, Judgment, &Sources) -> T,
-    ) -> Result<T, Box<Refused>> {
+        work: impl FnOnce(&PreparedDeploy, Judgment, &Sources) -> T,
+    ) -> Result<T, Box<RejectedFiles>> {
         let (mut sources, stack) = self.inputs.to_prepare(self.parsed);
         let mut prepared =
-            analysis::prepare(&mut sources, Context { loaded: Some(&stack), ..self.context });
+            analysis::prepare(&mut sources, DeployContext { loaded: Some(&stack), ..self.context });
         if !self.allows_rejection {
-            prepared = Refused::unless(prepared, &sources)?;
+            prepared = RejectedFiles::unless(prepared, &sources)?;
         }
 
         let outcome =

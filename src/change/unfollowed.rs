@@ -12,19 +12,19 @@ use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, text};
-use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::change::debug_log;
-use crate::change::reach::{ScriptedReloads, Unknowns};
+use crate::change::reach::{DeployUnknowns, ScriptedReloads};
 use crate::change::read;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::deployers::jinja;
-use crate::repository::discovery::{Evidence, Origin, path};
+use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::{MountedFile, Uptake};
+use crate::rules::{ConfigUptake, MountedFile};
 
 /// The most files of one mount that are compared one by one. For a larger mount, Git says which have changed.
 const MAX_FILES: usize = 2000;
@@ -32,7 +32,7 @@ const MAX_FILES: usize = 2000;
 /// The most directories above a checkout on a node.
 const MAX_DEPTH: usize = 32;
 
-impl Inputs {
+impl DeployInputs {
     /// Returns the paths of the files that differ from the commit `old`, and that a service of `stack` mounts
     /// or that can set one of its variables, or whose old content a Git filter hides.
     /// The mounts of services that `restarts` accepts are left out.
@@ -96,15 +96,15 @@ impl Inputs {
                 let shown = self.shown_path(path.clone());
                 match file.uptake(stack) {
                     // The running tasks pick up the edit without a restart.
-                    Uptake::Applied => {}
+                    ConfigUptake::Applied => {}
                     // The deploy script applies the edit, as with `docker service update --force shop_web`.
                     _ if reloads.services.contains(&service.name.value) => {}
                     // The edit needs a restart, and no command such as `docker restart "$id"` might cause one.
-                    Uptake::Stale if !reloads.has_unknown_service => {
+                    ConfigUptake::Stale if !reloads.has_unknown_service => {
                         let name = service.name.value.clone();
                         facts.stale_configs.entry(name).or_default().push(shown);
                     }
-                    Uptake::Stale | Uptake::Unknown => _ = unfollowed.insert(shown),
+                    ConfigUptake::Stale | ConfigUptake::Unknown => _ = unfollowed.insert(shown),
                 }
             }
         }
@@ -177,9 +177,9 @@ impl Inputs {
     }
 
     /// Returns where the commands are that really deploy the stack. An example in a document is not traced.
-    fn deploy_commands(&self) -> Unknowns {
-        let mut commands = Unknowns::default();
-        if self.deploy.evidence == Evidence::Deployed {
+    fn deploy_commands(&self) -> DeployUnknowns {
+        let mut commands = DeployUnknowns::default();
+        if self.deploy.evidence == DeployEvidence::Deployed {
             commands.runs = self.deploy.routes.iter().map(|it| it.run.clone()).collect();
             if let Some(Origin::Deployed { path, line }) = &self.deploy.from {
                 commands.deploy_command = Some((path.clone(), *line));
@@ -204,7 +204,7 @@ impl Inputs {
 
     /// Returns the file that seems to complete a partial stack, if its settings have changed.
     fn changed_supplier(&self, stack: &Stack, old: &dyn Files) -> Option<PathBuf> {
-        let Some(Partial::SuppliedBy(file)) = &stack.unknown.partial else { return None };
+        let Some(PartialStack::SuppliedBy(file)) = &stack.unknown.partial else { return None };
         // The file of another stack is checked with that stack.
         if !self.deploy.change_context().reach.as_ref()?.has_changed(file) {
             return None;
@@ -254,7 +254,7 @@ impl Inputs {
         let loaded_by_scripts = deploy.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files =
             loaded_by_scripts.chain(deploy.all_env_files().filter_map(relative_to_root)).collect();
-        reach.of_deploy(&Unknowns {
+        reach.of_deploy(&DeployUnknowns {
             stack_files: deploy.files.iter().filter_map(relative_to_root).collect(),
             env_files,
             service_files: service_files.iter().filter_map(relative_to_root).collect(),
@@ -286,7 +286,7 @@ impl Inputs {
         let name = |file: &String| path::name(file).to_owned();
         let mut generated_files: BTreeSet<_> = stack.files_elsewhere.iter().map(name).collect();
 
-        if let Some(Partial::MissingFile(file)) = &stack.unknown.partial {
+        if let Some(PartialStack::MissingFile(file)) = &stack.unknown.partial {
             generated_files.insert(name(file));
         }
         // As `out.yml` in `render stack.yml > out.yml`.

@@ -8,13 +8,13 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::substitute;
 
-use crate::analysis::{Context, Depth, prepare};
+use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::read::OrLog;
 use crate::change::written::{self, YamlText};
-use crate::deploy::{Inputs, StackDeploy, Texts, Workspace};
+use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace};
 use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
 
-impl Inputs {
+impl DeployInputs {
     /// Returns the edits since `old` that are not in the `diff`, although they might affect the deploy of `stack`.
     ///
     /// There are two kinds:
@@ -25,8 +25,11 @@ impl Inputs {
         // If Docker gets the files as they are, it either understands a line or rejects it, which is a finding.
         let is_preprocessed = !stack.unknown.is_final() || !stack.unknown.marks.is_empty();
         let old_stack = LazyCell::new(|| {
-            prepare(&mut old.sources.clone(), Context { depth: Depth::Specs, ..old.context() })
-                .stack
+            prepare(
+                &mut old.sources.clone(),
+                DeployContext { depth: PreparationDepth::Specs, ..old.context() },
+            )
+            .stack
         });
 
         let mut unshown = Vec::new();
@@ -179,8 +182,12 @@ pub(crate) struct SkippedEdits {
 
 /// Returns the edits of a file that has services but belongs to no stack. Returns `None` for
 /// other files, because we cannot locate their secrets, and for a file that only one of the trees has.
-pub(crate) fn edits_of_skipped_file(file: &str, old: &Texts, new: &Texts) -> Option<SkippedEdits> {
-    let read = |tree: &Texts| {
+pub(crate) fn edits_of_skipped_file(
+    file: &str,
+    old: &SharedFileSource,
+    new: &SharedFileSource,
+) -> Option<SkippedEdits> {
+    let read = |tree: &SharedFileSource| {
         let deploy = StackDeploy { files: vec![file.into()], ..StackDeploy::default() };
         let inputs = deploy
             .read_from(&Workspace::of(tree.clone()))

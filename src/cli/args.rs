@@ -6,7 +6,7 @@ use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Release;
 
-use crate::deployers::{Flags, ResolveImage};
+use crate::deployers::{DeployFlags, ResolveImage};
 use crate::output::{self, CheckFormat};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule;
@@ -17,7 +17,7 @@ pub(super) struct Global {
     /// When to use colors
     #[arg(long_help = "When to use colors. Setting `NO_COLOR` also disables them")]
     #[arg(long, global = true, value_name = "WHEN", default_value = "auto")]
-    pub color: Color,
+    pub color: ColorArg,
     /// Print only problems that cause a failure
     #[arg(short, long, global = true, conflicts_with = "verbose")]
     pub quiet: bool,
@@ -104,14 +104,14 @@ pub(super) struct DeployWords {
 
 impl DeployWords {
     /// Returns the deploy flags of the command line. Each command parses `prune` separately.
-    pub(super) fn flags(&self, prune: Option<bool>) -> Flags {
+    pub(super) fn flags(&self, prune: Option<bool>) -> DeployFlags {
         let Self { resolve_image, with_registry_auth, .. } = *self;
-        Flags { prune, resolve_image, with_registry_auth }
+        DeployFlags { prune, resolve_image, with_registry_auth }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum Color {
+pub(super) enum ColorArg {
     Auto,
     Always,
     Never,
@@ -156,7 +156,7 @@ impl From<FindingsFormat> for CheckFormat {
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum PlanFormat {
+pub(super) enum PlanFormatArg {
     /// Text for a terminal
     Human,
     /// JSON (see `swarm-plan schema`)
@@ -167,13 +167,13 @@ pub(super) enum PlanFormat {
     Html,
 }
 
-impl From<PlanFormat> for output::PlanFormat {
-    fn from(it: PlanFormat) -> Self {
+impl From<PlanFormatArg> for output::PlanFormat {
+    fn from(it: PlanFormatArg) -> Self {
         match it {
-            PlanFormat::Human => Self::Human,
-            PlanFormat::Json => Self::Json,
-            PlanFormat::Markdown => Self::Markdown,
-            PlanFormat::Html => Self::Html,
+            PlanFormatArg::Human => Self::Human,
+            PlanFormatArg::Json => Self::Json,
+            PlanFormatArg::Markdown => Self::Markdown,
+            PlanFormatArg::Html => Self::Html,
         }
     }
 }
@@ -185,7 +185,7 @@ pub(super) enum ListFormat {
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum Preset {
+pub(super) enum PresetArg {
     /// Problems that matter in every stack
     Default,
     /// Also best practices that many stacks do not follow
@@ -194,31 +194,31 @@ pub(super) enum Preset {
     All,
 }
 
-impl From<Preset> for rule::Preset {
-    fn from(it: Preset) -> Self {
+impl From<PresetArg> for rule::Preset {
+    fn from(it: PresetArg) -> Self {
         match it {
-            Preset::Default => Self::Default,
-            Preset::Pedantic => Self::Pedantic,
-            Preset::All => Self::All,
+            PresetArg::Default => Self::Default,
+            PresetArg::Pedantic => Self::Pedantic,
+            PresetArg::All => Self::All,
         }
     }
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum Level {
+pub(super) enum SeverityArg {
     Hint,
     Info,
     Warning,
     Error,
 }
 
-impl From<Level> for Severity {
-    fn from(it: Level) -> Self {
+impl From<SeverityArg> for Severity {
+    fn from(it: SeverityArg) -> Self {
         match it {
-            Level::Hint => Self::Hint,
-            Level::Info => Self::Info,
-            Level::Warning => Self::Warning,
-            Level::Error => Self::Error,
+            SeverityArg::Hint => Self::Hint,
+            SeverityArg::Info => Self::Info,
+            SeverityArg::Warning => Self::Warning,
+            SeverityArg::Error => Self::Error,
         }
     }
 }

@@ -8,7 +8,7 @@ use swarm_plan_core::value::shell;
 
 use crate::cli::args::Stack;
 use crate::cli::error::{Error, shown};
-use crate::cli::project::{Projects, Reach, indexes_below};
+use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::deploy::{self, StackDeploy};
 use crate::output::shortened;
 use crate::repository::discovery::{Deployment, Inventories, Origin, is_in_label, name_of};
@@ -22,7 +22,7 @@ const MAX_NAMED: usize = 8;
 pub(super) fn one(
     words: &[PathBuf],
     args: &Stack,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<StackDeploy, Error> {
     let mut deploys = distinct(all(words, args, projects)?)?;
     if deploys.len() > 1 {
@@ -59,7 +59,7 @@ fn distinct(deploys: Vec<StackDeploy>) -> Result<Vec<StackDeploy>, Error> {
 pub(super) fn all(
     words: &[PathBuf],
     args: &Stack,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let (words, args) = &with_inventory(words, args, projects);
     let args = &with_stack_name(words, args)?;
@@ -82,7 +82,7 @@ pub(super) fn all(
 fn of_words(
     words: &[PathBuf],
     args: &Stack,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let (files, others): (Vec<_>, Vec<_>) = words.iter().partition(|it| is_file(it));
 
@@ -107,7 +107,7 @@ fn of_words(
 pub(super) fn with_inventory(
     words: &[PathBuf],
     args: &Stack,
-    projects: &Projects,
+    projects: &OpenProjects,
 ) -> (Vec<PathBuf>, Stack) {
     let (words, mut inventories) = Inventories::split(words, &*projects.texts);
     let only = if inventories.len() == 1 { inventories.pop() } else { None };
@@ -148,7 +148,7 @@ pub(super) fn is_file(word: &Path) -> bool {
 
 /// Returns the stacks called `name` below the current directory. If no stack or path has that name, returns the
 /// stacks whose labels contain it as a word.
-pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
+pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<StackDeploy>, Error> {
     // Only a label, which ends with its qualifier in parentheses, can contain a slash.
     let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
     else {
@@ -156,7 +156,7 @@ pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDep
     };
 
     let here = projects.here.clone();
-    let project = &*projects.around(&here, Reach::Whole)?;
+    let project = &*projects.around(&here, SearchDepth::Whole)?;
     let root = project.root.clone();
     let below = indexes_below(project, &here);
 
@@ -179,7 +179,7 @@ pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDep
 fn of_name_or_directory(
     word: &Path,
     args: &Stack,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let mut found = named(word, projects)?;
     if found.is_empty() && word.is_dir() {
@@ -199,9 +199,9 @@ fn of_name_or_directory(
 pub(super) fn below_directory(
     directory: &Path,
     name: Option<&str>,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let project = projects.around(directory, Reach::Whole)?;
+    let project = projects.around(directory, SearchDepth::Whole)?;
     let root = project.root.clone();
     let mut indexes = indexes_below(project, directory);
 
@@ -221,13 +221,17 @@ pub(super) fn below_directory(
 }
 
 /// Returns the stacks that use a file, or only those with the name that the user gave.
-fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
+fn of_file(
+    path: &Path,
+    args: &Stack,
+    projects: &mut OpenProjects,
+) -> Result<Vec<StackDeploy>, Error> {
     if deploy::is_stdin(path) {
         let args = Stack { files: vec![path.to_owned()], ..args.clone() };
         return Ok(vec![of_files(&args, projects)?]);
     }
 
-    let mut deploys = using_file(path, Reach::Near, projects)?;
+    let mut deploys = using_file(path, SearchDepth::Near, projects)?;
     if args.name.is_some() && deploys.iter().any(|it| it.name == args.name) {
         deploys.retain(|it| it.name == args.name);
     }
@@ -242,8 +246,8 @@ fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<Sta
 /// Returns the stacks that use a file. If there are none, returns a stack of only that file.
 pub(super) fn using_file(
     path: &Path,
-    reach: Reach,
-    projects: &mut Projects,
+    reach: SearchDepth,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let absolute = disk::absolute(path)?;
     let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
@@ -279,10 +283,10 @@ pub(super) fn using_file(
 
 /// Returns the deploy of the `-c` files. If the repository deploys exactly these files, its name,
 /// env files and flags apply.
-pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<StackDeploy, Error> {
+pub(super) fn of_files(args: &Stack, projects: &mut OpenProjects) -> Result<StackDeploy, Error> {
     let given = with_quoted_commas(&args.files);
     let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
-    let project = projects.around(&directory, Reach::Near)?;
+    let project = projects.around(&directory, SearchDepth::Near)?;
     let root = project.root.clone();
 
     let mut files = Vec::new();
@@ -356,7 +360,7 @@ pub(super) fn none(args: &Stack) -> Error {
 }
 
 /// Returns the error for a name that selects no stack.
-pub(super) fn unknown(name: &str, projects: &mut Projects) -> Error {
+pub(super) fn unknown(name: &str, projects: &mut OpenProjects) -> Error {
     match instead_of(name, projects) {
         Ok(help) => Error::usage(format!("no stack `{name}` found; {help}")),
         Err(error) => error,
@@ -364,9 +368,9 @@ pub(super) fn unknown(name: &str, projects: &mut Projects) -> Error {
 }
 
 /// Says what to type instead of a name that selects no stack. Fails if the repository cannot be searched.
-pub(super) fn instead_of(name: &str, projects: &mut Projects) -> Result<String, Error> {
+pub(super) fn instead_of(name: &str, projects: &mut OpenProjects) -> Result<String, Error> {
     let here = projects.here.clone();
-    let project = &*projects.around(&here, Reach::Whole)?;
+    let project = &*projects.around(&here, SearchDepth::Whole)?;
     let root = &project.root;
     let labels: Vec<_> = (0..project.stacks.len()).map(|at| project.label(at)).collect();
     let names: Vec<_> = project.stacks.iter().filter_map(|it| name_of(root, it)).collect();

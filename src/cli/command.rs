@@ -29,7 +29,7 @@ use crate::deployers::command::Invocation;
 #[command(name = "swarm-plan", version, max_term_width = 100, arg_required_else_help = true)]
 pub(super) struct Arguments {
     #[command(subcommand)]
-    pub command: Command,
+    pub command: CliCommand,
     #[command(flatten)]
     pub global: Global,
 }
@@ -50,10 +50,10 @@ impl Arguments {
         }
 
         let (stack_options, stacks) = match &self.command {
-            Command::Plan(args) => (args.stack.options(), &args.words[..]),
-            Command::Ports(args) => (args.stack.options(), &args.words[..]),
+            CliCommand::Plan(args) => (args.stack.options(), &args.words[..]),
+            CliCommand::Ports(args) => (args.stack.options(), &args.words[..]),
             // Of two files, the second is the new one.
-            Command::Diff(args) => {
+            CliCommand::Diff(args) => {
                 (args.stack.options(), &args.sides[args.sides.len().saturating_sub(1)..])
             }
             _ => (Vec::new(), &[][..]),
@@ -65,7 +65,7 @@ impl Arguments {
 }
 
 #[derive(Debug, Subcommand)]
-pub(super) enum Command {
+pub(super) enum CliCommand {
     /// Check stack files for problems
     #[command(aliases = ["lint", "validate"])]
     Check(check::Arguments),

@@ -36,12 +36,12 @@ pub enum Error {
     Told,
 }
 
-impl From<deploy::Error> for Error {
-    fn from(error: deploy::Error) -> Self {
+impl From<deploy::InputError> for Error {
+    fn from(error: deploy::InputError) -> Self {
         match error {
-            deploy::Error::Read { path, source } => Self::Read { path, source },
-            deploy::Error::Decode { path, source } => Self::Decode { path, source },
-            deploy::Error::Invalid(message) => Self::Usage(message),
+            deploy::InputError::Read { path, source } => Self::Read { path, source },
+            deploy::InputError::Decode { path, source } => Self::Decode { path, source },
+            deploy::InputError::Invalid(message) => Self::Usage(message),
         }
     }
 }

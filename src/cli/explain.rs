@@ -14,7 +14,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
 use crate::deployers::command::SwarmSelection;
-use crate::output::explain::{Explanation, Match, matches};
+use crate::output::explain::{Explanation, ExplanationMatch, matches};
 use crate::output::{escaped, wrap_to};
 use crate::repository::disk;
 use crate::rules;
@@ -86,7 +86,7 @@ fn standard_input() -> Result<String, Error> {
 }
 
 /// Prints a message, what it means, its causes, what to do, and the rule that finds it.
-fn print(found: &Match, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+fn print(found: &ExplanationMatch, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let Explanation { text, means, why, todo, rule } = &found.explanation;
     terminal::bold(out, &escaped(text))?;
     writeln!(out, "\n")?;
@@ -118,8 +118,8 @@ fn paragraph(lead: &str, text: &str, width: usize, out: &mut dyn WriteColor) -> 
     writeln!(out, "  {lead:<6}{}", wrap_to(text, 8, 8, width))
 }
 
-fn json(found: &[Match], out: &mut dyn WriteColor) -> io::Result<()> {
-    let rows = found.iter().map(|Match { explanation, causes, other_rules, .. }| Row {
+fn json(found: &[ExplanationMatch], out: &mut dyn WriteColor) -> io::Result<()> {
+    let rows = found.iter().map(|ExplanationMatch { explanation, causes, other_rules, .. }| Row {
         text: &explanation.text,
         means: &explanation.means,
         why: &explanation.why,

@@ -4,7 +4,7 @@ use clap::Parser;
 
 use crate::cli::args::Global;
 use crate::cli::check::Arguments;
-use crate::cli::command::{self, Command};
+use crate::cli::command::{self, CliCommand};
 use crate::cli::diff;
 use crate::cli::error::Error;
 use crate::output::GateReport;
@@ -20,7 +20,7 @@ pub(super) fn compare(
     let parsed = parsed.map_err(|it| Error::usage(it.to_string()))?;
 
     let (mut diff, global) = match parsed.command {
-        Command::Diff(own) if !words.is_empty() => (own, &parsed.global),
+        CliCommand::Diff(own) if !words.is_empty() => (own, &parsed.global),
         _ => (diff::Arguments::from(args.clone()), global),
     };
 

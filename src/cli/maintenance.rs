@@ -6,7 +6,7 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
 use crate::deployers::command::SwarmSelection;
-use crate::output::{MaintenanceReport, Managers, PlanExtras, PlanFormat};
+use crate::output::{MaintenanceReport, ManagerFacts, PlanExtras, PlanFormat};
 use crate::remote::engine::Session;
 
 /// Describes the maintenance of the swarm of a plan.
@@ -45,5 +45,11 @@ pub(super) fn report<'a>(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )
     })?;
-    Ok(MaintenanceReport::new(plan, swarm, &maintenance, Managers { leader, has_autolock }, extras))
+    Ok(MaintenanceReport::new(
+        plan,
+        swarm,
+        &maintenance,
+        ManagerFacts { leader, has_autolock },
+        extras,
+    ))
 }

@@ -50,7 +50,7 @@ use std::process::ExitCode;
 
 use clap::CommandFactory;
 
-use crate::cli::command::{Arguments, Command};
+use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::Terminal;
 use crate::repository::phase::Phase;
 
@@ -98,33 +98,33 @@ fn run(arguments: Arguments) -> ExitCode {
 fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let global = &arguments.global;
     match arguments.command {
-        Command::Check(args) if args.changes_since.is_some() => {
+        CliCommand::Check(args) if args.changes_since.is_some() => {
             diff::run(args.into(), global, terminal)
         }
-        Command::Check(args) => {
+        CliCommand::Check(args) => {
             let args = args.with_revision(global)?;
             let Some(args) = check::hook::enter(args)? else { return Ok(Outcome::Clean) };
             check::run(&args.with_base_of_gate(), global, gate::compare, terminal)
         }
-        Command::Config(args) => config::run(&args, global, terminal),
-        Command::Specs(args) => specs::run(&args, global, terminal),
-        Command::Plan(args) => plan::run(&args, global, terminal),
-        Command::Diff(args) => diff::run(args, global, terminal),
-        Command::Nodes(args) => nodes::run(&args, global, terminal),
-        Command::Watch(args) => watch::run(&args, global, terminal),
-        Command::Unused(args) => unused::run(&args, global, terminal),
-        Command::Export(args) => export::run(&args, global, terminal),
-        Command::Snapshot(args) => snapshot::run(&args, global, terminal),
-        Command::Ports(args) => ports::run(&args, global, terminal),
-        Command::Rules(args) => rules::run(&args, global, terminal),
-        Command::Explain(args) => explain::run(&args, global, terminal),
-        Command::Lsp { .. } => lsp::run(global),
-        Command::Init(args) => init::run(&args, global, terminal),
-        Command::Convert(args) => convert::run(&args, global, terminal),
-        Command::Completions(args) => completions::run(&args, &Arguments::command(), terminal),
-        Command::Man(args) => completions::manual(&args, Arguments::command(), terminal),
-        Command::Schema(args) => schema::run(&args, terminal),
-        Command::CiBase(args) => ci_base::run(&args, terminal),
-        Command::Dump(args) => dump::run(&args, global, terminal),
+        CliCommand::Config(args) => config::run(&args, global, terminal),
+        CliCommand::Specs(args) => specs::run(&args, global, terminal),
+        CliCommand::Plan(args) => plan::run(&args, global, terminal),
+        CliCommand::Diff(args) => diff::run(args, global, terminal),
+        CliCommand::Nodes(args) => nodes::run(&args, global, terminal),
+        CliCommand::Watch(args) => watch::run(&args, global, terminal),
+        CliCommand::Unused(args) => unused::run(&args, global, terminal),
+        CliCommand::Export(args) => export::run(&args, global, terminal),
+        CliCommand::Snapshot(args) => snapshot::run(&args, global, terminal),
+        CliCommand::Ports(args) => ports::run(&args, global, terminal),
+        CliCommand::Rules(args) => rules::run(&args, global, terminal),
+        CliCommand::Explain(args) => explain::run(&args, global, terminal),
+        CliCommand::Lsp { .. } => lsp::run(global),
+        CliCommand::Init(args) => init::run(&args, global, terminal),
+        CliCommand::Convert(args) => convert::run(&args, global, terminal),
+        CliCommand::Completions(args) => completions::run(&args, &Arguments::command(), terminal),
+        CliCommand::Man(args) => completions::manual(&args, Arguments::command(), terminal),
+        CliCommand::Schema(args) => schema::run(&args, terminal),
+        CliCommand::CiBase(args) => ci_base::run(&args, terminal),
+        CliCommand::Dump(args) => dump::run(&args, global, terminal),
     }
 }

@@ -7,17 +7,17 @@ use swarm_plan_core::hidden::{self, Hidden};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::settings::Levels;
-use crate::cli::args::{FindingsFormat, Global, Level, Preset};
+use crate::cli::args::{FindingsFormat, Global, PresetArg, SeverityArg};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::live;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::{Compared, Engine, Written};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, LiveSwarm, StackDeploy};
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
 use crate::repository::discovery::SkippedInventory;
 use crate::rules;
@@ -67,10 +67,10 @@ pub(super) struct NodesCheck {
     pub format: FindingsFormat,
     /// Set of rules to enable. The settings can override individual rules
     #[arg(long, value_name = "PRESET")]
-    pub preset: Option<Preset>,
+    pub preset: Option<PresetArg>,
     /// Exit with code 1 if a finding has at least this severity. Defaults to `error`
     #[arg(long, value_name = "SEVERITY")]
-    pub fail_on: Option<Level>,
+    pub fail_on: Option<SeverityArg>,
 }
 
 pub(super) fn run(
@@ -110,7 +110,7 @@ fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Resul
 fn inventories(
     args: &NodesCheck,
     folder: &Path,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<PathBuf>, Error> {
     if let Some(file) = &args.file {
         return Ok(vec![file.clone()]);
@@ -137,7 +137,7 @@ fn inventories(
         Some(Err(SkippedInventory::Foreign(path))) => Err(Error::usage(format!(
             "skipped {}, which does not look like an inventory; to see why, run `{}`",
             shown(&path),
-            Command::local("swarm-plan nodes check").argument(&shown(&path))
+            SuggestedCommand::local("swarm-plan nodes check").argument(&shown(&path))
         ))),
         _ => Err(Error::usage("no inventory found; run `swarm-plan nodes check FILE`")),
     }
@@ -154,7 +154,7 @@ struct CheckedInventory {
 
 /// Runs `nodes check`: checks each inventory, and with `--live` compares it with the swarm.
 fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
-    let mut projects = Projects::new(global)?;
+    let mut projects = OpenProjects::new(global)?;
     let folder = deploy::directory_of(args.file.as_deref())?;
     let settings = projects.settings(&folder)?;
     let files = inventories(args, &folder, &mut projects)?;

@@ -9,22 +9,22 @@ use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
 use termcolor::{NoColor, WriteColor};
 
-use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
-use crate::cli::project::Projects;
-use crate::cli::swarm::{Joining, NodeSource};
+use crate::cli::project::OpenProjects;
+use crate::cli::swarm::{NodeSource, ReportJoining};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, running_stacks, swarm};
 use crate::deploy::StackDeploy;
-use crate::deploy::chosen::Deploys;
+use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::exposed::{ExposedPort, exposed_ports};
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, fold};
-use crate::output::views::planned::Planned;
-use crate::output::{self, Clients, Objections, Peers, PortsExtras, PortsView};
+use crate::output::views::planned::PlannedSwarm;
+use crate::output::{self, Clients, Peers, PortFindings, PortsExtras, PortsView};
 use crate::rules;
 
 #[derive(Debug, Args)]
@@ -45,7 +45,7 @@ pub(super) struct Arguments {
     pub format: PortsFormat,
     /// Print firewall rules instead of the list of ports
     #[arg(long = "as", value_name = "FIREWALL", conflicts_with = "format")]
-    pub rules: Option<Firewall>,
+    pub rules: Option<FirewallArg>,
     /// Allow only these clients to reach published ports, such as `203.0.113.0/24`. Defaults to everyone
     #[arg(long, value_name = "NETWORK", value_delimiter = ',', requires = "rules")]
     pub clients: Vec<String>,
@@ -88,7 +88,7 @@ impl From<PortsFormat> for output::PortsFormat {
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum Firewall {
+pub(super) enum FirewallArg {
     /// A script for each node: the ports between nodes
     Ufw,
     /// A table for each node: the ports between nodes, and published ones
@@ -103,15 +103,15 @@ pub(super) enum Firewall {
     TerraformHetzner,
 }
 
-impl From<Firewall> for output::Firewall {
-    fn from(it: Firewall) -> Self {
+impl From<FirewallArg> for output::Firewall {
+    fn from(it: FirewallArg) -> Self {
         match it {
-            Firewall::Ufw => Self::Ufw,
-            Firewall::Nftables => Self::Nftables,
-            Firewall::Firewalld => Self::Firewalld,
-            Firewall::DockerUser => Self::DockerUser,
-            Firewall::TerraformAws => Self::TerraformAws,
-            Firewall::TerraformHetzner => Self::TerraformHetzner,
+            FirewallArg::Ufw => Self::Ufw,
+            FirewallArg::Nftables => Self::Nftables,
+            FirewallArg::Firewalld => Self::Firewalld,
+            FirewallArg::DockerUser => Self::DockerUser,
+            FirewallArg::TerraformAws => Self::TerraformAws,
+            FirewallArg::TerraformHetzner => Self::TerraformHetzner,
         }
     }
 }
@@ -122,7 +122,7 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut projects = Projects::new(global)?;
+    let mut projects = OpenProjects::new(global)?;
     let deploys = choose::all(&args.words, &args.stack, &mut projects)?;
     if deploys.is_empty() && args.stack.name.is_some() {
         return Err(choose::none(&args.stack));
@@ -135,9 +135,9 @@ pub(super) fn run(
         write_rules(firewall, swarms, running, args, global, &mut projects, terminal)?
     } else {
         let joining = match args.format {
-            PortsFormat::Human => Joining::Text,
-            PortsFormat::Markdown => Joining::Markdown,
-            PortsFormat::Json => Joining::Json,
+            PortsFormat::Human => ReportJoining::Text,
+            PortsFormat::Markdown => ReportJoining::Markdown,
+            PortsFormat::Json => ReportJoining::Json,
         };
         let view = PortsView {
             // Rules are for one swarm.
@@ -156,14 +156,14 @@ pub(super) fn run(
 /// Returns the command that writes firewall rules for the same stacks.
 fn command_for_rules(args: &Arguments) -> String {
     let stacks = args.words.iter().map(|it| it.to_string_lossy());
-    let ports =
-        Command::swarm_plan(&args.live.selection().unwrap_or_default(), "ports").with_same_inputs();
+    let ports = SuggestedCommand::swarm_plan(&args.live.selection().unwrap_or_default(), "ports")
+        .with_same_inputs();
     ports.text("--as nftables").arguments(stacks).into()
 }
 
 /// The stacks of one swarm on their nodes.
 struct Published {
-    planned: Planned,
+    planned: PlannedSwarm,
     source: NodeSource,
     /// The names of the stacks that Docker refuses.
     refused: Vec<String>,
@@ -202,9 +202,9 @@ impl Published {
     /// Returns what the list does not cover. Some ports depend on the `unknown` values.
     fn gaps(&self, unknown: BTreeSet<String>) -> NotChecked {
         let mut gaps = self.planned.not_checked();
-        gaps.keep(Kind::PartialStack);
-        gaps.add(Kind::Ports, unknown);
-        gaps.add(Kind::RefusedStacks, &self.refused);
+        gaps.keep(GapKind::PartialStack);
+        gaps.add(GapKind::Ports, unknown);
+        gaps.add(GapKind::RefusedStacks, &self.refused);
         gaps
     }
 
@@ -221,16 +221,16 @@ impl Published {
 }
 
 /// Returns the inventories of the chosen stacks.
-fn inventories(swarms: &[Deploys]) -> BTreeSet<&PathBuf> {
-    swarms.iter().flat_map(Deploys::chosen).filter_map(|it| it.nodes.as_ref()).collect()
+fn inventories(swarms: &[SwarmDeploys]) -> BTreeSet<&PathBuf> {
+    swarms.iter().flat_map(SwarmDeploys::chosen).filter_map(|it| it.nodes.as_ref()).collect()
 }
 
 /// With `--live`, returns the ports that `check` objects to in the running stacks that are not chosen.
 fn exposed_on_swarm(
-    chosen: &[Deploys],
+    chosen: &[SwarmDeploys],
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<ExposedPort>, Error> {
     let mut exposed = Vec::new();
     if !args.live.live {
@@ -238,7 +238,7 @@ fn exposed_on_swarm(
     }
 
     let names: BTreeSet<String> =
-        chosen.iter().flat_map(Deploys::chosen).map(StackDeploy::stack_name).collect();
+        chosen.iter().flat_map(SwarmDeploys::chosen).map(StackDeploy::stack_name).collect();
     let quiet = Global { quiet: true, ..global.clone() };
     let others =
         running_stacks::as_they_run(|it| !names.contains(it), &args.live.engine, projects, global)?;
@@ -255,10 +255,10 @@ fn exposed_on_swarm(
 
 /// Judges the chosen stacks of a swarm on its nodes, and reports their conflicts.
 fn published(
-    mut deploys: Deploys,
+    mut deploys: SwarmDeploys,
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Published, Error> {
     let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
@@ -296,11 +296,11 @@ fn published(
 
 /// Writes the ports of one swarm, and returns whether all of them are known to be usable.
 fn list(
-    deploys: Deploys,
+    deploys: SwarmDeploys,
     running: &[ExposedPort],
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     view: &PortsView,
     out: &mut dyn WriteColor,
 ) -> Result<bool, Error> {
@@ -318,7 +318,7 @@ fn list(
     let mut matrix =
         ports::matrix_of(stack, &specs, simulation.cluster(), &services, &[simulation.schedule()]);
 
-    let objections = Objections([&exposed[..], running].concat());
+    let objections = PortFindings([&exposed[..], running].concat());
     objections.join_ranges(&mut matrix);
 
     let succeeds = matrix.is_open() && swarm.problem().is_none();
@@ -357,12 +357,12 @@ fn on_host_network(specs: &Specs) -> impl Iterator<Item = &str> {
 /// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
 /// `exposed` has the ports of other running stacks that `check` objects to.
 fn write_rules(
-    firewall: Firewall,
-    swarms: Vec<Deploys>,
+    firewall: FirewallArg,
+    swarms: Vec<SwarmDeploys>,
     mut exposed: Vec<ExposedPort>,
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
     let all = published_on_nodes(swarms, args, global, projects)?;
@@ -386,7 +386,7 @@ fn write_rules(
     let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
 
     exposed.extend(all.iter().flat_map(|it| it.exposed.iter().cloned()));
-    let objections = Objections(exposed);
+    let objections = PortFindings(exposed);
     objections.join_ranges(&mut matrix);
 
     print_rules(firewall.into(), &matrix, &objections, args, terminal)?;
@@ -395,10 +395,10 @@ fn write_rules(
 
 /// Judges all stacks that share the nodes, also those that are not chosen. Fails if there are several inventories.
 fn published_on_nodes(
-    mut swarms: Vec<Deploys>,
+    mut swarms: Vec<SwarmDeploys>,
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<Published>, Error> {
     let inventories = inventories(&swarms);
     if inventories.len() > 1 {
@@ -409,7 +409,7 @@ fn published_on_nodes(
         )));
     }
 
-    if swarms.iter().flat_map(Deploys::chosen).any(|it| it.is_stray) && !args.live.live {
+    if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.is_stray) && !args.live.live {
         terminal::complain(
             "the rules cover only these files; without `-c`, they cover all stacks of the swarm",
         );
@@ -439,7 +439,7 @@ fn joint_specs(all: &[Published]) -> Result<Specs, Error> {
 fn print_rules(
     firewall: output::Firewall,
     matrix: &ports::Matrix,
-    objections: &Objections,
+    objections: &PortFindings,
     args: &Arguments,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
@@ -468,7 +468,7 @@ fn print_rules(
 }
 
 /// Returns the files that the search for stacks skipped, unless the arguments name the stacks.
-fn skipped_files(args: &Arguments, projects: &mut Projects) -> Result<NotChecked, Error> {
+fn skipped_files(args: &Arguments, projects: &mut OpenProjects) -> Result<NotChecked, Error> {
     if !args.words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some() {
         return Ok(NotChecked::default());
     }

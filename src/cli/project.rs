@@ -10,7 +10,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{Files, SourceId, Sources};
 
-use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
+use crate::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
 use crate::analysis::settings::{Mistake, WILDCARD};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
@@ -18,7 +18,7 @@ use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::repository::discovery::{
-    self, Configuration, DeployId, Deployment, Failure, Inventories, Origin, Project,
+    self, DeployId, Deployment, Failure, Inventories, Origin, Project, ProjectSettings,
     SettingsCache, SettingsFile, SkippedFile, SkippedInventory, Tree, is_repository,
 };
 use crate::repository::disk::{Checkout, ReadAhead, Remembered};
@@ -30,7 +30,7 @@ const BATCH_SIZE: usize = 128;
 
 /// How much of a directory tree is searched for stacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Reach {
+pub(super) enum SearchDepth {
     /// The whole repository; outside a repository, everything below the directory.
     Whole,
     /// The whole repository, but only for the stacks of one directory. Outside a repository,
@@ -42,7 +42,7 @@ pub(super) enum Reach {
 
 /// The repositories of one run.
 #[derive(Debug)]
-pub(super) struct Projects<'a> {
+pub(super) struct OpenProjects<'a> {
     global: &'a Global,
     /// The absolute path of the current directory. Reports show paths relative to it.
     pub here: PathBuf,
@@ -62,7 +62,7 @@ pub(super) struct Projects<'a> {
     is_muted: bool,
 }
 
-impl<'a> Projects<'a> {
+impl<'a> OpenProjects<'a> {
     /// Reads the work tree. Fails if the current directory does not exist.
     pub(super) fn new(global: &'a Global) -> Result<Self, Error> {
         Self::of(Checkout::WorkTree, global)
@@ -127,13 +127,19 @@ impl<'a> Projects<'a> {
     }
 
     /// Returns the repository that contains an absolute directory.
-    pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
+    pub(super) fn around(
+        &mut self,
+        folder: &Path,
+        reach: SearchDepth,
+    ) -> Result<&mut Project, Error> {
         let root = discovery::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());
-        if known.is_none_or(|it| !it.covers(folder) || reach == Reach::Whole && !it.is_whole()) {
+        if known
+            .is_none_or(|it| !it.covers(folder) || reach == SearchDepth::Whole && !it.is_whole())
+        {
             // Limit the first search to its directory. A second directory suggests that more
             // follow.
-            let is_one = reach == Reach::Near && known.is_none();
+            let is_one = reach == SearchDepth::Near && known.is_none();
             let asked = if is_one { folder.strip_prefix(&root).ok() } else { None };
             let project = self.search(&root, asked, reach)?;
             self.by_root.insert(root.clone().into(), Box::new(project));
@@ -148,9 +154,9 @@ impl<'a> Projects<'a> {
         &mut self,
         root: &Path,
         asked: Option<&Path>,
-        reach: Reach,
+        reach: SearchDepth,
     ) -> Result<Project, Error> {
-        let is_shallow = reach != Reach::Whole && !is_repository(root, &self.disk);
+        let is_shallow = reach != SearchDepth::Whole && !is_repository(root, &self.disk);
         let (files, unreadable) =
             if is_shallow { self.disk.beside(root) } else { self.texts.checkout.files(root) };
 
@@ -170,11 +176,11 @@ impl<'a> Projects<'a> {
     /// current directory.
     pub(super) fn left_out(&mut self, folder: &Path) -> Result<Vec<SkippedFile>, Error> {
         // Without a stack, nothing else reports the mistakes in the settings.
-        if self.around(folder, Reach::Whole)?.stacks.is_empty() {
+        if self.around(folder, SearchDepth::Whole)?.stacks.is_empty() {
             self.configuration(folder)?;
         }
 
-        let project = self.around(folder, Reach::Whole)?;
+        let project = self.around(folder, SearchDepth::Whole)?;
         let below = project.skipped().filter(|it| project.path(&it.path).starts_with(folder));
         let shown = |it: SkippedFile| SkippedFile {
             path: deploy::relative(project.path(&it.path)).display().to_string(),
@@ -185,15 +191,15 @@ impl<'a> Projects<'a> {
 
     /// Returns the scripts and deploy commands under `folder` that the search for stacks did not follow.
     pub(super) fn given_up(&mut self, folder: &Path) -> Result<NotChecked, Error> {
-        let project = self.around(folder, Reach::Whole)?;
+        let project = self.around(folder, SearchDepth::Whole)?;
         let below = project.given_up.iter().filter(|it| project.path(&it.path).starts_with(folder));
-        let shown = |it: &GivenUp| GivenUp {
+        let shown = |it: &UnreadFilePart| UnreadFilePart {
             path: deploy::relative(project.path(&it.path)).display().to_string(),
             ..*it
         };
 
         let mut gaps = NotChecked::default();
-        gaps.add(Kind::UnreadParts, below.map(shown));
+        gaps.add(GapKind::UnreadParts, below.map(shown));
         Ok(gaps)
     }
 
@@ -239,7 +245,7 @@ impl<'a> Projects<'a> {
         let first = stack.files.first().map(|it| root.join(it));
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
-        if let Some(Configuration { file, .. }) = configuration.as_deref()
+        if let Some(ProjectSettings { file, .. }) = configuration.as_deref()
             && let Origin::Settings { path, .. } = &stack.from
             && file.path == root.join(path)
         {
@@ -274,7 +280,7 @@ impl<'a> Projects<'a> {
                 continue;
             }
 
-            let Ok(project) = self.around(root, Reach::Whole) else { continue };
+            let Ok(project) = self.around(root, SearchDepth::Whole) else { continue };
             let indexes = (0..project.stacks.len()).filter(|it| !known.contains(project.id(*it)));
             let indexes = indexes.collect();
             others.extend(self.readable_deploys(root, indexes));
@@ -290,7 +296,7 @@ impl<'a> Projects<'a> {
     /// Returns the inventory of an absolute directory, and those of the stacks below it, each once.
     pub(super) fn inventories(&mut self, folder: &Path) -> Result<IndexSet<PathBuf>, Error> {
         let mut all: IndexSet<_> = self.nodes(folder)?.into_iter().collect();
-        let project = self.around(folder, Reach::Several)?;
+        let project = self.around(folder, SearchDepth::Several)?;
         let root = project.root.clone();
         let indexes = indexes_below(project, folder);
         all.extend(self.readable_deploys(&root, indexes).into_iter().filter_map(|it| it.nodes));
@@ -326,7 +332,7 @@ impl<'a> Projects<'a> {
         deploy
     }
 
-    fn configuration(&mut self, directory: &Path) -> Result<Option<Arc<Configuration>>, Error> {
+    fn configuration(&mut self, directory: &Path) -> Result<Option<Arc<ProjectSettings>>, Error> {
         let found =
             self.settings.configuration(directory, &self.disk).map_err(unreadable_settings)?;
         if let Some(file) = found.as_ref().map(|it| &it.file).filter(|it| !it.mistakes.is_empty()) {
@@ -383,7 +389,7 @@ pub(super) fn indexes_below(project: &Project, directory: &Path) -> Vec<usize> {
 }
 
 fn unreadable_settings(failure: Failure) -> Error {
-    deploy::Error::from(failure).into()
+    deploy::InputError::from(failure).into()
 }
 
 fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {

@@ -11,21 +11,21 @@ use swarm_plan_core::stack;
 use termcolor::NoColor;
 
 use crate::cli::{args, terminal};
-use crate::deploy::Inputs;
-use crate::deploy::chosen::Rejected;
-use crate::deploy::refused::Refused;
-use crate::deployers::command::Command;
+use crate::deploy::DeployInputs;
+use crate::deploy::chosen::RejectedStack;
+use crate::deploy::refused::RejectedFiles;
+use crate::deployers::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
 use crate::output::views::concerns;
 use crate::output::{self, Checked};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::invisible::Invisible;
+use crate::rules::framework::invisible::InvisibleCharacter;
 use crate::rules::framework::rule::Stops;
 use crate::rules::inventory::invalid_inventory;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
-pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
+pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args::Stack) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
     suggest_check(inputs, args);
 }
@@ -34,7 +34,7 @@ pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
 const MAX_ERRORS: usize = 10;
 
 /// Like [`report`], with the findings of `check` instead of Docker's first error.
-pub(super) fn report_findings(rejected: Rejected, args: &args::Stack) -> io::Result<()> {
+pub(super) fn report_findings(rejected: RejectedStack, args: &args::Stack) -> io::Result<()> {
     let errors = concerns::of_rejected(&rejected, args.show_secrets);
     if !errors.iter().any(|it| it.stops == Stops::Deploy) {
         report(&rejected.inputs, rejected.refused, args);
@@ -59,20 +59,25 @@ pub(super) fn report_findings(rejected: Rejected, args: &args::Stack) -> io::Res
 }
 
 /// Names the command that shows all problems of a stack.
-fn suggest_check(inputs: &Inputs, args: &args::Stack) {
+fn suggest_check(inputs: &DeployInputs, args: &args::Stack) {
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
     let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.
     options.retain(|(_, value)| value != "<stdin>");
 
-    let check = Command::swarm_plan(&inputs.deploy.swarm().cloned().unwrap_or_default(), "check");
+    let check =
+        SuggestedCommand::swarm_plan(&inputs.deploy.swarm().cloned().unwrap_or_default(), "check");
     let check = options.iter().fold(check, |it, (name, value)| it.option(name, value));
     terminal::tell(&format!("run `{check}` to see all problems and how to fix them"));
 }
 
 /// Docker's error with its location. The error may quote the stack, so secrets are masked.
-pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) -> String {
-    let Refused { sources, stack, verdict } = refused;
+pub(super) fn describe(
+    inputs: &DeployInputs,
+    refused: RejectedFiles,
+    show_secrets: bool,
+) -> String {
+    let RejectedFiles { sources, stack, verdict } = refused;
     let docker = verdict.sentence();
     let location = verdict.at.map(|span| format!("{}: ", FindingLocation::of(&sources, span)));
 
@@ -107,7 +112,7 @@ fn mask_env_lines(mut message: String, problems: &[stack::Problem]) -> String {
 }
 
 /// Reports the mistakes of the inventory, and returns whether it can be used despite them.
-pub(super) fn check_inventory(inputs: &Inputs) -> bool {
+pub(super) fn check_inventory(inputs: &DeployInputs) -> bool {
     let blocks: Vec<_> =
         inputs.inventory.iter().map(|it| inventory_block(it, &inputs.sources)).collect();
     blocks.iter().for_each(print_block);
@@ -121,7 +126,7 @@ pub(super) fn check_inventory(inputs: &Inputs) -> bool {
 
 /// Describes a mistake in the inventory. It is an error if the inventory cannot be used.
 fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
-    let invisible = Invisible::at(sources, problem.span);
+    let invisible = InvisibleCharacter::at(sources, problem.span);
     let hides_key = invisible.is_some() && matches!(problem.kind, Kind::UnknownKey { .. });
     let is_fatal = problem.kind.is_unreadable() || is_misspelled(&problem.kind) || hides_key;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 
-use crate::cli::args::Preset;
+use crate::cli::args::PresetArg;
 use crate::cli::error::Error;
 use crate::cli::rule_groups;
 use crate::cli::rules::unknown;
@@ -26,7 +26,7 @@ pub(super) struct RuleOptions {
     pub ignore: Vec<String>,
     /// Set of rules to enable. The settings can override individual rules
     #[arg(long, value_name = "PRESET")]
-    pub preset: Option<Preset>,
+    pub preset: Option<PresetArg>,
 }
 
 impl RuleOptions {

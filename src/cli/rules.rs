@@ -12,7 +12,7 @@ use crate::analysis::policy;
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::rule_groups;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{escaped, wrap_to};
@@ -118,7 +118,7 @@ fn describe_policy(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
-    let mut projects = Projects::new(global)?;
+    let mut projects = OpenProjects::new(global)?;
     let here = projects.here.clone();
     let Some(settings) = projects.settings(&here)? else { return Ok(false) };
     let policies = policy::compile_all(&settings.sources);

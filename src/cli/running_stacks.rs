@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Engine;
 use crate::cli::{live, terminal};
 use crate::deploy::StackDeploy;
@@ -21,7 +21,7 @@ use crate::output::few;
 pub(super) fn deploys(
     name: Option<&str>,
     engine: &Engine,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
 ) -> Result<Vec<StackDeploy>, Error> {
     // The command reports forbidden lists when it reads the nodes.
@@ -59,7 +59,7 @@ pub(super) fn deploys(
 pub(super) fn as_they_run(
     is_wanted: impl Fn(&str) -> bool,
     engine: &Engine,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
 ) -> Result<Vec<StackDeploy>, Error> {
     let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
@@ -75,7 +75,7 @@ pub(super) fn as_they_run(
 fn exported(
     exporter: &Exporter,
     is_wanted: impl Fn(&str) -> bool,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let mut deploys = Vec::new();
     for stack in exporter.stacks().into_iter().filter(|it| is_wanted(it)) {

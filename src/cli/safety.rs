@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use clap::CommandFactory;
 
-use crate::cli::command::{Arguments, Command};
+use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
 use crate::output::{VOCABULARY, shortened};
@@ -23,15 +23,18 @@ const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
 pub(super) fn start(arguments: &Arguments) -> Terminal {
     let color = arguments.global.color;
     let mut terminal = match arguments.command {
-        Command::Lsp { .. } | Command::Completions(_) | Command::Man(_) | Command::Schema(_) => {
+        CliCommand::Lsp { .. }
+        | CliCommand::Completions(_)
+        | CliCommand::Man(_)
+        | CliCommand::Schema(_) => {
             return Terminal::verbatim(color);
         }
         // In a pipe or a file their output is deployed, and stars would silently become the password.
-        Command::Config(_) | Command::Specs(_) if !io::stdout().is_terminal() => {
+        CliCommand::Config(_) | CliCommand::Specs(_) if !io::stdout().is_terminal() => {
             Terminal::verbatim(color)
         }
         // It replaces secrets with variables, and escapes workflow commands without changing a value.
-        Command::Export(_) => Terminal::verbatim(color),
+        CliCommand::Export(_) => Terminal::verbatim(color),
         _ => Terminal::new(color),
     };
 

@@ -10,16 +10,16 @@ use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
-use crate::analysis::{Contents, Context, Prepared, Request, prepare};
+use crate::analysis::{ContentLoading, DeployContext, PreparedDeploy, Request, prepare};
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{config, refusal};
 use crate::deploy::StackDeploy;
-use crate::deploy::refused::Refused;
+use crate::deploy::refused::RejectedFiles;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -48,19 +48,19 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
+    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let inputs = StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
 
     // The inventory only gives the version of the client: specs do not depend on what exists.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
-    let context = Context { request, contents: Contents::Read, ..inputs.context() };
+    let context = DeployContext { request, contents: ContentLoading::Read, ..inputs.context() };
     let mut sources = inputs.sources.clone();
-    let Prepared { stack, specs, verdict, .. } = prepare(&mut sources, context);
+    let PreparedDeploy { stack, specs, verdict, .. } = prepare(&mut sources, context);
 
     // The specs show what the client sends, whether or not the manager accepts it.
     if let Some(verdict) = verdict.filter(|it| it.step < Step::Manager) {
-        refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
+        refusal::report(&inputs, RejectedFiles { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
 

@@ -11,14 +11,14 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
-use crate::deploy::chosen::{Deploys, JudgedStack};
-use crate::deploy::{Memory, StackDeploy, Workspace, neighbors, together};
+use crate::deploy::chosen::{JudgedStack, SwarmDeploys};
+use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, together};
 use crate::output::escaped;
-use crate::output::views::planned::Planned;
+use crate::output::views::planned::PlannedSwarm;
 use crate::secrecy::escape::write_json;
 
 /// Where the nodes of a swarm come from.
@@ -51,10 +51,10 @@ pub(super) fn group(
     mut chosen: Vec<StackDeploy>,
     args: &Stack,
     live: &Live,
-    projects: &mut Projects,
-) -> Vec<Deploys> {
+    projects: &mut OpenProjects,
+) -> Vec<SwarmDeploys> {
     let mut others = projects.others(&chosen, args.nodes.as_ref());
-    let memory = Arc::new(Memory::of_whole_stacks());
+    let memory = Arc::new(ParseCache::of_whole_stacks());
     let workspace = Workspace { memory, ..Workspace::of(projects.texts.clone()) };
 
     if live.live {
@@ -81,7 +81,7 @@ pub(super) fn group(
     let deploys = swarms.into_iter().map(|swarm| {
         let members = swarm.iter().filter(|index| is_chosen(index) || !omits_others);
         let all = members.map(|index| (stacks[*index].clone(), is_chosen(index))).collect();
-        Deploys {
+        SwarmDeploys {
             all,
             strongest,
             workspace: workspace.clone(),
@@ -100,10 +100,10 @@ pub(super) fn group(
 ///
 /// If the swarm or the inventory cannot be read or used.
 pub(super) fn nodes(
-    deploys: &mut Deploys,
+    deploys: &mut SwarmDeploys,
     args: &Stack,
     live: &Live,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
 ) -> Result<(Cluster, NodeSource), Error> {
     let live = live::wanted(live, global)?;
@@ -158,7 +158,7 @@ fn needs_assumed_nodes(inventory: &Cluster, args: &Stack) -> bool {
 }
 
 /// Gives a swarm without nodes the fewest that can run the deploys.
-fn with_assumed_nodes(mut cluster: Cluster, deploys: &Deploys) -> (Cluster, NodeSource) {
+fn with_assumed_nodes(mut cluster: Cluster, deploys: &SwarmDeploys) -> (Cluster, NodeSource) {
     let nodes =
         together::assumed_nodes(deploys.all.iter().map(|(deploy, _)| deploy), &deploys.workspace);
     let (assumed, _) = inventory::read(SourceId::default(), &nodes.inventory());
@@ -171,7 +171,7 @@ fn with_assumed_nodes(mut cluster: Cluster, deploys: &Deploys) -> (Cluster, Node
 
 /// Returns the nodes of a swarm that does not run, without reporting their mistakes. `None` if the inventory
 /// cannot be read, or only once.
-pub(super) fn peek_at_nodes(deploys: &Deploys) -> Option<Arc<Cluster>> {
+pub(super) fn peek_at_nodes(deploys: &SwarmDeploys) -> Option<Arc<Cluster>> {
     let (first, _) = deploys.all.first()?;
     if let Some(path) = &first.nodes {
         if !path.is_file() {
@@ -195,14 +195,19 @@ pub(super) fn peek_at_nodes(deploys: &Deploys) -> Option<Arc<Cluster>> {
 ///
 /// If a file cannot be read.
 pub(super) fn judge(
-    deploys: Deploys,
+    deploys: SwarmDeploys,
     cluster: Cluster,
     source: &NodeSource,
     args: &Stack,
     inspect: impl FnMut(&JudgedStack),
-) -> Result<(Planned, Vec<String>), Error> {
-    let mut planned =
-        Planned::new(deploys, cluster, source.assumed().is_some(), args.show_secrets, inspect)?;
+) -> Result<(PlannedSwarm, Vec<String>), Error> {
+    let mut planned = PlannedSwarm::new(
+        deploys,
+        cluster,
+        source.assumed().is_some(),
+        args.show_secrets,
+        inspect,
+    )?;
 
     let mut names = Vec::new();
     for rejected in std::mem::take(&mut planned.rejected) {
@@ -214,7 +219,7 @@ pub(super) fn judge(
 
 /// How the reports of several swarms are joined.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Joining {
+pub(super) enum ReportJoining {
     /// Each has a line that names its stacks.
     Text,
     Markdown,
@@ -224,16 +229,16 @@ pub(super) enum Joining {
 
 /// Calls `report` for each swarm, with the place to write to. Returns whether all calls succeeded.
 pub(super) fn report_each(
-    swarms: Vec<Deploys>,
-    joining: Joining,
+    swarms: Vec<SwarmDeploys>,
+    joining: ReportJoining,
     terminal: &mut Terminal,
-    mut report: impl FnMut(Deploys, &mut dyn WriteColor) -> Result<bool, Error>,
+    mut report: impl FnMut(SwarmDeploys, &mut dyn WriteColor) -> Result<bool, Error>,
 ) -> Result<bool, Error> {
     let mut succeeds = true;
     let is_one = swarms.len() == 1;
     let mut documents = Vec::new();
-    let out = if joining == Joining::Text { terminal.text() } else { terminal.out() };
-    let titles = Deploys::titles(&swarms);
+    let out = if joining == ReportJoining::Text { terminal.text() } else { terminal.out() };
+    let titles = SwarmDeploys::titles(&swarms);
 
     for (index, (deploys, names)) in swarms.into_iter().zip(titles).enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
@@ -241,15 +246,15 @@ pub(super) fn report_each(
         let mut held = NoColor::new(Vec::new());
         let target: &mut dyn WriteColor = match joining {
             _ if is_one => out,
-            Joining::Text => {
+            ReportJoining::Text => {
                 writeln!(out, "{gap}For the swarm that runs {}:\n", escaped(&names))?;
                 out
             }
-            Joining::Markdown => {
+            ReportJoining::Markdown => {
                 write!(out, "{gap}")?;
                 out
             }
-            Joining::Json => &mut held,
+            ReportJoining::Json => &mut held,
         };
 
         succeeds &= report(deploys, target)?;

@@ -7,7 +7,7 @@ use std::panic::PanicHookInfo;
 use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
 use terminal_size::Width;
 
-use crate::cli::args::Color;
+use crate::cli::args::ColorArg;
 use crate::cli::error::Error;
 use crate::cli::version;
 use crate::output::{self, Signs, escaped, wrap_to};
@@ -30,12 +30,12 @@ impl Drop for Terminal {
 }
 
 impl Terminal {
-    pub(super) fn new(color: Color) -> Self {
+    pub(super) fn new(color: ColorArg) -> Self {
         Self::with_writer(MaskedWriter::new(IgnoreClosedPipe(io::stdout())), color)
     }
 
     /// Like `new`, but nothing is redacted. For output that is used as a file, which stars would corrupt.
-    pub(super) fn verbatim(color: Color) -> Self {
+    pub(super) fn verbatim(color: ColorArg) -> Self {
         Self::with_writer(BufWriter::new(IgnoreClosedPipe(io::stdout())), color)
     }
 
@@ -44,7 +44,7 @@ impl Terminal {
         self.on_close = Some(callback);
     }
 
-    fn with_writer(out: impl Write + 'static, color: Color) -> Self {
+    fn with_writer(out: impl Write + 'static, color: ColorArg) -> Self {
         let colored = wants_color(color, io::stdout().is_terminal());
         let links = supports_hyperlinks::on(supports_hyperlinks::Stream::Stdout);
         let out: Box<dyn WriteColor> =
@@ -92,7 +92,7 @@ impl Terminal {
 }
 
 /// Returns a writer for standard error, with or without colors.
-pub(super) fn errors(color: Color) -> Box<dyn WriteColor> {
+pub(super) fn errors(color: ColorArg) -> Box<dyn WriteColor> {
     let out = MaskedWriter::new(IgnoreClosedPipe(io::stderr()));
     if wants_color(color, io::stderr().is_terminal()) {
         Box::new(Colored::new(out, false))
@@ -101,12 +101,12 @@ pub(super) fn errors(color: Color) -> Box<dyn WriteColor> {
     }
 }
 
-fn wants_color(color: Color, is_terminal: bool) -> bool {
+fn wants_color(color: ColorArg, is_terminal: bool) -> bool {
     let set = |name| std::env::var_os(name).is_some_and(|it| !it.is_empty());
     match color {
-        Color::Always => true,
-        Color::Never => false,
-        Color::Auto => {
+        ColorArg::Always => true,
+        ColorArg::Never => false,
+        ColorArg::Auto => {
             let is = |name, value| std::env::var_os(name).is_some_and(|it| it == value);
             let forced = set("CLICOLOR_FORCE") && !is("CLICOLOR_FORCE", "0");
             let unwanted = is("TERM", "dumb") || is("CLICOLOR", "0");

@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::ValueEnum;
 use swarm_plan_core::value::shell;
 
-use crate::cli::ports::Firewall;
+use crate::cli::ports::FirewallArg;
 use crate::repository::disk;
 use crate::rules;
 
@@ -192,7 +192,7 @@ pub(super) fn for_value(command: &str, option: &str, value: &str) -> Option<Stri
             "`--check` needs a file saved by `diff --output`; to fail on any change, use `--exit-code`"
                 .to_owned()
         }
-        ("ports", "--format", _) if Firewall::from_str(value, false).is_ok() => {
+        ("ports", "--format", _) if FirewallArg::from_str(value, false).is_ok() => {
             format!("`--as {value}` writes the rules for this firewall")
         }
         ("ports", "--as", "human" | "json" | "markdown") => {

@@ -8,9 +8,9 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
-use crate::rules::advice::{Action, Workload, try_again};
+use crate::rules::advice::{SuggestedAction, Workload, try_again};
 
 /// Returns the name of each such service, and what is wrong with it.
 pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String, String)> {
@@ -27,10 +27,10 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
         found.extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it))));
 
         if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
-            let restart = Command::restart_service(swarm, name);
+            let restart = SuggestedCommand::restart_service(swarm, name);
             found.push((
                 name.clone(),
-                Action::Restart(Workload::of_spec(&service.spec))
+                SuggestedAction::Restart(Workload::of_spec(&service.spec))
                     .advise(format!("once a node can take its task, run `{restart}`")),
             ));
         }
@@ -66,9 +66,9 @@ pub(super) fn missing(
         return text;
     }
 
-    Action::Restart(Workload::of_spec(&service.spec)).advise(format!(
+    SuggestedAction::Restart(Workload::of_spec(&service.spec)).advise(format!(
         "{text}; run `{}`, and use `condition: any`",
-        Command::restart_service(swarm, &service.spec.name)
+        SuggestedCommand::restart_service(swarm, &service.spec.name)
     ))
 }
 

@@ -5,12 +5,12 @@ use clap::Args;
 use serde_json::Value;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::{Object, Step, verdict};
-use swarm_plan_core::unused::{Declared, Swarm, Users, removable};
+use swarm_plan_core::unused::{Declared, ObjectUsers, Swarm, removable};
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::UnusedReport;
@@ -51,7 +51,7 @@ pub(super) fn run(
         terminal::complain(&format!("cannot read the {list}: {place} forbids GET /{list}"));
     }
 
-    let mut users = Users::new(&swarm, &nodes, &declared);
+    let mut users = ObjectUsers::new(&swarm, &nodes, &declared);
     let mut unused = removable(&swarm);
     UnusedReport::keep_harmless(&mut unused, &users);
 
@@ -109,9 +109,9 @@ fn host_names(nodes: &[Value]) -> Vec<String> {
 
 /// Returns the objects that the stack files of the repository declare, and the number of stacks.
 fn declared(global: &Global) -> Result<(Declared, usize), Error> {
-    let mut projects = Projects::new(global)?;
+    let mut projects = OpenProjects::new(global)?;
     let here = projects.here.clone();
-    let project = projects.around(&here, Reach::Whole)?;
+    let project = projects.around(&here, SearchDepth::Whole)?;
     let root = project.root.clone();
     let stacks = project.stacks.clone();
     let left_out: Vec<_> = project.left_out.iter().map(|it| root.join(&it.path)).collect();

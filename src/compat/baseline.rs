@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::deploy::full_path;
 use crate::deploy::report::{SavedFinding, StackReport};
-use crate::output::{self, CheckView, Checked, Mark, place};
+use crate::output::{self, CheckView, Checked, FindingMetadata, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 
@@ -80,7 +80,7 @@ pub(crate) fn accepted(saved: &[SavedFinding], stacks: &[StackReport], folder: &
 struct Divided {
     listed: Vec<Diagnostic>,
     /// One for each listed finding.
-    marks: Vec<Mark>,
+    marks: Vec<FindingMetadata>,
     /// Those that a copy in another stack stands for.
     copies: Vec<Diagnostic>,
 }
@@ -89,7 +89,7 @@ impl Divided {
     fn of(stack: &StackReport) -> Self {
         let (listed, copies): (Vec<_>, Vec<_>) =
             stack.findings.iter().cloned().partition(|it| it.listing.is_some());
-        let (listed, marks) = listed.into_iter().map(Mark::split).unzip();
+        let (listed, marks) = listed.into_iter().map(FindingMetadata::split).unzip();
         Self { listed, marks, copies: copies.into_iter().map(|it| it.diagnostic).collect() }
     }
 }

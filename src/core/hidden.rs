@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::memo::{Matching, Memo, searcher};
+use crate::memo::{Memo, MultiSearchMode, searcher};
 use crate::secret::repeated::is_repetition;
 use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
@@ -38,7 +38,7 @@ const AROUND_ERROR: usize = 64 << 10;
 
 /// Finds everything to mask. [`Stack::exposures`] must already be filled in.
 pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Hidden {
-    Clues::of(stack, environment).hidden(sources)
+    MaskingClues::of(stack, environment).hidden(sources)
 }
 
 /// Finds what to mask in an inventory. It needs no secrets, but one that is copied from another tool can have some.
@@ -79,7 +79,7 @@ fn whole_scalar(text: &str, word: Range<usize>) -> Range<usize> {
 /// The information from a stack that masking needs, so that the stack itself can be dropped.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct Clues {
+pub struct MaskingClues {
     /// The spans of the known secrets.
     spans: Vec<Span>,
     files: Vec<ScannedFile>,
@@ -179,7 +179,7 @@ impl ScannedFile {
     }
 }
 
-impl Clues {
+impl MaskingClues {
     /// Collects the clues. [`Stack::exposures`] must already be filled in.
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
@@ -448,7 +448,7 @@ fn occurrences(sources: &Sources, texts: &BTreeSet<&str>) -> Vec<Span> {
         return Vec::new();
     }
 
-    let Some(finder) = searcher(texts, Matching::Longest) else {
+    let Some(finder) = searcher(texts, MultiSearchMode::Longest) else {
         return Vec::new();
     };
     let found = sources.all().flat_map(|(id, source)| {

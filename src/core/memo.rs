@@ -59,7 +59,7 @@ impl<V: Clone> Memo<V> {
 
 /// The ways to search for several texts at once.
 #[derive(Clone, Copy, Debug)]
-pub enum Matching {
+pub enum MultiSearchMode {
     /// Of the matches that start first, the longest.
     Longest,
     /// All matches, also those that overlap.
@@ -69,7 +69,7 @@ pub enum Matching {
 /// Returns a searcher for some texts. Stacks that load one env file all search for its passwords, and share one.
 pub fn searcher(
     texts: impl IntoIterator<Item = impl AsRef<str> + AsRef<[u8]>> + Clone,
-    matching: Matching,
+    matching: MultiSearchMode,
 ) -> Option<AhoCorasick> {
     static BUILT: [Memo<Option<AhoCorasick>>; 2] = [const { Memo::new() }; 2];
 
@@ -78,8 +78,8 @@ pub fn searcher(
         // A DFA takes longer to build than it saves on a few short files.
         builder.kind(Some(AhoCorasickKind::ContiguousNFA));
         match matching {
-            Matching::Longest => builder.match_kind(MatchKind::LeftmostLongest),
-            Matching::All => &mut builder,
+            MultiSearchMode::Longest => builder.match_kind(MatchKind::LeftmostLongest),
+            MultiSearchMode::All => &mut builder,
         }
         .build(texts)
         .ok()

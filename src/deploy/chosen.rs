@@ -1,7 +1,7 @@
 //! Judges the stacks that the user has chosen together with the others of their swarm, for `plan` and `ports`.
 //!
 //! To *prepare* a stack is to convert it to service specs as Docker would. To *judge* it is to run the rules on the
-//! result. A [`Member`] is what a stack contributes to the simulation of its swarm: mainly those specs.
+//! result. A [`SwarmMember`] is what a stack contributes to the simulation of its swarm: mainly those specs.
 
 use std::sync::{Arc, Mutex};
 
@@ -9,24 +9,24 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Fact, Object, Problem};
 
-use crate::analysis::Rules;
-use crate::analysis::outcome::{self, Concern, DeploySign};
-use crate::analysis::swarm::{Member, StackInSwarm, Swarm};
-use crate::analysis::{self, Context, Judgment, Prepared, Scope};
-use crate::deploy::refused::Refused;
+use crate::analysis::RulesToRun;
+use crate::analysis::outcome::{self, DeployStatus, StatusFinding};
+use crate::analysis::swarm::{StackInSwarm, SwarmMember, SwarmModel};
+use crate::analysis::{self, DeployContext, Judgment, JudgmentScope, PreparedDeploy};
+use crate::deploy::refused::RejectedFiles;
 use crate::deploy::together::member_of;
-use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
-use crate::repository::discovery::Evidence;
+use crate::deploy::{DeployInputs, InputError, StackDeploy, Workspace};
+use crate::repository::discovery::DeployEvidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Group, Stops};
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
-pub(crate) struct Deploys {
+pub(crate) struct SwarmDeploys {
     pub all: Vec<(StackDeploy, bool)>,
     /// The strongest evidence of the repository.
-    pub strongest: Evidence,
+    pub strongest: DeployEvidence,
     /// It has the stacks that were loaded to find the swarms.
     pub workspace: Workspace,
     /// Whether their inventory has been read, and says something that was not understood.
@@ -39,28 +39,28 @@ pub(crate) struct Deploys {
 
 /// A chosen stack that Docker or the manager refuses.
 #[derive(Debug)]
-pub(crate) struct Rejected {
-    pub inputs: Inputs,
-    pub refused: Refused,
+pub(crate) struct RejectedStack {
+    pub inputs: DeployInputs,
+    pub refused: RejectedFiles,
     /// The errors that stop its deploy or its tasks.
     pub errors: Vec<Finding>,
 }
 
 /// A chosen stack that Docker accepts, with its judgment.
 pub(crate) struct JudgedStack<'a, 'b> {
-    pub inputs: &'a Inputs,
+    pub inputs: &'a DeployInputs,
     pub sources: &'a Sources,
-    pub prepared: &'a Prepared<'b>,
+    pub prepared: &'a PreparedDeploy<'b>,
     /// The findings that keep its plan from getting a tick, the worst first.
-    pub concerns: &'a [Concern<'a>],
-    pub member: Arc<Member>,
+    pub concerns: &'a [StatusFinding<'a>],
+    pub member: Arc<SwarmMember>,
     /// Its index in the swarm.
     pub index: usize,
     /// The verdict from its findings and changes, before its tasks are placed.
-    pub sign: DeploySign,
+    pub sign: DeployStatus,
 }
 
-impl Deploys {
+impl SwarmDeploys {
     /// Returns the deploys that the user has chosen.
     pub(crate) fn chosen(&self) -> impl Iterator<Item = &StackDeploy> {
         self.all.iter().filter_map(|(deploy, is_chosen)| is_chosen.then_some(deploy))
@@ -79,7 +79,7 @@ impl Deploys {
         cluster: Cluster,
         nodes_are_assumed: bool,
         mut on_judged: impl FnMut(JudgedStack),
-    ) -> Result<(Arc<Swarm>, Vec<Rejected>), Error> {
+    ) -> Result<(Arc<SwarmModel>, Vec<RejectedStack>), InputError> {
         let cluster = Arc::new(cluster);
         let known_cluster = (!nodes_are_assumed).then_some(&*cluster);
 
@@ -99,7 +99,8 @@ impl Deploys {
             let (mut sources, stack) = self.workspace.memory.load(&inputs);
             // `prepare` takes the stack out of the mutex instead of parsing it again.
             let stack = Mutex::new(Some(stack));
-            let context = Context { loaded: Some(&stack), ..self.context(&inputs, known_cluster) };
+            let context =
+                DeployContext { loaded: Some(&stack), ..self.context(&inputs, known_cluster) };
             let prepared = analysis::prepare(&mut sources, context);
             // A verdict is the error with which Docker rejects the deploy.
             if let Some(verdict) = prepared.verdict.clone() {
@@ -108,8 +109,8 @@ impl Deploys {
                 let can_still_judge =
                     self.accepts_missing_objects && lacks_only_external_objects(&prepared, &errors);
                 if !can_still_judge {
-                    let refused = Refused { sources, stack: prepared.stack, verdict };
-                    rejected.push(Rejected { inputs, refused, errors });
+                    let refused = RejectedFiles { sources, stack: prepared.stack, verdict };
+                    rejected.push(RejectedStack { inputs, refused, errors });
                     continue;
                 }
             }
@@ -122,7 +123,7 @@ impl Deploys {
         }
 
         // The second pass judges each chosen stack in the complete swarm.
-        let swarm = Swarm::new(entries, Arc::clone(&cluster));
+        let swarm = SwarmModel::new(entries, Arc::clone(&cluster));
         for (index, member, inputs) in to_judge {
             self.judge_in_swarm(&inputs, member, &swarm, index, known_cluster, &mut on_judged);
         }
@@ -135,9 +136,9 @@ impl Deploys {
     /// `known_cluster` has the nodes of `swarm`, or is `None` if they are only assumed.
     fn judge_in_swarm(
         &self,
-        inputs: &Inputs,
-        member: Arc<Member>,
-        swarm: &Arc<Swarm>,
+        inputs: &DeployInputs,
+        member: Arc<SwarmMember>,
+        swarm: &Arc<SwarmModel>,
         index: usize,
         known_cluster: Option<&Cluster>,
         on_judged: impl FnOnce(JudgedStack),
@@ -146,7 +147,7 @@ impl Deploys {
         // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let in_swarm = StackInSwarm::new(swarm, index);
-        let context = Context {
+        let context = DeployContext {
             loaded: Some(&stack),
             in_swarm: Some(&in_swarm),
             // `swarm` was built for these same nodes, so its simulation can be reused.
@@ -155,14 +156,14 @@ impl Deploys {
         };
         let prepared = &analysis::prepare(&mut sources, context);
 
-        let scope = Scope { rules: Rules::Plan, simulation: None };
+        let scope = JudgmentScope { rules: RulesToRun::Plan, simulation: None };
         let judgment = &analysis::judge(prepared, &sources, scope);
         // Concerns are the findings that make the deploy a risk or a failure.
         let concerns = &concerns(judgment);
 
         // A stack that Docker rejects gets here if it only lacks external objects. Its deploy still fails.
         let is_rejected = prepared.verdict.is_some();
-        let rejection_sign = is_rejected.then_some(DeploySign::REFUSED);
+        let rejection_sign = is_rejected.then_some(DeployStatus::REFUSED);
         let signs = concerns.iter().map(|concern| concern.sign).chain(rejection_sign);
         // The worst sign wins. The caller adds the result of placing the tasks later, for the whole swarm.
         let placement = None;
@@ -179,10 +180,14 @@ impl Deploys {
     }
 
     /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.
-    fn context<'a>(&self, inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {
+    fn context<'a>(
+        &self,
+        inputs: &'a DeployInputs,
+        cluster: Option<&'a Cluster>,
+    ) -> DeployContext<'a> {
         let context = cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it));
         let history = context.history.filter(|_| self.needs_history);
-        Context { is_inventory_half_read: self.is_inventory_half_read, history, ..context }
+        DeployContext { is_inventory_half_read: self.is_inventory_half_read, history, ..context }
     }
 }
 
@@ -198,7 +203,7 @@ pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
 
 /// Whether Docker will accept a stack once its external objects exist. The `errors` must name them,
 /// which they do not if the rule is turned off.
-fn lacks_only_external_objects(prepared: &Prepared, errors: &[Finding]) -> bool {
+fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) -> bool {
     let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
     let mut blockers = errors.iter().filter(|it| it.stops == Stops::Deploy).peekable();
     rejections.all(|it| missing_object(it).is_some())
@@ -207,7 +212,7 @@ fn lacks_only_external_objects(prepared: &Prepared, errors: &[Finding]) -> bool 
 }
 
 /// Returns the concerns of a plan. A lost variable is one, because the simulation has a value for it.
-fn concerns<'a>(judgment: &'a Judgment) -> Vec<Concern<'a>> {
+fn concerns<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
     let lost = judgment.report.findings.iter().filter(|it| {
         rules::traits(it.rule).loses_variable
             && it.severity >= Severity::Warning
@@ -215,14 +220,16 @@ fn concerns<'a>(judgment: &'a Judgment) -> Vec<Concern<'a>> {
     });
 
     let mut concerns = judgment.concerns();
-    concerns.extend(lost.map(|finding| Concern { finding, sign: DeploySign::of_concern(false) }));
+    concerns.extend(
+        lost.map(|finding| StatusFinding { finding, sign: DeployStatus::of_concern(false) }),
+    );
     concerns
 }
 
 /// Returns the findings for which a deploy certainly fails, without those in the inventory, which is
 /// not among the `sources`.
-fn errors(prepared: &Prepared, sources: &Sources) -> Vec<Finding> {
-    let scope = Scope { rules: Rules::Verdict, simulation: None };
+fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<Finding> {
+    let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
     let mut findings = analysis::judge(prepared, sources, scope).report.findings;
 
     findings.retain(|finding| {

@@ -8,11 +8,14 @@ use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
-use crate::analysis::Prepared;
+use crate::analysis::PreparedDeploy;
 
 /// Returns the reason for each such service, by its name in the swarm.
-pub(crate) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String, &'static str> {
-    let Prepared { stack, specs, facts, .. } = prepared;
+pub(crate) fn reasons(
+    prepared: &PreparedDeploy,
+    running: &Running,
+) -> BTreeMap<String, &'static str> {
+    let PreparedDeploy { stack, specs, facts, .. } = prepared;
     let reasons = stack.services.iter().filter_map(|service| {
         let new = specs.services.get(&service.name.value)?;
         let old = &running.services.get(&new.name)?.spec;

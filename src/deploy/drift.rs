@@ -6,10 +6,10 @@ use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome};
 
 /// The keys that differ, by the name of a service or config. The list is empty for a service that does
 /// not exist in the swarm.
-pub(crate) type Differences = BTreeMap<String, Vec<String>>;
+pub(crate) type DriftedKeys = BTreeMap<String, Vec<String>>;
 
 /// Returns the services and configs that certainly differ from the files.
-pub(crate) fn differences(diff: &Diff) -> Differences {
+pub(crate) fn differences(diff: &Diff) -> DriftedKeys {
     let different = |change: &Change| {
         if (change.object, change.outcome) == (Object::Service, Outcome::Create) {
             return Some((change.name.clone(), Vec::new()));

@@ -9,7 +9,7 @@ use crate::repository::disk::shown;
 
 /// An input that cannot be read. Mistakes in a stack are findings, not errors.
 #[derive(Debug)]
-pub(crate) enum Error {
+pub(crate) enum InputError {
     /// The file cannot be read.
     Read { path: PathBuf, source: io::Error },
     /// The file is not text.
@@ -18,7 +18,7 @@ pub(crate) enum Error {
     Invalid(String),
 }
 
-impl Error {
+impl InputError {
     /// Writes the `consequence` of ignoring this error to the debug log, followed by its cause.
     pub(crate) fn log(&self, consequence: &str) {
         match self {
@@ -35,7 +35,7 @@ impl Error {
     }
 }
 
-impl From<Failure> for Error {
+impl From<Failure> for InputError {
     fn from((path, reason): Failure) -> Self {
         match reason {
             Unreadable::Io(source) => Self::Read { path, source },

@@ -2,17 +2,17 @@
 
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::{self, Scope};
+use crate::analysis::{self, JudgmentScope};
 use crate::deploy::chosen::JudgedStack;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Harm;
+use crate::rules::framework::rule::Impact;
 
 /// A published port that leaves something open, according to an error or a warning.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,9 +44,9 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
         return Vec::new();
     }
 
-    let report = analysis::judge(judged.prepared, judged.sources, Scope::default()).report;
+    let report = analysis::judge(judged.prepared, judged.sources, JudgmentScope::default()).report;
     let reports_exposure = |finding: &&Finding| {
-        finding.severity >= Severity::Warning && finding.harm() == Harm::Exposure
+        finding.severity >= Severity::Warning && finding.harm() == Impact::Exposure
     };
 
     let mut exposed = Vec::new();
@@ -57,13 +57,13 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
 
         for port in ports_of(finding, service, stack) {
             // `None` means that Swarm chooses the port, as it does if `published` is 0 or absent.
-            let published = match Field::of(&port.published) {
-                Field::Known(number) => {
+            let published = match FieldValue::of(&port.published) {
+                FieldValue::Known(number) => {
                     u16::try_from(number.value).ok().filter(|number| *number > 0)
                 }
-                Field::Absent => None,
+                FieldValue::Absent => None,
                 // With `published: ${PORT}` and no known value, we cannot tell which port to flag.
-                Field::Unknown(_) => continue,
+                FieldValue::Unknown(_) => continue,
             };
             exposed.push(ExposedPort {
                 service: Namespace(&judged.member.name).name_of(&service.name.value),

@@ -6,17 +6,17 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::source::{Named, Sources};
-use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::neighbors::{self, NeighborStack};
 use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::Depth;
-use crate::analysis::swarm::Member;
-use crate::analysis::{Context, prepare};
-use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::analysis::PreparationDepth;
+use crate::analysis::swarm::SwarmMember;
+use crate::analysis::{DeployContext, prepare};
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::models::traefik;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
@@ -24,13 +24,13 @@ pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
 
 /// The names of the objects that deploys create.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Created {
+pub(crate) struct CreatedObjects {
     pub(super) networks: BTreeSet<String>,
     pub(super) secrets: BTreeSet<String>,
     pub(super) configs: BTreeSet<String>,
 }
 
-impl Created {
+impl CreatedObjects {
     /// Returns the objects that a deploy of the stack called `name` creates.
     fn by_stack(stack: &Stack, name: &str) -> Self {
         Self::of(stack, name, false)
@@ -113,16 +113,16 @@ impl Created {
 pub(crate) struct Footprint {
     pub stack: Arc<NeighborStack>,
     /// Its proxies with their files.
-    pub routing: Derived,
-    pub created: Created,
-    pub needed: Created,
-    /// Its part in the simulation of its swarm, if it was loaded for [`Purpose::Simulation`].
-    pub member: Option<Arc<Member>>,
+    pub routing: DerivedCache,
+    pub created: CreatedObjects,
+    pub needed: CreatedObjects,
+    /// Its part in the simulation of its swarm, if it was loaded for [`LoadPurpose::Simulation`].
+    pub member: Option<Arc<SwarmMember>>,
 }
 
 /// The use of a stack after its neighbors know it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum LoadPurpose {
     /// Only its footprint is needed.
     None,
     /// It takes room on the nodes of its inventory.
@@ -133,20 +133,23 @@ pub(crate) enum Purpose {
 
 /// A stack as its deploy loads it.
 #[derive(Clone)]
-pub(crate) struct Loaded {
-    pub inputs: Inputs,
+pub(crate) struct LoadedStack {
+    pub inputs: DeployInputs,
     /// The sources of `inputs`, followed by the env files of the services.
     pub sources: Sources,
     pub stack: Stack,
 }
 
-impl Loaded {
+impl LoadedStack {
     /// Reads and loads a deploy.
     ///
     /// # Errors
     ///
     /// As [`StackDeploy::read`].
-    pub(crate) fn read(deploy: StackDeploy, workspace: &Workspace) -> Result<Self, super::Error> {
+    pub(crate) fn read(
+        deploy: StackDeploy,
+        workspace: &Workspace,
+    ) -> Result<Self, super::InputError> {
         let inputs = deploy.read_from(workspace)?;
         let (sources, stack) = workspace.memory.load(&inputs);
         Ok(Self { inputs, sources, stack })
@@ -161,7 +164,7 @@ impl Loaded {
     }
 
     /// Prepares a copy of the stack, and returns what it brings to its swarm.
-    pub(crate) fn member(&self) -> Member {
+    pub(crate) fn member(&self) -> SwarmMember {
         member(&self.inputs, self.sources.clone(), self.stack.clone())
     }
 }
@@ -173,13 +176,13 @@ impl StackDeploy {
     }
 }
 
-fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
+fn member(inputs: &DeployInputs, mut sources: Sources, stack: Stack) -> SwarmMember {
     let stack = Mutex::new(Some(stack));
     let prepared = prepare(
         &mut sources,
-        Context { loaded: Some(&stack), depth: Depth::Specs, ..inputs.context() },
+        DeployContext { loaded: Some(&stack), depth: PreparationDepth::Specs, ..inputs.context() },
     );
-    Member::of(&prepared, &sources)
+    SwarmMember::of(&prepared, &sources)
 }
 
 impl Footprint {
@@ -194,9 +197,9 @@ impl Footprint {
     /// The addition is optional. If it is missing, the caller loads the stack again when it needs it.
     pub(crate) fn load(
         deploy: &StackDeploy,
-        purpose: Purpose,
+        purpose: LoadPurpose,
         workspace: &Workspace,
-    ) -> (Self, Option<Loaded>) {
+    ) -> (Self, Option<LoadedStack>) {
         // Stacks can share their first file, so messages identify a stack by its last one.
         let Some(last_file) = deploy.files.last() else { return Default::default() };
         // A stack file from a pipe can be read only once, so it is left for the stack's own check.
@@ -206,9 +209,9 @@ impl Footprint {
 
         // A simulation or check needs the stack together with its node inventory. That is not loaded ahead of
         // time if the inventory is a pipe, or if loading would look up images over the network.
-        let wants_nodes = purpose != Purpose::None && deploy.can_load_ahead();
+        let wants_nodes = purpose != LoadPurpose::None && deploy.can_load_ahead();
         let read = |deploy: StackDeploy, consequence: &str| {
-            Loaded::read(deploy, workspace).inspect_err(|error| error.log(consequence)).ok()
+            LoadedStack::read(deploy, workspace).inspect_err(|error| error.log(consequence)).ok()
         };
         let with_nodes = if wants_nodes {
             read(deploy.clone(), "retrying a stack without its nodes")
@@ -222,15 +225,15 @@ impl Footprint {
             return Default::default();
         };
 
-        let Loaded { inputs, stack, .. } = &loaded;
+        let LoadedStack { inputs, stack, .. } = &loaded;
         // An editor has absolute paths, which are too long for a message.
         let shown_file = match last_file.file_name() {
             Some(name) if inputs.in_editor => name,
             _ => last_file.as_os_str(),
         };
 
-        let created = Created::by_stack(stack, &inputs.name);
-        let needed = Created::needed_by(stack, &inputs.name);
+        let created = CreatedObjects::by_stack(stack, &inputs.name);
+        let needed = CreatedObjects::needed_by(stack, &inputs.name);
         let routing = traefik::read(stack, &inputs.deploy.method.builds, inputs.tree());
         let summary = neighbors::of_stack(stack, &inputs.name, &shown_file.to_string_lossy());
         let footprint = Self { stack: Arc::new(summary), routing, created, needed, member: None };
@@ -238,11 +241,11 @@ impl Footprint {
         // The caller holds all returned stacks at once, so large ones would take too much memory.
         let is_small = inputs.size() < MAX_KEPT_BYTES;
         match purpose {
-            Purpose::Simulation if has_nodes => {
+            LoadPurpose::Simulation if has_nodes => {
                 let member = member(&loaded.inputs, loaded.sources, loaded.stack);
                 (Self { member: Some(Arc::new(member)), ..footprint }, None)
             }
-            Purpose::Check if has_nodes && is_small => (footprint, Some(loaded)),
+            LoadPurpose::Check if has_nodes && is_small => (footprint, Some(loaded)),
             _ => (footprint, None),
         }
     }

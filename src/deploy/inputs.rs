@@ -12,16 +12,16 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::swarm::convert::Existing;
 
-use crate::analysis::Depth;
-use crate::analysis::not_checked::GivenUp;
-use crate::analysis::{self, Analysis, Analyzed, Contents, Context, Request};
-use crate::deploy::{StackDeploy, Texts};
+use crate::analysis::PreparationDepth;
+use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::{self, Analysis, AnalyzedDeploy, ContentLoading, DeployContext, Request};
+use crate::deploy::{SharedFileSource, StackDeploy};
 use crate::repository::disk::{self, Disk, clean};
 use crate::secrecy::mask::stream;
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
 #[derive(Clone)]
-pub(crate) struct SharedFiles(pub Texts);
+pub(crate) struct SharedFiles(pub SharedFileSource);
 
 impl Default for SharedFiles {
     fn default() -> Self {
@@ -37,7 +37,7 @@ impl fmt::Debug for SharedFiles {
 
 /// A deploy whose files are read.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Inputs {
+pub(crate) struct DeployInputs {
     pub deploy: StackDeploy,
     /// The content of the stack files, followed by that of the inventory.
     pub sources: Sources,
@@ -57,12 +57,12 @@ pub(crate) struct Inputs {
     /// The networks, secrets and configs that exist when the deploy starts.
     pub existing: Existing,
     /// The lines of the deploy's env files that are not followed.
-    pub given_up: Vec<GivenUp>,
+    pub given_up: Vec<UnreadFilePart>,
     /// Whether the language server reads the deploy. It does not have the variables of the deploy.
     pub in_editor: bool,
 }
 
-impl Inputs {
+impl DeployInputs {
     /// Returns a copy of these inputs for another swarm.
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
@@ -110,9 +110,9 @@ impl Inputs {
     }
 
     /// The inputs of [`analysis::prepare`].
-    pub(crate) fn context(&self) -> Context<'_> {
+    pub(crate) fn context(&self) -> DeployContext<'_> {
         let deploy = &self.deploy;
-        Context {
+        DeployContext {
             request: self.request(),
             neighbors: &deploy.neighbors,
             shared_paths: &deploy.shared_paths,
@@ -120,7 +120,7 @@ impl Inputs {
             swarm: deploy.swarm(),
             variable_origins: Some(self),
             flags: deploy.flags(),
-            contents: Contents::IfCompared,
+            contents: ContentLoading::IfCompared,
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
             in_swarm: deploy.in_swarm.as_ref(),
             is_swarm_current: true,
@@ -129,17 +129,17 @@ impl Inputs {
             loaded: None,
             history: Some(self),
             is_export: deploy.exported.is_some(),
-            depth: Depth::Secrets,
+            depth: PreparationDepth::Secrets,
         }
     }
 
-    /// Like [`Inputs::context`], for a deploy to another swarm than the one that was read.
-    pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> Context<'a> {
+    /// Like [`DeployInputs::context`], for a deploy to another swarm than the one that was read.
+    pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> DeployContext<'a> {
         let request = Request { cluster: Some(cluster), ..self.request() };
-        Context { request, is_swarm_current: false, ..self.context() }
+        DeployContext { request, is_swarm_current: false, ..self.context() }
     }
 
-    /// Returns the sources to prepare this deploy with, and the value for [`Context::loaded`]. `parsed` is the
+    /// Returns the sources to prepare this deploy with, and the value for [`DeployContext::loaded`]. `parsed` is the
     /// stack if it has been loaded.
     pub(crate) fn to_prepare(
         &self,
@@ -149,12 +149,12 @@ impl Inputs {
         (sources.unwrap_or_else(|| self.sources.clone()), Mutex::new(stack))
     }
 
-    /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.
-    pub(crate) fn findings(&self, sources: &mut Sources) -> Analyzed {
+    /// Runs the rules. `sources` is a copy of [`DeployInputs::sources`], which fixes can have edited.
+    pub(crate) fn findings(&self, sources: &mut Sources) -> AnalyzedDeploy {
         analysis::findings_of(vec![(sources, self.context())]).pop().unwrap_or_default()
     }
 
-    /// Like [`Inputs::findings`], but returns the released type, on which fixes work.
+    /// Like [`DeployInputs::findings`], but returns the released type, on which fixes work.
     pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {
         Analysis::of(self.findings(sources))
     }
@@ -164,7 +164,7 @@ impl Inputs {
         self.with_sources(|inputs, sources| analysis::load(sources, &inputs.request(), true))
     }
 
-    /// Like [`Inputs::load`], but does not interpolate variables.
+    /// Like [`DeployInputs::load`], but does not interpolate variables.
     pub(crate) fn load_uninterpolated(&mut self) -> Stack {
         self.with_sources(|inputs, sources| analysis::load(sources, &inputs.request(), false))
     }

@@ -9,22 +9,22 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::Gap;
-use crate::deploy::{Inputs, StackDeploy, Texts, Workspace, is_stdin};
+use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace, is_stdin};
 use crate::deployers::ResolveImage;
 use crate::remote::engine::Target;
-use crate::remote::images::{self, Request};
+use crate::remote::images::{self, ImageLookupRequest};
 use crate::repository::disk;
-use crate::secrecy::confidential::Confidential;
+use crate::secrecy::confidential::ConfidentialValues;
 
 /// The lookups that are made when a deploy is read. By default there are none.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Lookups {
+pub(crate) struct ImageLookups {
     reads_registries: bool,
     manager: Option<Arc<(Target, Running)>>,
     quiet: bool,
 }
 
-impl Lookups {
+impl ImageLookups {
     /// Whether no image is looked up.
     pub(super) fn are_off(&self) -> bool {
         !self.reads_registries && self.manager.is_none()
@@ -35,7 +35,7 @@ impl Lookups {
 /// `manager` is the running swarm with its state.
 pub(crate) fn enable(
     deploys: &mut [StackDeploy],
-    files: &Texts,
+    files: &SharedFileSource,
     option: Option<bool>,
     manager: Option<(Target, Running)>,
     quiet: bool,
@@ -43,7 +43,7 @@ pub(crate) fn enable(
     let manager = manager.map(Arc::new);
     for deploy in &mut *deploys {
         deploy.images = option.or(deploy.images);
-        deploy.lookups = Lookups {
+        deploy.lookups = ImageLookups {
             reads_registries: deploy.images == Some(true),
             manager: if deploy.images == Some(false) { None } else { manager.clone() },
             quiet,
@@ -56,7 +56,7 @@ pub(crate) fn enable(
 }
 
 /// Reads the images of all stacks in one parallel batch, instead of one batch for each stack.
-fn read_together(deploys: &[StackDeploy], files: &Texts, quiet: bool) {
+fn read_together(deploys: &[StackDeploy], files: &SharedFileSource, quiet: bool) {
     // A pipe can be read only once.
     let is_repeatable = |deploy: &&StackDeploy| {
         let mut paths = deploy.files.iter().chain(deploy.all_env_files());
@@ -68,14 +68,15 @@ fn read_together(deploys: &[StackDeploy], files: &Texts, quiet: bool) {
     for deploy in deploys.iter().filter(|it| it.lookups.reads_registries).filter(is_repeatable) {
         if let Ok(mut inputs) = deploy.without_nodes().read_from(&workspace) {
             let stack = inputs.load();
-            let confidential = Confidential::new(&stack, &inputs.sources, &inputs.environment);
+            let confidential =
+                ConfidentialValues::new(&stack, &inputs.sources, &inputs.environment);
             names.extend(images::names(&stack, &confidential).map(str::to_owned));
         }
     }
     images::read_registries(names, quiet);
 }
 
-impl Inputs {
+impl DeployInputs {
     /// Records in the environment what the rules need to know about images: the deploy's `--resolve-image` and
     /// `--with-registry-auth` flags, its `docker login` commands, and the results of lookups if those are turned on.
     pub(crate) fn with_images(mut self) -> Self {
@@ -103,10 +104,10 @@ impl Inputs {
             // The image names come from the parsed stack. Parsing adds files to the sources, so it works on a copy.
             let mut inputs = self.clone();
             let stack = &inputs.load();
-            deploy_images.images = images::look_up(Request {
+            deploy_images.images = images::look_up(ImageLookupRequest {
                 stack,
                 // An image name that contains a secret must not be sent anywhere.
-                confidential: &Confidential::new(stack, &inputs.sources, &inputs.environment),
+                confidential: &ConfidentialValues::new(stack, &inputs.sources, &inputs.environment),
                 name: &self.name,
                 flags,
                 reads_registries: lookups.reads_registries,

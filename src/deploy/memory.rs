@@ -10,10 +10,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis;
-use crate::deploy::footprint::{Created, Footprint, MAX_KEPT_BYTES, Purpose};
-use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, MAX_KEPT_BYTES};
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::repository::discovery::DeployId;
-use crate::repository::disk::{Record, Recorded};
+use crate::repository::disk::{AccessRecord, RecordingFiles};
 
 /// A parsed inventory or swarm.
 pub(super) struct ParsedNodes {
@@ -28,7 +28,7 @@ type Inventories = FxHashMap<(String, SourceId), (String, Arc<ParsedNodes>)>;
 /// A stack that was loaded for its neighbors, and all that it was loaded from.
 struct KeptStack {
     deploy: StackDeploy,
-    record: Record,
+    record: AccessRecord,
     footprint: Arc<Footprint>,
 }
 
@@ -50,21 +50,21 @@ type Shared<K, T> = Mutex<FxHashMap<K, Arc<T>>>;
 
 /// The inventories and stacks that a workspace has parsed. Each is used only while its inputs are the same.
 #[derive(Default)]
-pub(crate) struct Memory {
+pub(crate) struct ParseCache {
     inventories: Mutex<Inventories>,
     /// A stack can be kept twice: with and without the objects that earlier deploys create.
-    stacks: Shared<(StackKey, Arc<Created>), KeptStack>,
+    stacks: Shared<(StackKey, Arc<CreatedObjects>), KeptStack>,
     /// `None` unless the files cannot change.
     loaded: Option<Shared<StackKey, WholeStack>>,
 }
 
-impl std::fmt::Debug for Memory {
+impl std::fmt::Debug for ParseCache {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Memory")
     }
 }
 
-impl Memory {
+impl ParseCache {
     /// Returns a memory that also keeps whole stacks, for a command that needs each of them several times.
     /// It does not notice if their files change.
     pub(crate) fn of_whole_stacks() -> Self {
@@ -87,7 +87,7 @@ impl Memory {
 
     /// Parses the stack of `inputs`, or returns a copy from the cache. Also returns the sources of `inputs`, followed
     /// by the env files of the services.
-    pub(crate) fn load(&self, inputs: &Inputs) -> (Sources, Stack) {
+    pub(crate) fn load(&self, inputs: &DeployInputs) -> (Sources, Stack) {
         let parse = || {
             let mut sources = inputs.sources.clone();
             let interpolate = true;
@@ -147,7 +147,11 @@ impl Memory {
 impl Workspace {
     /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since. The
     /// purpose must be the same for all deploys with the same inventory.
-    pub(super) fn kept_footprint(&self, deploy: &StackDeploy, purpose: Purpose) -> Arc<Footprint> {
+    pub(super) fn kept_footprint(
+        &self,
+        deploy: &StackDeploy,
+        purpose: LoadPurpose,
+    ) -> Arc<Footprint> {
         let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (key_of(deploy), Arc::clone(&deploy.created_earlier));
         let known = all().get(&key).cloned();
@@ -158,7 +162,7 @@ impl Workspace {
             return Arc::clone(&known.footprint);
         }
 
-        let files = Arc::new(Recorded::new(Arc::clone(&self.files), Record::default()));
+        let files = Arc::new(RecordingFiles::new(Arc::clone(&self.files), AccessRecord::default()));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
         let (footprint, _) = Footprint::load(deploy, purpose, &recording);
         let footprint = Arc::new(footprint);

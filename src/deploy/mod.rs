@@ -28,11 +28,11 @@ mod swarm;
 pub(crate) mod together;
 pub(crate) mod variables;
 
-pub(crate) use error::Error;
-pub(crate) use inputs::{Inputs, SharedFiles};
-pub(crate) use memory::Memory;
+pub(crate) use error::InputError;
+pub(crate) use inputs::{DeployInputs, SharedFiles};
+pub(crate) use memory::ParseCache;
 pub(crate) use paths::{full_path, make_names_relative, relative};
-pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
+pub(crate) use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::LiveSwarm;
 pub(crate) use variables::ChangedVariable;
 
@@ -47,15 +47,16 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::unknown::{Doubt, Unknown};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::analysis::settings::{Levels, Rendering};
+use crate::analysis::settings::{Levels, RenderingSettings};
 use crate::analysis::swarm::StackInSwarm;
-use crate::deploy::footprint::Created;
-use crate::deploy::lookups::Lookups;
+use crate::deploy::footprint::CreatedObjects;
+use crate::deploy::lookups::ImageLookups;
 use crate::deployers::command::SwarmSelection;
-use crate::deployers::{Flags, Method};
+use crate::deployers::{DeployFlags, DeployMethod};
 use crate::repository::discovery::{
-    Configuration, DeployId, Deployment, Evidence, Inventories, Origin, Project, Route,
-    ScriptReads, SettingsFile, SkippedInventory, default_stack_name, deployed_by, label,
+    DeployEvidence, DeployId, DeployRoute, Deployment, Inventories, Origin, Project,
+    ProjectSettings, ScriptReads, SettingsFile, SkippedInventory, default_stack_name, deployed_by,
+    label,
 };
 use crate::repository::disk;
 
@@ -81,26 +82,26 @@ pub(crate) struct StackDeploy {
     /// The inputs that cannot be seen from the repository.
     pub unknown: Unknown,
     /// What the settings say happens to the files. It also holds if all inputs are known.
-    pub rendering: Rendering,
+    pub rendering: RenderingSettings,
     /// Whether the settings list the stack, and say with `discover = false` that their list is complete.
     pub is_in_complete_list: bool,
     /// The place of the evidence for the stack; `None` if the user names it.
     pub from: Option<Origin>,
-    pub evidence: Evidence,
+    pub evidence: DeployEvidence,
     /// The one-based line of the comment in the last stack file that describes the deploy.
     pub comment: Option<usize>,
     /// The absolute path of the repository, where the paths in `method` start.
     pub root: PathBuf,
     /// The tool that deploys, and what the repository tells it.
-    pub method: Method,
+    pub method: DeployMethod,
     /// The flags on our command line, which win over those of `method`.
-    pub requested_flags: Flags,
+    pub requested_flags: DeployFlags,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
     /// Whether images are looked up; `None` leaves that to the command.
     pub images: Option<bool>,
     /// The lookups of images that reading the deploy makes.
-    pub lookups: Lookups,
+    pub lookups: ImageLookups,
     /// The settings that apply.
     pub settings: Option<Arc<SettingsFile>>,
     /// The absolute path of the baseline that the settings name.
@@ -120,7 +121,7 @@ pub(crate) struct StackDeploy {
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: Neighborhood,
     /// What the deploys of those stacks create before this one runs.
-    pub created_earlier: Arc<Created>,
+    pub created_earlier: Arc<CreatedObjects>,
     /// Its place among them, if they share an inventory.
     pub in_swarm: Option<StackInSwarm>,
     /// The signs of a second node in the repository.
@@ -133,7 +134,7 @@ pub(crate) struct StackDeploy {
     /// repository's stacks take room on its nodes.
     pub is_stray: bool,
     /// The ways in which the repository deploys the stack.
-    pub routes: Vec<Route>,
+    pub routes: Vec<DeployRoute>,
     /// The files that the scripts of its repository read.
     pub script_reads: Arc<ScriptReads>,
     /// The names of the files in which it is saved on its way to Docker.
@@ -157,7 +158,7 @@ impl StackDeploy {
     pub(crate) fn found(
         project: &Project,
         stack: &Deployment,
-        configuration: Option<&Configuration>,
+        configuration: Option<&ProjectSettings>,
     ) -> Self {
         let absolute = |paths: &[String]| -> Vec<PathBuf> {
             paths.iter().map(|path| project.path(path)).collect()
@@ -228,7 +229,7 @@ impl StackDeploy {
         project: &mut Project,
         inventories: &mut Inventories,
         files: &dyn Files,
-    ) -> Result<Self, Error> {
+    ) -> Result<Self, InputError> {
         let directory = self.directory()?;
         let mut deploy = Self { levels: Levels::default(), settings: None, baseline: None, ..self };
         if let Some(configuration) = project.configuration(&directory, files)? {
@@ -256,8 +257,8 @@ impl StackDeploy {
     }
 
     /// Applies the settings. The paths of the stack files must still be absolute.
-    pub(crate) fn configure(&mut self, configuration: &Configuration) {
-        let Configuration { file, deploys } = configuration;
+    pub(crate) fn configure(&mut self, configuration: &ProjectSettings) {
+        let ProjectSettings { file, deploys } = configuration;
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.levels = file.levels(&self.files);
         self.method.tool = deploys.tool.or(self.method.tool);
@@ -269,7 +270,7 @@ impl StackDeploy {
     }
 
     /// The flags that the deploy runs with.
-    pub(crate) fn flags(&self) -> Flags {
+    pub(crate) fn flags(&self) -> DeployFlags {
         self.requested_flags.or(self.method.flags())
     }
 
@@ -282,7 +283,7 @@ impl StackDeploy {
     /// lacks is unset, and an absent file is missing. A template keeps its placeholders.
     pub(crate) fn with_known_inputs(self) -> Self {
         let node_signs =
-            NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
+            NodeSigns { is_complete: self.evidence == DeployEvidence::Deployed, ..self.node_signs };
         let is_name_inferred = self.is_name_inferred();
         let Unknown { marks, is_template, namesake, doubt, .. } = self.unknown;
         let doubt = doubt.filter(|it| *it == Doubt::GuessedMerge);
@@ -323,7 +324,7 @@ impl StackDeploy {
             nodes: None,
             live: None,
             in_swarm: None,
-            lookups: Lookups::default(),
+            lookups: ImageLookups::default(),
             ..self.clone()
         }
     }
@@ -333,7 +334,7 @@ impl StackDeploy {
     /// # Errors
     ///
     /// If the current directory is needed and does not exist.
-    pub(crate) fn directory(&self) -> Result<PathBuf, Error> {
+    pub(crate) fn directory(&self) -> Result<PathBuf, InputError> {
         directory_of(self.files.first().map(PathBuf::as_path))
     }
 
@@ -344,7 +345,7 @@ impl StackDeploy {
 
     /// The script or list that deploys the stack, as a path from the repository's root.
     pub(crate) fn script(&self) -> Option<&str> {
-        if self.evidence != Evidence::Deployed {
+        if self.evidence != DeployEvidence::Deployed {
             return None;
         }
         self.from.as_ref().and_then(deployed_by)
@@ -352,7 +353,7 @@ impl StackDeploy {
 
     /// Whether the search took its files for a stack, although no command names them.
     pub(crate) fn is_guessed(&self) -> bool {
-        self.evidence == Evidence::Resembles && self.unknown.is_undeployed
+        self.evidence == DeployEvidence::Resembles && self.unknown.is_undeployed
     }
 
     /// The name by which reports tell the deploy from all others of its repository, such as

@@ -9,10 +9,10 @@ use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
 
-use crate::deploy::footprint::{Created, Footprint, Loaded, Purpose};
+use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, LoadedStack};
 use crate::deploy::{StackDeploy, Workspace, together};
 use crate::repository::discovery::Origin;
-use crate::repository::discovery::{Home, Member, Site, related_stacks};
+use crate::repository::discovery::{DeploySite, Home, NeighborCandidate, related_stacks};
 use crate::repository::disk::{absolute, is_handed_over, shown};
 
 /// Gives each `chosen` deploy its neighbors, and its place in the simulation that it shares with them. `others` are
@@ -24,7 +24,7 @@ pub(crate) fn link(
     chosen: &mut [StackDeploy],
     others: &[StackDeploy],
     workspace: &Workspace,
-) -> BTreeMap<usize, Loaded> {
+) -> BTreeMap<usize, LoadedStack> {
     if chosen.len() + others.len() < 2 {
         return BTreeMap::new();
     }
@@ -88,7 +88,7 @@ pub(crate) fn swarms(
 /// followed by the others.
 struct Related {
     footprints: BTreeMap<usize, Arc<Footprint>>,
-    loaded: BTreeMap<usize, Loaded>,
+    loaded: BTreeMap<usize, LoadedStack>,
     swarms: Vec<Vec<usize>>,
 }
 
@@ -120,14 +120,14 @@ fn assign_neighbors(
         chosen.iter().filter_map(|deploy| deploy.nodes.as_ref()).collect();
     let is_chosen = |index: usize| index < chosen.len();
     let purpose_of = |index: usize| match &candidates[index].nodes {
-        _ if only_lists_swarms => Purpose::None,
+        _ if only_lists_swarms => LoadPurpose::None,
         // An editor caches only footprints between edits, so it keeps no stack for the check.
-        _ if is_chosen(index) && workspace.editor.is_none() => Purpose::Check,
+        _ if is_chosen(index) && workspace.editor.is_none() => LoadPurpose::Check,
         // This stack takes up room on the nodes of a chosen one. A live swarm already shows its tasks.
         Some(inventory) if !is_live && chosen_inventories.contains(inventory) => {
-            Purpose::Simulation
+            LoadPurpose::Simulation
         }
-        _ => Purpose::None,
+        _ => LoadPurpose::None,
     };
     let load = |index: usize| load_footprint(candidates[index], purpose_of(index), workspace);
 
@@ -169,9 +169,9 @@ fn assign_neighbors(
 /// Like [`Footprint::load`], but an editor reuses the footprints that it has kept.
 fn load_footprint(
     deploy: &StackDeploy,
-    purpose: Purpose,
+    purpose: LoadPurpose,
     workspace: &Workspace,
-) -> (Arc<Footprint>, Option<Loaded>) {
+) -> (Arc<Footprint>, Option<LoadedStack>) {
     if workspace.editor.is_some() {
         return (workspace.kept_footprint(deploy, purpose), None);
     }
@@ -185,7 +185,7 @@ fn describe_candidates(
     deploys: &[&StackDeploy],
     is_live: bool,
     workspace: &Workspace,
-) -> Arc<[Member]> {
+) -> Arc<[NeighborCandidate]> {
     // A home is a stack's name, files, deploy script and inventory.
     let homes: Vec<Home> = deploys.iter().map(|deploy| home(deploy, is_live)).collect();
     // To share a network, a stack needs `networks:`, and some stack must refer to a network as `external`.
@@ -202,7 +202,7 @@ fn describe_candidates(
             // No command or setting names the stack.
             _ => None,
         };
-        candidates.push(Member {
+        candidates.push(NeighborCandidate {
             home,
             // The ways in which scripts deploy the stack.
             routes: deploy.site().routes.to_vec(),
@@ -218,14 +218,17 @@ fn describe_candidates(
 
 /// The networks, secrets and configs that deploys create and need.
 struct Objects<'a> {
-    members: &'a [Member],
+    members: &'a [NeighborCandidate],
     footprints: &'a BTreeMap<usize, Arc<Footprint>>,
     /// The deploys that create each network, secret and config.
     creators: [BTreeMap<&'a str, Vec<usize>>; 3],
 }
 
 impl<'a> Objects<'a> {
-    fn new(members: &'a [Member], footprints: &'a BTreeMap<usize, Arc<Footprint>>) -> Self {
+    fn new(
+        members: &'a [NeighborCandidate],
+        footprints: &'a BTreeMap<usize, Arc<Footprint>>,
+    ) -> Self {
         let mut creators: [BTreeMap<&'a str, Vec<usize>>; 3] = Default::default();
         for (at, footprint) in footprints {
             for (index, names) in creators.iter_mut().zip(footprint.created.lists()) {
@@ -238,20 +241,20 @@ impl<'a> Objects<'a> {
     }
 
     /// Returns each deploy with a refused service for which another may create objects, with these objects.
-    fn stacks_to_reload(&self) -> Vec<(usize, Created)> {
+    fn stacks_to_reload(&self) -> Vec<(usize, CreatedObjects)> {
         self.footprints
             .iter()
             .filter(|(_, footprint)| {
                 footprint.member.as_ref().is_some_and(|it| it.has_refused_services)
             })
             .map(|(at, _)| (*at, self.created_before(*at)))
-            .filter(|(_, created)| *created != Created::default())
+            .filter(|(_, created)| *created != CreatedObjects::default())
             .collect()
     }
 
     /// Returns the objects that a deploy needs and that another may create before it.
-    fn created_before(&self, own: usize) -> Created {
-        let Some(footprint) = self.footprints.get(&own) else { return Created::default() };
+    fn created_before(&self, own: usize) -> CreatedObjects {
+        let Some(footprint) = self.footprints.get(&own) else { return CreatedObjects::default() };
         let member = &self.members[own];
         let is_earlier = |at: &usize| {
             let other = &self.members[*at];
@@ -265,14 +268,14 @@ impl<'a> Objects<'a> {
             };
             lists[kind].iter().filter(is_created).cloned().collect()
         });
-        Created { networks, secrets, configs }
+        CreatedObjects { networks, secrets, configs }
     }
 }
 
 impl StackDeploy {
     /// Returns what shows where the stack runs. The commands of a document are only examples.
-    pub(crate) fn site(&self) -> Site<'_> {
-        Site {
+    pub(crate) fn site(&self) -> DeploySite<'_> {
+        DeploySite {
             nodes: self.nodes.as_deref(),
             routes: if self.script().is_some() { &self.routes } else { &[] },
             is_for_development: self.node_signs.is_for_development,

@@ -10,9 +10,9 @@ use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked, UnreadFilePart};
 use crate::deploy::lookups;
-use crate::deploy::{Inputs, relative};
+use crate::deploy::{DeployInputs, relative};
 use crate::models::calls;
 use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
@@ -21,7 +21,7 @@ use crate::rules::shared::engines;
 /// The networks that every node has.
 const PREDEFINED_NETWORKS: [&str; 3] = ["host", "bridge", "none"];
 
-impl Inputs {
+impl DeployInputs {
     /// Returns the checks that cannot be made for a stack that was loaded from `sources`.
     /// `knows_nodes` is whether the caller has nodes to place tasks on.
     pub(crate) fn not_checked(
@@ -37,14 +37,14 @@ impl Inputs {
         self.add_unread_files(stack, sources, &mut gaps);
         self.add_unread_routing(stack, &mut gaps);
         self.add_unknown_variables(stack, &mut gaps);
-        gaps.add(Kind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
+        gaps.add(GapKind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
 
         if stack.unknown.is_name_inferred && has_overlong_name(stack, &self.name) {
-            gaps.add(Kind::StackName, [Gap::from(&self.name)]);
+            gaps.add(GapKind::StackName, [Gap::from(&self.name)]);
         } else if stack.unknown.name {
             let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
             let is_minor = !knows_services && !depends_on_name(stack, sources);
-            gaps.add(Kind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
+            gaps.add(GapKind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
         }
         gaps
     }
@@ -54,7 +54,7 @@ impl Inputs {
         if !knows_nodes {
             let services = stack.services.iter().filter(|it| has_placement_needs(it));
             gaps.add(
-                Kind::Placement,
+                GapKind::Placement,
                 services.map(|it| Namespace(&self.name).name_of(&it.name.value)),
             );
         }
@@ -65,7 +65,7 @@ impl Inputs {
             let cause = "skipped as another tool's file";
             let remedy = Some("see `swarm-plan nodes check`");
             let path = path.display().to_string();
-            gaps.add(Kind::UnreadParts, [Gap::new(path, cause, remedy)]);
+            gaps.add(GapKind::UnreadParts, [Gap::new(path, cause, remedy)]);
         }
     }
 
@@ -77,9 +77,9 @@ impl Inputs {
             let written = images.filter_map(|image| {
                 sources.get(image.span().source).text.get(image.span().range())
             });
-            gaps.add(Kind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
+            gaps.add(GapKind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
         }
-        gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
+        gaps.add(GapKind::ImageLookups, lookups::failures(stack, sources));
     }
 
     /// Adds a gap for each file that only the deploy has, or that is changed before Docker gets it.
@@ -87,7 +87,7 @@ impl Inputs {
         // We see only a part of the stack, for example because the deploy merges in a generated file. The gap
         // names the stack by its first file.
         if stack.unknown.partial.is_some() {
-            gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
+            gaps.add(GapKind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }
 
         if stack.unknown.is_template {
@@ -100,7 +100,7 @@ impl Inputs {
             let cause = "its placeholders are unknown";
             let remedy = Some("check the rendered file with -c");
             gaps.add(
-                Kind::UnreadParts,
+                GapKind::UnreadParts,
                 templates.map(|file| Gap::new(file.name.clone(), cause, remedy)),
             );
         }
@@ -110,12 +110,12 @@ impl Inputs {
             let subject = format!("what {program} changes");
             let cause = "swarm-plan does not run it";
             let remedy = Some("check its result with -c");
-            gaps.add(Kind::UnreadParts, [Gap::new(subject, cause, remedy)]);
+            gaps.add(GapKind::UnreadParts, [Gap::new(subject, cause, remedy)]);
         }
 
         // The stack refers to these files, as with `env_file`, but they exist only where it is deployed.
         gaps.add(
-            Kind::Files,
+            GapKind::Files,
             stack.files_elsewhere.iter().map(|path| self.shown_path(path.into())),
         );
     }
@@ -124,12 +124,12 @@ impl Inputs {
     fn add_unread_routing(&self, stack: &Stack, gaps: &mut NotChecked) {
         // Traefik loads a configuration file that we do not have, so the routes in it are unknown.
         let proxies = stack.services.iter().filter_map(|service| traefik::proxy_of(service, stack));
-        let missing_files = proxies.flat_map(|proxy| &proxy.unread).map(|path| GivenUp {
+        let missing_files = proxies.flat_map(|proxy| &proxy.unread).map(|path| UnreadFilePart {
             path: self.shown_path(format!("Traefik's {path}").into()),
             line: None,
             reason: "this file was not found in the repository",
         });
-        gaps.add(Kind::UnreadParts, missing_files);
+        gaps.add(GapKind::UnreadParts, missing_files);
 
         // Routers under `labels`, unlike those under `deploy.labels`, are read from each container by Traefik's Docker
         // provider. We check such routes only in part, and `reason` lists what is left out.
@@ -138,8 +138,8 @@ impl Inputs {
         let routed = with_container_labels
             .filter(|service| traefik::table(stack).routes_containers_of(&service.name));
         gaps.add(
-            Kind::UnreadParts,
-            routed.map(|service| GivenUp {
+            GapKind::UnreadParts,
+            routed.map(|service| UnreadFilePart {
                 path: format!("Traefik's routes to the containers of {}", service.name.value),
                 line: None,
                 reason: "their node, network and port, and conflicts with other stacks",
@@ -149,7 +149,7 @@ impl Inputs {
         // A line that we do not understand in a file such as `nginx.conf` might call another service.
         let unparsed_config_lines = calls::config::given_up(stack).into_iter();
         gaps.add(
-            Kind::ConfigCalls,
+            GapKind::ConfigCalls,
             unparsed_config_lines
                 .map(|(path, line)| format!("{}:{line}", self.shown_path(path.into()))),
         );
@@ -158,14 +158,14 @@ impl Inputs {
     /// Adds the variables whose values are unknown, and the lines of env files that may set some.
     fn add_unknown_variables(&self, stack: &Stack, gaps: &mut NotChecked) {
         if !stack.variables.is_empty() {
-            gaps.add(Kind::UnreadParts, self.given_up.iter().cloned());
+            gaps.add(GapKind::UnreadParts, self.given_up.iter().cloned());
         }
 
         // Listing a variable under `given` says that its value is not meant to be checked.
         let listed = self.deploy.settings.iter().flat_map(|it| &it.settings.given);
         let names = stack.unknown_uses().map(|it| &it.name);
         gaps.add(
-            Kind::Variables,
+            GapKind::Variables,
             names.filter(|name| !listed.clone().any(|it| it.value == **name)),
         );
     }
@@ -195,7 +195,7 @@ impl Inputs {
                     PREDEFINED_NETWORKS.iter().any(|predefined| [key, name].contains(predefined));
                 is_true(&network.external) && !is_predefined && may_be_missing(key, name)
             });
-            gaps.add(Kind::ExternalNetworks, unverified.map(|network| &network.name.value));
+            gaps.add(GapKind::ExternalNetworks, unverified.map(|network| &network.name.value));
         }
 
         let is_unverified = |object: &&Named<FileObject>| {
@@ -203,8 +203,8 @@ impl Inputs {
                 && may_be_missing(&object.name.value, text(object.value.name.as_ref()))
         };
         for (kind, names_in_swarm, objects) in [
-            (Kind::ExternalSecrets, &self.existing.secrets, &stack.secrets),
-            (Kind::ExternalConfigs, &self.existing.configs, &stack.configs),
+            (GapKind::ExternalSecrets, &self.existing.secrets, &stack.secrets),
+            (GapKind::ExternalConfigs, &self.existing.configs, &stack.configs),
         ] {
             if names_in_swarm.is_none() {
                 gaps.add(

@@ -8,10 +8,10 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::deploy::{Inputs, Workspace, full_path, variables};
+use crate::deploy::{DeployInputs, Workspace, full_path, variables};
 use crate::repository::disk::is_in_index;
 
-impl Inputs {
+impl DeployInputs {
     /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
     pub(crate) fn committed_variables(&self) -> Environment {
         let mut deploy = self.deploy.clone();

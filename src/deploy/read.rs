@@ -13,30 +13,30 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::deploy::footprint::Created;
-use crate::deploy::memory::{Memory, ParsedNodes};
-use crate::deploy::{Error, Inputs, StackDeploy, variables};
+use crate::deploy::footprint::CreatedObjects;
+use crate::deploy::memory::{ParseCache, ParsedNodes};
+use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::remote::engine::may_hide_objects;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{self, Disk};
 use crate::secrecy::mask::stream;
 
 /// A source of files that threads can share.
-pub(crate) type Texts = Arc<dyn Files + Send + Sync>;
+pub(crate) type SharedFileSource = Arc<dyn Files + Send + Sync>;
 
 /// The files and variables that a deploy is read from.
 #[derive(Clone)]
 pub(crate) struct Workspace {
     /// The stack files and all files that they name.
-    pub files: Texts,
+    pub files: SharedFileSource,
     /// The inventory. A deploy that follows a revision runs on today's nodes.
-    pub inventories: Texts,
+    pub inventories: SharedFileSource,
     /// The variables of the shell.
     pub variables: Environment,
     /// In an editor, the directory of documents that have never been saved. An editor also skips
     /// unreadable files instead of failing, and does not see the variables of the deploy.
     pub editor: Option<PathBuf>,
-    pub memory: Arc<Memory>,
+    pub memory: Arc<ParseCache>,
 }
 
 impl Workspace {
@@ -46,7 +46,7 @@ impl Workspace {
     }
 
     /// Like [`Workspace::disk`], but reads all files from a cache of the disk.
-    pub(crate) fn of(files: Texts) -> Self {
+    pub(crate) fn of(files: SharedFileSource) -> Self {
         let inventories = Arc::clone(&files);
         Self {
             files,
@@ -58,12 +58,16 @@ impl Workspace {
     }
 
     /// Returns a workspace that reads the stack's files from another source, such as a revision.
-    pub(crate) fn with_files(&self, files: Texts) -> Self {
+    pub(crate) fn with_files(&self, files: SharedFileSource) -> Self {
         Self { files, ..self.clone() }
     }
 
     /// Reads a text file. In an editor, an unreadable file gives `None` instead of an error.
-    pub(super) fn text(&self, path: &Path, files: &dyn Files) -> Result<Option<String>, Error> {
+    pub(super) fn text(
+        &self,
+        path: &Path,
+        files: &dyn Files,
+    ) -> Result<Option<String>, InputError> {
         if self.editor.is_none() {
             return read_from(path, files).map(Some);
         }
@@ -74,7 +78,7 @@ impl Workspace {
         Ok(text)
     }
 
-    fn directory(&self, deploy: &StackDeploy) -> Result<PathBuf, Error> {
+    fn directory(&self, deploy: &StackDeploy) -> Result<PathBuf, InputError> {
         let Some(unsaved) = &self.editor else { return deploy.directory() };
         let first = deploy.files.first().or(deploy.nodes.as_ref());
         let parent = first.and_then(|it| it.parent()).filter(|it| it.is_absolute());
@@ -88,7 +92,7 @@ impl StackDeploy {
     /// # Errors
     ///
     /// If a stack file, an env file or the inventory cannot be read.
-    pub(crate) fn read(self) -> Result<Inputs, Error> {
+    pub(crate) fn read(self) -> Result<DeployInputs, InputError> {
         self.read_from(&Workspace::disk())
     }
 
@@ -101,11 +105,11 @@ impl StackDeploy {
         self,
         cluster: &Cluster,
         workspace: &Workspace,
-    ) -> Result<Inputs, Error> {
+    ) -> Result<DeployInputs, InputError> {
         let release = self.levels.docker(Some(cluster));
         let levels = self.levels.with_docker(release);
         let inputs = Self { nodes: None, live: None, levels, ..self }.read_from(workspace)?;
-        Ok(Inputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
+        Ok(DeployInputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
     }
 
     /// Whether the name of the stack comes from a path, because no command, setting or option gives one.
@@ -128,7 +132,7 @@ impl StackDeploy {
 
     /// Adds the objects that the deploy script creates first.
     fn add_scripted_objects(&self, existing: &mut Existing) {
-        let mut created = Created::default();
+        let mut created = CreatedObjects::default();
         for (object, name) in &self.method.created_objects {
             // `docker secret create "$name"` might create any secret, so we no longer know which ones exist.
             let is_unknown = name.chars().all(|it| it == '*');
@@ -150,7 +154,7 @@ impl StackDeploy {
     /// # Errors
     ///
     /// If a stack file, an env file or the inventory cannot be read. An editor skips such files instead.
-    pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<Inputs, Error> {
+    pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<DeployInputs, InputError> {
         let working_dir = workspace.directory(&self)?;
         let name = self.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
         let (environment, unread_env_lines) = variables::of_deploy(&self, &name, workspace)?;
@@ -173,7 +177,7 @@ impl StackDeploy {
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
 
-        let inputs = Inputs {
+        let inputs = DeployInputs {
             sources,
             files,
             name,
@@ -196,7 +200,7 @@ impl StackDeploy {
         &self,
         workspace: &Workspace,
         sources: &mut Sources,
-    ) -> Result<Vec<SourceId>, Error> {
+    ) -> Result<Vec<SourceId>, InputError> {
         let mut files = Vec::new();
         for path in &self.files {
             let text = match &self.exported {
@@ -216,7 +220,7 @@ impl StackDeploy {
         &mut self,
         workspace: &Workspace,
         sources: &mut Sources,
-    ) -> Result<Option<Arc<ParsedNodes>>, Error> {
+    ) -> Result<Option<Arc<ParsedNodes>>, InputError> {
         if let Some(swarm) = self.live.clone() {
             self.read_shared_paths(workspace);
             return Ok(Some(swarm.nodes(sources)));
@@ -273,10 +277,10 @@ pub(crate) fn is_stdin(path: &Path) -> bool {
 /// # Errors
 ///
 /// If the current directory is needed and does not exist.
-pub(crate) fn directory_of(file: Option<&Path>) -> Result<PathBuf, Error> {
+pub(crate) fn directory_of(file: Option<&Path>) -> Result<PathBuf, InputError> {
     let parent = file.filter(|it| !is_stdin(it)).and_then(Path::parent);
     let parent = parent.filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    disk::absolute(parent).map_err(|source| Error::Read { path: PathBuf::from("."), source })
+    disk::absolute(parent).map_err(|source| InputError::Read { path: PathBuf::from("."), source })
 }
 
 /// Reads a file that the user names, which may be standard input or a shell's `<(…)`.
@@ -284,11 +288,11 @@ pub(crate) fn directory_of(file: Option<&Path>) -> Result<PathBuf, Error> {
 /// # Errors
 ///
 /// If the file cannot be read or is not text.
-pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
+pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
     read_from(path, &Disk)
 }
 
-fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
+fn read_from(path: &Path, files: &dyn Files) -> Result<String, InputError> {
     let bytes = if is_stdin(path) || disk::is_handed_over(path) {
         read_stream(path)
     } else {
@@ -299,11 +303,11 @@ fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
     let bytes = bytes.map_err(|source| match source.kind() {
         io::ErrorKind::Unsupported => {
             let text = format!("{source} (use `-` to read standard input)");
-            Error::Read { path: path.to_owned(), source: io::Error::new(source.kind(), text) }
+            InputError::Read { path: path.to_owned(), source: io::Error::new(source.kind(), text) }
         }
-        _ => Error::Read { path: path.to_owned(), source },
+        _ => InputError::Read { path: path.to_owned(), source },
     })?;
-    decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })
+    decode(bytes).map_err(|source| InputError::Decode { path: path.to_owned(), source })
 }
 
 /// Reads standard input or a pipe. Its content is kept, because both sides of a comparison can need it.

@@ -3,22 +3,22 @@
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Stack, Verdict};
 
-use crate::analysis::Prepared;
+use crate::analysis::PreparedDeploy;
 
 /// Stack files that Docker refuses before it changes anything.
 #[derive(Debug)]
-pub(crate) struct Refused {
+pub(crate) struct RejectedFiles {
     pub sources: Sources,
     pub stack: Stack,
     pub verdict: Verdict,
 }
 
-impl Refused {
+impl RejectedFiles {
     /// Returns a prepared deploy, unless Docker refuses its files.
     pub(crate) fn unless<'a>(
-        prepared: Prepared<'a>,
+        prepared: PreparedDeploy<'a>,
         sources: &Sources,
-    ) -> Result<Prepared<'a>, Box<Self>> {
+    ) -> Result<PreparedDeploy<'a>, Box<Self>> {
         match prepared.refusal().cloned() {
             None => Ok(prepared),
             Some(verdict) => {

@@ -10,7 +10,7 @@ use swarm_plan_core::source::{Named, SourceId, Sources};
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::deploy::memory::{Memory, ParsedNodes};
+use crate::deploy::memory::{ParseCache, ParsedNodes};
 use crate::deployers::command::SwarmSelection;
 
 /// The state of a running swarm.
@@ -28,7 +28,7 @@ pub(crate) struct LiveSwarm {
     votes: BTreeMap<String, bool>,
     /// The state that a deploy is compared with, unless the text has it.
     running: Option<Box<Running>>,
-    parsed: Memory,
+    parsed: ParseCache,
 }
 
 impl LiveSwarm {
@@ -46,7 +46,7 @@ impl LiveSwarm {
             votes: managers.map(|it| (it.id.value.clone(), it.has_vote())).collect(),
             services: cluster.services.unwrap_or_default(),
             running: cluster.running,
-            parsed: Memory::default(),
+            parsed: ParseCache::default(),
         }
     }
 
@@ -61,7 +61,7 @@ impl LiveSwarm {
             services: Vec::new(),
             votes: BTreeMap::new(),
             running: None,
-            parsed: Memory::default(),
+            parsed: ParseCache::default(),
         }
     }
 

@@ -1,6 +1,6 @@
 //! Puts the deploys of one swarm together, so that their tasks compete for the same nodes in one simulation.
 //!
-//! A [`Member`] is what a stack contributes to that simulation: mainly its service specs. The nodes come from an
+//! A [`SwarmMember`] is what a stack contributes to that simulation: mainly its service specs. The nodes come from an
 //! inventory file, from a saved snapshot, or from the running swarm (`--live`).
 
 use std::sync::{Arc, Mutex};
@@ -10,12 +10,12 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::assumed_nodes::AssumedNodes;
 
-use crate::analysis::Depth;
+use crate::analysis::PreparationDepth;
 use crate::analysis::inventory::{Inventory, assume, keep_on_managers};
-use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
-use crate::analysis::{Context, Prepared, prepare};
+use crate::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
+use crate::analysis::{DeployContext, PreparedDeploy, prepare};
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::repository::disk::is_handed_over;
 
 impl StackDeploy {
@@ -30,9 +30,13 @@ impl StackDeploy {
     }
 
     /// Returns the entry of the stack in a swarm. `strongest` is the strongest evidence of the repository.
-    pub(crate) fn entry(&self, member: impl Into<Arc<Member>>, strongest: Evidence) -> Entry {
+    pub(crate) fn entry(
+        &self,
+        member: impl Into<Arc<SwarmMember>>,
+        strongest: DeployEvidence,
+    ) -> SwarmEntry {
         let run = self.script().and(self.routes.first()).map(|it| it.run.clone());
-        Entry { member: member.into(), is_weak: self.evidence < strongest, run }
+        SwarmEntry { member: member.into(), is_weak: self.evidence < strongest, run }
     }
 
     /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
@@ -41,7 +45,7 @@ impl StackDeploy {
         cluster: &Cluster,
         are_assumed: bool,
         workspace: &Workspace,
-    ) -> Option<Member> {
+    ) -> Option<SwarmMember> {
         if !self.is_repeatable() {
             return None;
         }
@@ -55,15 +59,23 @@ impl StackDeploy {
         let stack = Mutex::new(Some(stack));
         let prepared = prepare(
             &mut sources,
-            Context { loaded: Some(&stack), depth: Depth::Specs, ..inputs.context_on(cluster) },
+            DeployContext {
+                loaded: Some(&stack),
+                depth: PreparationDepth::Specs,
+                ..inputs.context_on(cluster)
+            },
         );
         Some(member_of(&prepared, &sources, are_assumed))
     }
 }
 
 /// Returns what a prepared deploy brings to a swarm, given whether its nodes `are_assumed`.
-pub(super) fn member_of(prepared: &Prepared, sources: &Sources, are_assumed: bool) -> Member {
-    let mut member = Member::of(prepared, sources);
+pub(super) fn member_of(
+    prepared: &PreparedDeploy,
+    sources: &Sources,
+    are_assumed: bool,
+) -> SwarmMember {
+    let mut member = SwarmMember::of(prepared, sources);
     if are_assumed {
         keep_on_managers(&prepared.stack, &mut member.specs);
     }
@@ -78,8 +90,8 @@ pub(super) fn member_of(prepared: &Prepared, sources: &Sources, are_assumed: boo
 /// is marked as a guess.
 pub(super) fn join_swarm(
     deploys: &[(&StackDeploy, bool)],
-    loaded_member: &(dyn Fn(usize) -> Option<Arc<Member>> + Sync),
-    strongest_evidence: Evidence,
+    loaded_member: &(dyn Fn(usize) -> Option<Arc<SwarmMember>> + Sync),
+    strongest_evidence: DeployEvidence,
     workspace: &Workspace,
 ) -> Vec<Option<StackInSwarm>> {
     let no_places = || vec![None; deploys.len()];
@@ -132,7 +144,7 @@ pub(super) fn join_swarm(
         deploy.entry(member, strongest_evidence)
     });
 
-    let swarm = Swarm::new(entries, cluster);
+    let swarm = SwarmModel::new(entries, cluster);
     let mut places: Vec<Option<StackInSwarm>> = no_places();
     for (position, index) in joining_indexes.into_iter().enumerate() {
         places[index] = Some(StackInSwarm::new(&swarm, position));

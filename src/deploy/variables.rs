@@ -1,7 +1,7 @@
 //! Collects the variables that Docker interpolates into a stack: those of the shell, and those of env files.
 //!
 //! The user *names* an env file with `--env-file` or in the settings. A deploy script *sources* or *loads* one, as in
-//! `. ./prod.env`. Lines that we cannot interpret are collected as [`GivenUp`], and reported under "Not checked".
+//! `. ./prod.env`. Lines that we cannot interpret are collected as [`UnreadFilePart`], and reported under "Not checked".
 
 use std::collections::BTreeMap;
 use std::env;
@@ -16,12 +16,12 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::unknown::Unknown;
 use swarm_plan_core::yaml;
 
-use crate::analysis::not_checked::GivenUp;
-use crate::analysis::settings::Rendering;
+use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
-use crate::deploy::Inputs;
-use crate::deploy::{Error, StackDeploy, Workspace, relative};
-use crate::deployers::loaded::{LoadedFile, Syntax};
+use crate::deploy::DeployInputs;
+use crate::deploy::{InputError, StackDeploy, Workspace, relative};
+use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::deployers::{env_file, jinja, shell_file};
 use crate::repository::discovery::{Origin, is_template, template_marks};
@@ -39,7 +39,7 @@ pub(super) fn of_deploy(
     deploy: &StackDeploy,
     stack_name: &str,
     workspace: &Workspace,
-) -> Result<(Environment, Vec<GivenUp>), Error> {
+) -> Result<(Environment, Vec<UnreadFilePart>), InputError> {
     let mut unread_lines = Vec::new();
     let mut environment = merge_variables(&deploy.sourced, deploy, workspace, &mut unread_lines)?;
 
@@ -94,10 +94,10 @@ fn without_truncated_secrets(
 /// Adds the placeholders and the program that the settings name for the stack `files`.
 pub(super) fn with_rendering(
     environment: Environment,
-    rendering: &Rendering,
+    rendering: &RenderingSettings,
     files: &Sources,
 ) -> Environment {
-    if *rendering == Rendering::default() {
+    if *rendering == RenderingSettings::default() {
         return environment;
     }
 
@@ -196,7 +196,7 @@ pub(crate) struct ChangedVariable {
     pub line: usize,
 }
 
-impl Inputs {
+impl DeployInputs {
     /// Adds the env files that have a misread line to the sources, so that fixes can edit them.
     pub(crate) fn add_misread_files(&mut self) -> Vec<SourceId> {
         let files = misread_files(&self.deploy, &self.environment, self.tree());
@@ -249,7 +249,7 @@ impl Inputs {
     }
 }
 
-impl VariableOrigins for Inputs {
+impl VariableOrigins for DeployInputs {
     fn env_files(&self) -> Vec<&PathBuf> {
         self.deploy.all_env_files().collect()
     }
@@ -293,8 +293,8 @@ fn merge_variables(
     sourced: &[PathBuf],
     deploy: &StackDeploy,
     workspace: &Workspace,
-    unread_lines: &mut Vec<GivenUp>,
-) -> Result<Environment, Error> {
+    unread_lines: &mut Vec<UnreadFilePart>,
+) -> Result<Environment, InputError> {
     let git_ignored = ignored_env_files(deploy, &*workspace.files);
     // Without env files there is nothing to merge. The caller adds the script's own values as defaults.
     if sourced.is_empty() && deploy.env_files.is_empty() && git_ignored.is_empty() {
@@ -351,9 +351,13 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     /// Adds the variables of a file that the deploy sources, unless following its script has given them.
-    fn read_sourced(&mut self, path: &Path, given_up: &mut Vec<GivenUp>) -> Result<(), Error> {
+    fn read_sourced(
+        &mut self,
+        path: &Path,
+        given_up: &mut Vec<UnreadFilePart>,
+    ) -> Result<(), InputError> {
         let mut loadings = loadings(self.deploy, path).peekable();
-        if loadings.peek().is_none() || loadings.any(|it| it.syntax == Syntax::Compose) {
+        if loadings.peek().is_none() || loadings.any(|it| it.syntax == EnvFileSyntax::Compose) {
             self.read(path, Some(given_up))?;
         } else if self.workspace.editor.is_none() {
             // The values of the script count only if the file is text.
@@ -363,7 +367,11 @@ impl Reader<'_> {
     }
 
     /// Adds the variables of a file that the user names.
-    fn read_named(&mut self, path: &Path, given_up: &mut Vec<GivenUp>) -> Result<(), Error> {
+    fn read_named(
+        &mut self,
+        path: &Path,
+        given_up: &mut Vec<UnreadFilePart>,
+    ) -> Result<(), InputError> {
         let deploy = self.deploy;
         let is_loaded =
             deploy.sourced.iter().any(|it| it == path) && loadings(deploy, path).next().is_some();
@@ -383,7 +391,11 @@ impl Reader<'_> {
     ///
     /// With `unread_lines`, lines that cannot be parsed are skipped, and the first that matters is recorded there.
     /// Without it, such a line is an error.
-    fn read(&mut self, path: &Path, unread_lines: Option<&mut Vec<GivenUp>>) -> Result<(), Error> {
+    fn read(
+        &mut self,
+        path: &Path,
+        unread_lines: Option<&mut Vec<UnreadFilePart>>,
+    ) -> Result<(), InputError> {
         let Self { deploy, workspace, .. } = *self;
         let text = match text(path, &*workspace.files) {
             // An editor keeps checking the stack file, even if an env file is missing.
@@ -410,11 +422,15 @@ impl Reader<'_> {
                 "only lines with `NAME=value` are read"
             };
             if let Some(unread) = first_relevant {
-                unread_lines.push(GivenUp { path: shown(path), line: Some(unread.line), reason });
+                unread_lines.push(UnreadFilePart {
+                    path: shown(path),
+                    line: Some(unread.line),
+                    reason,
+                });
             }
         } else if let Some(unread) = unparsed_lines.first() {
             let message = format!("{}:{}: {}", shown(path), unread.line, unread.reason);
-            return Err(Error::Invalid(message));
+            return Err(InputError::Invalid(message));
         }
 
         // The callback resolves references, such as `$HOST` in `URL=https://$HOST`.
@@ -444,14 +460,14 @@ impl Reader<'_> {
 
     /// Adds the variables of the env files that the deploy script loads, with the damage that a byte order mark (BOM)
     /// or Windows line endings do in a shell. Lines that the user should know about go to `unread_lines`.
-    fn add_script_env_files(&mut self, unread_lines: &mut Vec<GivenUp>) {
+    fn add_script_env_files(&mut self, unread_lines: &mut Vec<UnreadFilePart>) {
         self.evaluate_script_assignments();
 
         let deploy = self.deploy;
         for file in &deploy.method.loaded.files {
             let path = deploy.root.join(&file.path);
             let mut note_line = |line, reason| {
-                unread_lines.push(GivenUp {
+                unread_lines.push(UnreadFilePart {
                     path: shown(&relative(path.clone())),
                     line: Some(line),
                     reason,
@@ -589,26 +605,27 @@ fn may_set_variables(line: &str) -> bool {
         || matches!(command, "." | "source" | "eval" | "if" | "case" | "for" | "read" | "unset")
 }
 
-fn text(path: &Path, files: &dyn Files) -> Result<String, Error> {
-    decode(bytes(path, files)?).map_err(|source| Error::Decode { path: path.to_owned(), source })
+fn text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
+    decode(bytes(path, files)?)
+        .map_err(|source| InputError::Decode { path: path.to_owned(), source })
 }
 
 /// Like [`text`], for a file that a shell reads, which needs no UTF-8.
-fn script_text(path: &Path, files: &dyn Files) -> Result<String, Error> {
+fn script_text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
     match text(path, files) {
-        Err(Error::Decode { source: Undecodable::Utf8 { .. }, .. }) => {
+        Err(InputError::Decode { source: Undecodable::Utf8 { .. }, .. }) => {
             Ok(String::from_utf8_lossy(&bytes(path, files)?).into_owned())
         }
         other => other,
     }
 }
 
-fn bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, Error> {
+fn bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, InputError> {
     let bytes = disk::absolute(path).and_then(|absolute| match files.read(&absolute) {
         // Env files with secrets are not committed, so a revision uses today's values.
         Err(error) if error.kind() == ErrorKind::NotFound => Disk.read(&absolute),
         other => other,
     });
     let bytes = bytes.and_then(swarm_plan_core::value::env_file::within_limit);
-    bytes.map_err(|source| Error::Read { path: path.to_owned(), source })
+    bytes.map_err(|source| InputError::Read { path: path.to_owned(), source })
 }

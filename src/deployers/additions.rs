@@ -6,10 +6,10 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::{ContainerSpec, Map, ServiceSpec, Specs};
 
-use crate::deployers::Method;
+use crate::deployers::DeployMethod;
 use crate::deployers::names::HASH_DIGITS;
 
-impl Method {
+impl DeployMethod {
     /// Copies into `specs` the labels, networks and variables that the tool added to the running services,
     /// because the next deploy adds them again.
     pub(crate) fn keep_additions(

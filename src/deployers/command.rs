@@ -10,7 +10,7 @@ use std::sync::{Arc, OnceLock};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::value::shell;
 
-use crate::deployers::{Flags, ResolveImage};
+use crate::deployers::{DeployFlags, ResolveImage};
 
 /// The options with which the user, or a deploy script, has selected a swarm.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -83,13 +83,13 @@ impl Invocation {
 /// All other text is quoted.
 #[derive(Clone, Debug)]
 #[must_use]
-pub(crate) struct Command {
+pub(crate) struct SuggestedCommand {
     text: String,
     /// Whether it has `--`, after which no word is an option.
     has_end_of_options: bool,
 }
 
-impl Command {
+impl SuggestedCommand {
     /// Starts a command that does not depend on the swarm, or that has to run on a certain node.
     pub(crate) fn local(words: &'static str) -> Self {
         Self { text: words.to_owned(), has_end_of_options: false }
@@ -101,7 +101,7 @@ impl Command {
     }
 
     /// Starts `docker stack deploy` with these flags. Its files come next.
-    pub(crate) fn deploy(swarm: &SwarmSelection, flags: Flags) -> Self {
+    pub(crate) fn deploy(swarm: &SwarmSelection, flags: DeployFlags) -> Self {
         Self::docker(swarm, "stack deploy")
             .text(if flags.prune == Some(true) { "--prune" } else { "" })
             .text(if flags.with_registry_auth == Some(true) { "--with-registry-auth" } else { "" })
@@ -266,25 +266,25 @@ fn as_value(path: &Path) -> String {
     if text.starts_with('-') && text != "-" { format!("./{text}") } else { text.into_owned() }
 }
 
-impl fmt::Display for Command {
+impl fmt::Display for SuggestedCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.text)
     }
 }
 
-impl From<Command> for String {
-    fn from(command: Command) -> Self {
+impl From<SuggestedCommand> for String {
+    fn from(command: SuggestedCommand) -> Self {
         command.text
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Command, SwarmSelection};
+    use super::{SuggestedCommand, SwarmSelection};
 
     #[test]
     fn names_stay_names() {
-        let command = Command::docker(SwarmSelection::DEFAULT, "secret rm")
+        let command = SuggestedCommand::docker(SwarmSelection::DEFAULT, "secret rm")
             .arguments(["a b", "-f"])
             .argument("-g");
         assert_eq!(command.to_string(), "docker secret rm -- 'a b' -f -g");
@@ -299,15 +299,16 @@ mod tests {
             ..SwarmSelection::default()
         };
         assert_eq!(
-            Command::client(&swarm).text("node ls").to_string(),
+            SuggestedCommand::client(&swarm).text("node ls").to_string(),
             "docker --config 'my config' -H tcp://m:2376 --tlsverify node ls"
         );
     }
 
     #[test]
     fn nothing_is_removed_by_a_guessed_name() {
-        let removal =
-            |guess| Command::remove_service(SwarmSelection::DEFAULT, "shop_web", guess).to_string();
+        let removal = |guess| {
+            SuggestedCommand::remove_service(SwarmSelection::DEFAULT, "shop_web", guess).to_string()
+        };
         assert_eq!(removal(None), "docker service rm shop_web");
         assert_eq!(removal(Some("shop")), "docker service rm STACK_web");
     }

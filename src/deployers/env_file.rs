@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use crate::deployers::compose::template::{self, Part, Variable};
+use crate::deployers::compose::template::{self, InterpolationPart, VariableReference};
 
 /// The maximum size in bytes of a value after interpolation. Linux passes no longer one to a program.
 pub(crate) const MAX_VALUE: usize = 1 << 17;
@@ -14,13 +14,13 @@ const MAX_INSERTED: usize = 16 * MAX_VALUE;
 /// The lines of a file that set a variable, and those that do something else.
 #[derive(Debug, Default)]
 pub(crate) struct EnvFile {
-    pub(crate) assignments: Vec<Assignment>,
-    pub(crate) given_up: Vec<GivenUp>,
+    pub(crate) assignments: Vec<EnvAssignment>,
+    pub(crate) given_up: Vec<SkippedEnvLine>,
 }
 
 /// One variable of an env file.
 #[derive(Debug)]
-pub(crate) struct Assignment {
+pub(crate) struct EnvAssignment {
     pub(crate) name: String,
     /// The byte range of the name.
     pub(crate) range: Range<usize>,
@@ -35,7 +35,7 @@ pub(crate) struct Assignment {
 
 /// A line that is no assignment.
 #[derive(Debug)]
-pub(crate) struct GivenUp {
+pub(crate) struct SkippedEnvLine {
     /// The byte range of the line, without its indentation.
     pub(crate) range: Range<usize>,
     /// The one-based number of the line.
@@ -79,7 +79,11 @@ pub(crate) fn parse(text: &str) -> EnvFile {
             Err(reason) => {
                 // In `A="b"/c`, the quoted part is not the value.
                 file.assignments.pop_if(|it| it.line == line);
-                file.given_up.push(GivenUp { range: start..start + first.len(), line, reason });
+                file.given_up.push(SkippedEnvLine {
+                    range: start..start + first.len(),
+                    line,
+                    reason,
+                });
                 after
             }
         };
@@ -92,7 +96,7 @@ impl EnvFile {
     pub(crate) fn values(
         &self,
         lookup: impl Fn(&str, Option<&String>) -> Option<String>,
-    ) -> Vec<(&Assignment, String)> {
+    ) -> Vec<(&EnvAssignment, String)> {
         self.values_with_unset(lookup, |_| false)
     }
 
@@ -100,8 +104,8 @@ impl EnvFile {
     pub(super) fn values_with_unset(
         &self,
         lookup: impl Fn(&str, Option<&String>) -> Option<String>,
-        is_unset: impl Fn(&Variable) -> bool,
-    ) -> Vec<(&Assignment, String)> {
+        is_unset: impl Fn(&VariableReference) -> bool,
+    ) -> Vec<(&EnvAssignment, String)> {
         let mut earlier = BTreeMap::new();
         let mut found = Vec::new();
         let mut budget = MAX_INSERTED;
@@ -120,19 +124,19 @@ impl EnvFile {
 
 /// Replaces the variables that are known, as long as their bytes fit into `budget`.
 fn expand(
-    parts: &[Part],
+    parts: &[InterpolationPart],
     known: &dyn Fn(&str) -> Option<String>,
-    is_unset: &dyn Fn(&Variable) -> bool,
+    is_unset: &dyn Fn(&VariableReference) -> bool,
     budget: &mut usize,
 ) -> String {
     let mut result = String::new();
     for part in parts {
         let variable = match part {
-            Part::Text(text) => {
+            InterpolationPart::Text(text) => {
                 result.push_str(text);
                 continue;
             }
-            Part::Variable(it) => it,
+            InterpolationPart::Variable(it) => it,
         };
 
         let has_budget = *budget > 0;
@@ -171,7 +175,7 @@ impl Parser {
         text: &'t str,
         start: usize,
         line: usize,
-    ) -> Result<(Assignment, &'t str), &'static str> {
+    ) -> Result<(EnvAssignment, &'t str), &'static str> {
         let exported = text.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
         let rest = exported.map_or(text, |it| it.trim_start_matches([' ', '\t']));
         let end = rest.find(['=', self.newline, ':']);
@@ -185,7 +189,7 @@ impl Parser {
         }
 
         let start = start + text.len() - rest.len();
-        let mut assignment = Assignment {
+        let mut assignment = EnvAssignment {
             name: name.to_owned(),
             range: start..start + name.len(),
             line,

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::deployers::shell_file::Formula;
+use crate::deployers::shell_file::UnexpandedValue;
 
 /// The way in which an env file is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Syntax {
+pub(crate) enum EnvFileSyntax {
     /// A shell runs it.
     Shell,
     /// It is split at spaces, as by `export $(xargs < FILE)`.
@@ -15,7 +15,7 @@ pub(crate) enum Syntax {
     Lines,
     /// A tool such as Task or `dotenv` reads it.
     Dotenv,
-    /// Compose reads it when it prints the stack. Its values are not in [`Loaded::values`].
+    /// Compose reads it when it prints the stack. Its values are not in [`LoadedEnvFiles::values`].
     Compose,
 }
 
@@ -24,7 +24,7 @@ pub(crate) enum Syntax {
 pub(crate) struct LoadedFile {
     /// Relative to the root of the repository.
     pub(crate) path: String,
-    pub(crate) syntax: Syntax,
+    pub(crate) syntax: EnvFileSyntax,
     /// Whether a CR at the end of a line would become a part of its value.
     pub(crate) keeps_cr: bool,
     /// The first line, counted from 1, that may set variables in a way that is not followed.
@@ -33,13 +33,13 @@ pub(crate) struct LoadedFile {
 
 /// What following a deploy has shown about its env files.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Loaded {
+pub(crate) struct LoadedEnvFiles {
     pub(crate) files: Vec<LoadedFile>,
     /// The variables that reach Docker, each with the path of its file and its value.
-    pub(crate) values: BTreeMap<String, (String, Formula)>,
+    pub(crate) values: BTreeMap<String, (String, UnexpandedValue)>,
 }
 
-impl Loaded {
+impl LoadedEnvFiles {
     /// Combines two commands for one stack. The one that takes values from more files shows more of the deploy.
     /// Among equals, a value is known only if they agree.
     pub(super) fn merge(&mut self, other: &Self) {
@@ -69,11 +69,13 @@ impl Loaded {
 impl LoadedFile {
     /// Whether a POSIX shell runs its bytes as they are.
     pub(crate) fn is_sourced(&self) -> bool {
-        self.syntax == Syntax::Shell && self.keeps_cr && self.path.rsplit('.').next() != Some("ps1")
+        self.syntax == EnvFileSyntax::Shell
+            && self.keeps_cr
+            && self.path.rsplit('.').next() != Some("ps1")
     }
 
     /// Describes a file that is read completely, and without its CRs.
-    pub(crate) fn new(path: &str, syntax: Syntax) -> Self {
+    pub(crate) fn new(path: &str, syntax: EnvFileSyntax) -> Self {
         Self { path: path.to_owned(), syntax, keeps_cr: false, unread_line: None }
     }
 }

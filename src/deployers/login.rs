@@ -19,7 +19,7 @@ const AZURE_USER: &str = "00000000-0000-0000-0000-000000000000";
 
 /// A `docker login` that precedes a deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Login {
+pub(crate) struct DockerLogin {
     /// The registry as written, `docker.io` if the command names none, or `None` if it is not known.
     pub(crate) registry: Option<String>,
     /// The user name, if it is known.
@@ -30,7 +30,7 @@ pub(crate) struct Login {
     pub(crate) machine: Option<String>,
 }
 
-impl Login {
+impl DockerLogin {
     /// Creates a login. Only the names of the variables in `password` matter, and it is not kept.
     pub(crate) fn new(registry: Option<String>, user: Option<String>, password: &str) -> Self {
         let expiry = match user.as_deref() {

@@ -1,6 +1,6 @@
 //! The tools that deploy stacks, and how each differs from a plain `docker stack deploy`.
 //!
-//! [`table`] has one row for each tool. `repository/discovery/script/` recognizes the tools and records a [`Method`]
+//! [`table`] has one row for each tool. `repository/discovery/script/` recognizes the tools and records a [`DeployMethod`]
 //! for each stack. No tool is ever run.
 
 mod additions;
@@ -27,25 +27,25 @@ use std::sync::Arc;
 pub(crate) use ansible::{InlineMapping, InlineMappings};
 pub(crate) use compose::convert;
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
-pub(crate) use login::Login;
+pub(crate) use login::DockerLogin;
 pub(crate) use source_code::SourceCode;
 pub(crate) use table::Tool;
 
 use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::{Environment, Given};
-use swarm_plan_core::stack::loader::{ComposeUse, Loader, LostVariable};
+use swarm_plan_core::stack::loader::{ComposeUse, LostVariable, StackLoader};
 use swarm_plan_core::stack::{self, Input, Object, Stack};
 use swarm_plan_core::yaml::Document;
 
 use crate::deployers::command::SwarmSelection;
-use crate::deployers::loaded::Loaded;
+use crate::deployers::loaded::LoadedEnvFiles;
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::deployers::tool_files::GeneratedEnvFile;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Flags {
+pub(crate) struct DeployFlags {
     /// Whether services that left the stack are removed.
     pub(crate) prune: Option<bool>,
     /// When the registry is asked for the digest of an image.
@@ -54,7 +54,7 @@ pub(crate) struct Flags {
     pub(crate) with_registry_auth: Option<bool>,
 }
 
-impl Flags {
+impl DeployFlags {
     /// The defaults of `docker stack deploy`.
     pub(crate) const DOCKER: Self = Self {
         prune: Some(false),
@@ -114,7 +114,7 @@ impl ResolveImage {
 
 /// A removal of the whole stack that precedes its deploy in the same run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Removal {
+pub(crate) struct StackRemoval {
     /// The file that has the command or the setting, relative to the root of the repository.
     pub(crate) path: String,
     /// The one-based line in that file.
@@ -125,11 +125,11 @@ pub(crate) struct Removal {
 
 /// How one stack is deployed. Paths are relative to the root of the repository.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Method {
+pub(crate) struct DeployMethod {
     /// `None` if nothing identifies the tool.
     pub(crate) tool: Option<Tool>,
     /// The flags that the deploy command or the configuration of the tool sets.
-    pub(crate) flags: Flags,
+    pub(crate) flags: DeployFlags,
     /// The variables that the deploy exports with a value from the repository. They take precedence over
     /// its env files.
     pub(crate) variables: BTreeMap<String, String>,
@@ -137,9 +137,9 @@ pub(crate) struct Method {
     /// or in CI.
     pub(crate) swarm: Option<Arc<SwarmSelection>>,
     /// The logins that precede the deploy in the same file.
-    pub(crate) logins: Vec<Login>,
+    pub(crate) logins: Vec<DockerLogin>,
     /// The Compose command that prints the stack.
-    pub(crate) pipeline: Option<compose::Pipeline>,
+    pub(crate) pipeline: Option<compose::ComposePipeline>,
     /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
     pub(crate) interpolates_twice: bool,
     /// Whether the deploy has `--detach=false`.
@@ -153,13 +153,13 @@ pub(crate) struct Method {
     /// Whether the tool is configured not to put hashes in the names of configs and secrets.
     pub(crate) keeps_names: bool,
     /// The removal of the stack that precedes every deploy.
-    pub(crate) removal: Option<Removal>,
+    pub(crate) removal: Option<StackRemoval>,
     /// The directory in which relative paths start, if it is not that of the first stack file.
     pub(crate) working_dir: Option<String>,
     /// The variables that every deploy sets without passing them to Docker.
     pub(crate) lost_variables: Vec<LostVariable>,
     /// The env files that scripts and tools load, and their values.
-    pub(crate) loaded: Arc<Loaded>,
+    pub(crate) loaded: Arc<LoadedEnvFiles>,
     /// The overlay networks, secrets and configs that the script creates before it deploys. The name of a secret or
     /// a config has `*` for each unknown part.
     pub(crate) created_objects: BTreeSet<(Object, String)>,
@@ -175,7 +175,7 @@ pub(crate) struct Method {
     pub(crate) source_code: Option<Arc<SourceCode>>,
 }
 
-impl Method {
+impl DeployMethod {
     /// Returns the method of a tool in its default configuration.
     pub(crate) fn with_tool(tool: Tool) -> Self {
         Self { tool: Some(tool), ..Self::default() }
@@ -187,7 +187,7 @@ impl Method {
     }
 
     /// Returns the flags of the deploy, including the defaults of the tool.
-    pub(crate) fn flags(&self) -> Flags {
+    pub(crate) fn flags(&self) -> DeployFlags {
         self.flags.or(self.tool().behavior().flags)
     }
 
@@ -227,7 +227,7 @@ impl Method {
             self.logins = std::mem::take(&mut other.logins);
         }
 
-        self.flags = Flags {
+        self.flags = DeployFlags {
             prune: either(own.prune, others.prune),
             with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
             resolve_image: own.resolve_image.or(others.resolve_image),
@@ -282,14 +282,14 @@ impl Method {
 /// Loads a stack as the tool of its method passes it to Docker.
 #[derive(Debug)]
 struct ToolLoader {
-    method: Method,
+    method: DeployMethod,
     misread: Vec<MisreadFile>,
     /// The absolute path of the repository.
     root: PathBuf,
     stack_name: String,
 }
 
-impl Loader for ToolLoader {
+impl StackLoader for ToolLoader {
     /// Loads the stack in the way of its tool, and records on it what else the tool does.
     fn load(&self, sources: &mut Sources, input: &Input) -> Stack {
         let behavior = self.method.tool().behavior();

@@ -22,7 +22,7 @@ pub(super) struct Object<'a> {
 }
 
 /// Returns the name that a tool gives to an object.
-pub(super) type Naming = fn(&Object) -> String;
+pub(super) type ObjectNaming = fn(&Object) -> String;
 
 /// `STACK-KEY-MD5`, which replaces an explicit name.
 pub(super) fn swarm_cd(object: &Object) -> String {

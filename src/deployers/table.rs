@@ -3,9 +3,9 @@
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Input, Stack};
 
-use crate::deployers::names::{self, Naming};
+use crate::deployers::names::{self, ObjectNaming};
 use crate::deployers::{
-    Flags, ResolveImage, ToolLoader, ansible, compose, dokploy, load_unchanged, template,
+    DeployFlags, ResolveImage, ToolLoader, ansible, compose, dokploy, load_unchanged, template,
 };
 
 /// How a tool differs from `docker stack deploy`.
@@ -14,7 +14,7 @@ pub(super) struct Behavior {
     /// The value of `deployed-with`.
     name: &'static str,
     /// The flags that the tool passes unless it is configured otherwise.
-    pub(super) flags: Flags,
+    pub(super) flags: DeployFlags,
     /// Whether the tool has variables outside the repository, such as those of its UI.
     pub(super) has_own_variables: bool,
     /// Whether switches in its UI decide for each update if it prunes and resolves images.
@@ -22,7 +22,7 @@ pub(super) struct Behavior {
     /// The name of an env file that the tool writes next to the stack file.
     pub(super) generated_env_file: Option<&'static str>,
     /// Names a config or secret after its content.
-    pub(super) object_name: Option<Naming>,
+    pub(super) object_name: Option<ObjectNaming>,
     /// Returns whether the tool adds a label, given the names of the label and of the stack.
     pub(super) adds_label: fn(&str, &str) -> bool,
     /// Returns whether the tool attaches services to a network, given the names of the network and of the stack.
@@ -33,7 +33,7 @@ pub(super) struct Behavior {
 
 const PLAIN: Behavior = Behavior {
     name: "docker",
-    flags: Flags { prune: None, resolve_image: None, with_registry_auth: None },
+    flags: DeployFlags { prune: None, resolve_image: None, with_registry_auth: None },
     has_own_variables: false,
     has_switches: false,
     generated_env_file: None,
@@ -43,8 +43,8 @@ const PLAIN: Behavior = Behavior {
     load: load_unchanged,
 };
 
-const fn flags(prune: bool, with_registry_auth: bool) -> Flags {
-    Flags {
+const fn flags(prune: bool, with_registry_auth: bool) -> DeployFlags {
+    DeployFlags {
         prune: Some(prune),
         resolve_image: Some(ResolveImage::Always),
         with_registry_auth: Some(with_registry_auth),
@@ -82,7 +82,7 @@ tools! {
     /// only for Compose, so a Swarm stack cannot use that file.
     Portainer => Behavior {
         name: "portainer",
-        flags: Flags { with_registry_auth: Some(true), ..PLAIN.flags },
+        flags: DeployFlags { with_registry_auth: Some(true), ..PLAIN.flags },
         has_own_variables: true,
         has_switches: true,
         ..PLAIN
@@ -101,7 +101,7 @@ tools! {
     /// Komodo 2.3.2. It sends credentials only if the stack has a registry account.
     Komodo => Behavior {
         name: "komodo",
-        flags: Flags { with_registry_auth: None, ..flags(false, false) },
+        flags: DeployFlags { with_registry_auth: None, ..flags(false, false) },
         has_own_variables: true,
         generated_env_file: Some(".env"),
         ..PLAIN

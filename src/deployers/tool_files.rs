@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::deployers::compose::template::Variable;
+use crate::deployers::compose::template::VariableReference;
 use crate::deployers::env_file;
 
 /// Files, and an env file that the tool writes before it deploys.
@@ -94,7 +94,7 @@ fn translate(text: &str, environment: &Environment) -> String {
 
     let is_closed = !environment.unknown().variables && !environment.given().others;
     // As in a stack file, a default is the likeliest value of a variable that may be set.
-    let is_unset = |it: &Variable| {
+    let is_unset = |it: &VariableReference| {
         !environment.given().names.contains(it.name) && (is_closed || it.operator.ends_with('-'))
     };
     let lookup = |name: &str, earlier: Option<&String>| environment.get(name).or(earlier).cloned();

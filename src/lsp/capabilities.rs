@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::lsp::client::Client;
+use crate::lsp::client::EditorClient;
 use crate::lsp::tokens;
 
 /// Builds the response to `initialize`.
-pub(super) fn of(client: &Client) -> Value {
+pub(super) fn of(client: &EditorClient) -> Value {
     let mut capabilities = json!({
         "positionEncoding": client.encoding.name(),
         "textDocumentSync": { "openClose": true, "change": 2, "save": true },

@@ -4,21 +4,21 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use swarm_plan_core::hidden::Clues;
+use swarm_plan_core::hidden::MaskingClues;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::analysis::Analysis;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::deploy::report::{Baseline, StackReport};
-use crate::lsp::commit::{self, Past};
+use crate::lsp::commit::{self, SinceLastCommit};
 use crate::lsp::convert::clean;
-use crate::lsp::files::Overlay;
-use crate::lsp::neighbors::Related;
-use crate::lsp::placement::{self, Placement};
-use crate::lsp::project::{Job, Projects};
+use crate::lsp::files::EditorFiles;
+use crate::lsp::neighbors::RelatedStacks;
+use crate::lsp::placement::{self, PlacementSummary};
+use crate::lsp::project::{CheckJob, ProjectCache};
 use crate::output::VOCABULARY;
-use crate::repository::disk::{Record, Recorded};
+use crate::repository::disk::{AccessRecord, RecordingFiles};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
@@ -27,35 +27,40 @@ use crate::secrecy::mask::Mask;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
 #[derive(Debug)]
-pub(super) struct Snapshot {
-    pub job: Job,
-    inputs: Inputs,
+pub(super) struct CheckSnapshot {
+    pub job: CheckJob,
+    inputs: DeployInputs,
     /// The sources of the inputs, followed by the env files that the analysis has read.
     pub sources: Sources,
     pub analysis: Analysis,
     /// Its part of the report, with absolute paths, before copies and the baseline are settled.
     pub report: StackReport,
-    /// The conflicts among its findings that are shown as info; see [`Related::listed_elsewhere`].
+    /// The conflicts among its findings that are shown as info; see [`RelatedStacks::listed_elsewhere`].
     pub listed_elsewhere: Vec<Finding>,
     pub baselines: Arc<[Baseline]>,
     /// What the stack has asked of `tree`, apart from its inventory.
-    pub record: Record,
-    pub related: Arc<Related>,
+    pub record: AccessRecord,
+    pub related: Arc<RelatedStacks>,
     /// The files that it was checked in.
-    pub tree: Overlay,
-    past: OnceLock<Past>,
+    pub tree: EditorFiles,
+    past: OnceLock<SinceLastCommit>,
     findings: OnceLock<Vec<Diagnostic>>,
-    placements: OnceLock<Vec<Placement>>,
+    placements: OnceLock<Vec<PlacementSummary>>,
 }
 
 /// The largest product of services and nodes for which tasks are placed while a request waits.
 const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
 /// Checks a stack. Files that cannot be read are skipped.
-pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Overlay) -> Snapshot {
-    let related = Related::around(&job, projects, base, disk);
+pub(super) fn check(
+    job: CheckJob,
+    projects: &ProjectCache,
+    base: &Environment,
+    disk: &EditorFiles,
+) -> CheckSnapshot {
+    let related = RelatedStacks::around(&job, projects, base, disk);
     let deploy = related.deploys.get(&job.key).unwrap_or(&job.deploy).clone();
-    let recorded = Arc::new(Recorded::new(Box::new(disk.clone()), Record::default()));
+    let recorded = Arc::new(RecordingFiles::new(Box::new(disk.clone()), AccessRecord::default()));
     let workspace = projects.workspace(disk, base).with_files(recorded.clone());
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.read_from(&workspace).unwrap_or_default();
@@ -72,7 +77,7 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
         .iter()
         .position(|it| it.name == job.key.name && *it == job.key)
         .unwrap_or_default();
-    let clues = Clues::of(&analyzed.stack, &inputs.environment);
+    let clues = MaskingClues::of(&analyzed.stack, &inputs.environment);
     let record = recorded.take_record();
     let mut report = StackReport::new(index, &inputs, sources.clone(), &mut analyzed, clues);
     make_paths_absolute(&mut report, &sources, &inputs.working_dir);
@@ -81,7 +86,7 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
     analyzed.report.findings.clone_from(&report.findings);
     analyzed.report.silenced = std::mem::take(&mut report.silenced);
 
-    let snapshot = Snapshot {
+    let snapshot = CheckSnapshot {
         baselines: projects.baselines(&inputs.deploy, disk),
         listed_elsewhere: related.listed_elsewhere(&report, &projects.workspace(disk, base)),
         job,
@@ -111,29 +116,33 @@ fn make_paths_absolute(report: &mut StackReport, sources: &Sources, working_dir:
     }
 }
 
-impl Deref for Snapshot {
-    type Target = Inputs;
+impl Deref for CheckSnapshot {
+    type Target = DeployInputs;
 
-    fn deref(&self) -> &Inputs {
+    fn deref(&self) -> &DeployInputs {
         &self.inputs
     }
 }
 
-impl Snapshot {
+impl CheckSnapshot {
     /// Compares the stack with the last commit on first use, which may have to read that commit.
-    pub(super) fn past(&self, projects: &Projects, variables: &Environment) -> &Past {
+    pub(super) fn past(
+        &self,
+        projects: &ProjectCache,
+        variables: &Environment,
+    ) -> &SinceLastCommit {
         self.past.get_or_init(|| commit::compare(self, projects, variables))
     }
 
     /// Returns the result of [`Self::past`], if it is there yet.
-    pub(super) fn known_past(&self) -> Option<&Past> {
+    pub(super) fn known_past(&self) -> Option<&SinceLastCommit> {
         self.past.get()
     }
 
     /// Returns the findings about the change since the last commit, as far as they are known.
     pub(super) fn consequences(&self) -> &[Finding] {
         match self.known_past() {
-            Some(Past::Different(_, findings)) => findings,
+            Some(SinceLastCommit::Different(_, findings)) => findings,
             _ => &[],
         }
     }
@@ -159,7 +168,9 @@ impl Snapshot {
     /// Returns the mask of the stack, and of its last commit if that differs.
     pub(super) fn mask(&self) -> Mask {
         let old = match self.known_past() {
-            Some(Past::Different(old, _)) => old.stack.as_ref().map(|it| (&it.sources, &it.hidden)),
+            Some(SinceLastCommit::Different(old, _)) => {
+                old.stack.as_ref().map(|it| (&it.sources, &it.hidden))
+            }
             _ => None,
         };
         Mask::new([(&self.sources, self.report.hidden())].into_iter().chain(old), &VOCABULARY)
@@ -171,7 +182,7 @@ impl Snapshot {
     }
 
     /// Returns the placement of each service's tasks, computed on first use.
-    pub(super) fn placements(&self) -> &[Placement] {
+    pub(super) fn placements(&self) -> &[PlacementSummary] {
         self.placements.get_or_init(|| placement::of(self))
     }
 
@@ -213,4 +224,4 @@ fn is_about_nodes(rule: &str) -> bool {
 
 /// A snapshot shared by the worker and the main loop. Each check creates a new one, so equal
 /// pointers mean equal inputs.
-pub(super) type SharedSnapshot = Arc<Snapshot>;
+pub(super) type SharedSnapshot = Arc<CheckSnapshot>;

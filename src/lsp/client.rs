@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 use gen_lsp_types::Uri;
 use serde_json::{Map, Value};
 
-use crate::lsp::convert::{Encoding, path_of, uri_of};
+use crate::lsp::convert::{ColumnEncoding, path_of, uri_of};
 use crate::lsp::diagnostics;
 use crate::rules;
 
 /// The capabilities, workspace folders and settings of the connected editor.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Client {
-    pub encoding: Encoding,
+pub(super) struct EditorClient {
+    pub encoding: ColumnEncoding,
     /// Whether the client shows the related locations of a diagnostic.
     pub related: bool,
     /// Whether the client pulls diagnostics. If not, the server pushes them.
@@ -66,7 +66,7 @@ pub(super) struct ClientSettings {
     pub nodes: Option<String>,
 }
 
-impl Client {
+impl EditorClient {
     /// Reads the parameters of `initialize`. Malformed values are treated as absent.
     pub(super) fn of(params: &Value) -> Self {
         let can = |path: &str| params.pointer(&format!("/capabilities/{path}"));
@@ -81,7 +81,7 @@ impl Client {
         let is_neovim = params.pointer("/clientInfo/name").is_some_and(|it| it == "Neovim");
 
         Self {
-            encoding: Encoding::of(offered),
+            encoding: ColumnEncoding::of(offered),
             related: yes("textDocument/publishDiagnostics/relatedInformation"),
             pulls: has("textDocument/diagnostic") && !is_neovim,
             snippets: yes("textDocument/completion/completionItem/snippetSupport"),

@@ -9,23 +9,23 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 
-use crate::analysis::Depth;
+use crate::analysis::PreparationDepth;
 use crate::change::consequences;
 use crate::change::earlier::EarlierProject;
 use crate::change::old_state::OldState;
-use crate::deploy::footprint::Loaded;
-use crate::deploy::{Error, StackDeploy, Texts};
-use crate::lsp::check::Snapshot;
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{InputError, SharedFileSource, StackDeploy};
+use crate::lsp::check::CheckSnapshot;
 use crate::lsp::lock;
-use crate::lsp::project::{Key, Projects};
+use crate::lsp::project::{CheckJobKey, ProjectCache};
 use crate::models::traefik::route_change::OtherStacks;
 use crate::repository::discovery::{Project, is_repository, root_of};
-use crate::repository::disk::{Disk, Head, Question, Record, Recorded};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::repository::disk::{AccessRecord, Disk, FileAccess, Head, RecordingFiles};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// How a stack relates to the last commit.
 #[derive(Debug)]
-pub(super) enum Past {
+pub(super) enum SinceLastCommit {
     /// There is no commit, it cannot be read, or a saved swarm is the better evidence.
     Unknown,
     /// It is deployed in the same way, and reads the same.
@@ -40,25 +40,25 @@ struct Commit {
     /// The neighbors of each of its stacks.
     neighbors: Vec<Neighborhood>,
     /// The index of the earlier version of each stack.
-    pairs: BTreeMap<Key, Option<usize>>,
+    pairs: BTreeMap<CheckJobKey, Option<usize>>,
 }
 
 /// A commit that is read on first use, with what it takes from the disk. Holds `None` if that fails.
-type LazyCommit = Arc<OnceLock<Option<(Mutex<Commit>, Record)>>>;
+type LazyCommit = Arc<OnceLock<Option<(Mutex<Commit>, AccessRecord)>>>;
 
 /// The last commit of each repository, by its root.
 #[derive(Default)]
-pub(super) struct Commits(Mutex<BTreeMap<PathBuf, (Head, LazyCommit)>>);
+pub(super) struct LastCommits(Mutex<BTreeMap<PathBuf, (Head, LazyCommit)>>);
 
-impl fmt::Debug for Commits {
+impl fmt::Debug for LastCommits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Commits")
     }
 }
 
-impl Commits {
+impl LastCommits {
     /// Whether a stack can be compared without searching a commit for stacks, which is slow.
-    pub(super) fn is_ready_for(&self, snapshot: &Snapshot) -> bool {
+    pub(super) fn is_ready_for(&self, snapshot: &CheckSnapshot) -> bool {
         repository(snapshot).is_none_or(|it| self.last(&it).get().is_some())
     }
 
@@ -92,7 +92,7 @@ impl Commits {
 
 /// What the last commit deploys for the stacks that differ from it.
 #[derive(Debug, Default)]
-pub(super) struct OldStates(Mutex<BTreeMap<Key, KeptState>>);
+pub(super) struct OldStates(Mutex<BTreeMap<CheckJobKey, KeptState>>);
 
 #[derive(Clone, Debug)]
 struct KeptState {
@@ -103,13 +103,13 @@ struct KeptState {
 
 impl OldStates {
     /// Returns the state of a stack, if it was kept for the same commit and inputs.
-    fn get(&self, key: &Key, head: &Head, deploy: &StackDeploy) -> Option<Arc<OldState>> {
+    fn get(&self, key: &CheckJobKey, head: &Head, deploy: &StackDeploy) -> Option<Arc<OldState>> {
         let all = lock(&self.0);
         let kept = all.get(key)?;
         (kept.head == *head && kept.deploy.has_same_inputs(deploy)).then(|| Arc::clone(&kept.state))
     }
 
-    fn keep(&self, key: Key, state: KeptState) {
+    fn keep(&self, key: CheckJobKey, state: KeptState) {
         lock(&self.0).insert(key, state);
     }
 
@@ -123,14 +123,17 @@ impl OldStates {
 }
 
 impl Commit {
-    fn other_stacks(&self, snapshot: &Snapshot) -> Option<OtherStacks> {
+    fn other_stacks(&self, snapshot: &CheckSnapshot) -> Option<OtherStacks> {
         let earlier = self.neighbors.get((*self.pairs.get(&snapshot.job.key)?)?)?.clone();
         let pruned = snapshot.related.deploys.values().filter(|it| it.removes_left_services());
         Some(OtherStacks { earlier, pruned: pruned.map(StackDeploy::stack_name).collect() })
     }
 
     /// Returns the files of the commit, and the deploy that a stack follows unless it is new.
-    fn version(&mut self, snapshot: &Snapshot) -> Result<(Texts, Option<StackDeploy>), Error> {
+    fn version(
+        &mut self,
+        snapshot: &CheckSnapshot,
+    ) -> Result<(SharedFileSource, Option<StackDeploy>), InputError> {
         let key = &snapshot.job.key;
         let today = &snapshot.related;
         if !self.pairs.contains_key(key) || self.pairs.len() != today.deploys.len() {
@@ -146,7 +149,7 @@ impl Commit {
 }
 
 /// Returns the root of the repository whose last commit a stack is compared with.
-fn repository(snapshot: &Snapshot) -> Option<PathBuf> {
+fn repository(snapshot: &CheckSnapshot) -> Option<PathBuf> {
     let has_saved_swarm = snapshot.cluster.as_ref().is_some_and(|it| it.running.is_some());
     if has_saved_swarm || snapshot.files.is_empty() {
         return None;
@@ -156,22 +159,26 @@ fn repository(snapshot: &Snapshot) -> Option<PathBuf> {
 }
 
 /// Compares a stack with the last commit, which is read first if necessary.
-pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Environment) -> Past {
-    let Some(root) = repository(snapshot) else { return Past::Unknown };
+pub(super) fn compare(
+    snapshot: &CheckSnapshot,
+    projects: &ProjectCache,
+    variables: &Environment,
+) -> SinceLastCommit {
+    let Some(root) = repository(snapshot) else { return SinceLastCommit::Unknown };
     let today = projects.project_at(&root, &snapshot.tree);
     projects.commits.forget_if_corrected(&root, &today);
 
     let head = Head::of(&root);
     let commit = projects.commits.last(&root);
     let commit = commit.get_or_init(|| read_commit(&root, &today, snapshot, projects, variables));
-    let Some((commit, _)) = commit else { return Past::Unknown };
+    let Some((commit, _)) = commit else { return SinceLastCommit::Unknown };
 
     let Ok((files, old)) = lock(commit).version(snapshot) else {
-        return Past::Unknown;
+        return SinceLastCommit::Unknown;
     };
     let Some(deploy) = old else { return different(snapshot, Arc::new(OldState::absent("HEAD"))) };
     if deploy.has_same_inputs(&snapshot.deploy) && reads_the_same(snapshot, &*files) {
-        return Past::Same;
+        return SinceLastCommit::Same;
     }
 
     let key = &snapshot.job.key;
@@ -180,8 +187,10 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     }
 
     let workspace = projects.workspace(&snapshot.tree, variables).with_files(files);
-    let Ok(loaded) = Loaded::read(deploy.clone(), &workspace) else { return Past::Unknown };
-    let mut state = OldState::revision(loaded, "HEAD", Depth::Secrets);
+    let Ok(loaded) = LoadedStack::read(deploy.clone(), &workspace) else {
+        return SinceLastCommit::Unknown;
+    };
+    let mut state = OldState::revision(loaded, "HEAD", PreparationDepth::Secrets);
     state.others = lock(commit).other_stacks(snapshot);
 
     let state = Arc::new(state);
@@ -193,10 +202,10 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
 fn read_commit(
     root: &Path,
     today: &Project,
-    snapshot: &Snapshot,
-    projects: &Projects,
+    snapshot: &CheckSnapshot,
+    projects: &ProjectCache,
     variables: &Environment,
-) -> Option<(Mutex<Commit>, Record)> {
+) -> Option<(Mutex<Commit>, AccessRecord)> {
     let mut earlier =
         EarlierProject::open(root, "HEAD", projects.settings.clone(), Some(today)).ok()?;
     let neighbors =
@@ -206,14 +215,18 @@ fn read_commit(
 }
 
 /// Records the inputs that a commit takes from the disk, such as an ignored `.env`, and those that are still missing.
-fn unversioned(commit: &dyn Files, snapshot: &Snapshot, projects: &Projects) -> Record {
+fn unversioned(
+    commit: &dyn Files,
+    snapshot: &CheckSnapshot,
+    projects: &ProjectCache,
+) -> AccessRecord {
     let env_files = snapshot.related.deploys.values().flat_map(StackDeploy::all_env_files);
-    let mut asked: Vec<_> = env_files.map(|it| (Question::Content, it.clone())).collect();
+    let mut asked: Vec<_> = env_files.map(|it| (FileAccess::Content, it.clone())).collect();
     projects.for_each_question(|question, path| asked.push((question, path.to_owned())));
 
-    let disk = Recorded::new(&Disk, Record::default());
+    let disk = RecordingFiles::new(&Disk, AccessRecord::default());
     for (question, path) in asked.iter().filter(|(_, path)| !commit.is_tracked(path)) {
-        if question == &Question::Content && commit.is_ignored(path) || !path.exists() {
+        if question == &FileAccess::Content && commit.is_ignored(path) || !path.exists() {
             // A failure is recorded too.
             let _ = disk.read(path);
         }
@@ -221,15 +234,15 @@ fn unversioned(commit: &dyn Files, snapshot: &Snapshot, projects: &Projects) -> 
     disk.into_known()
 }
 
-fn reads_the_same(snapshot: &Snapshot, commit: &dyn Files) -> bool {
+fn reads_the_same(snapshot: &CheckSnapshot, commit: &dyn Files) -> bool {
     // A check can be content with the size of a config, but a deploy sends its content.
     snapshot.report.files.iter().all(|it| commit.read(it).ok() == snapshot.tree.read(it).ok())
         && snapshot
             .record
-            .holds_where(commit, |it, _| matches!(it, Question::Content | Question::Names))
+            .holds_where(commit, |it, _| matches!(it, FileAccess::Content | FileAccess::Names))
 }
 
-fn different(snapshot: &Snapshot, old: Arc<OldState>) -> Past {
+fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
     let mut found = consequences(&snapshot.with_unknown_variables(), None, &old, false).findings;
     let checked = &snapshot.report.findings;
 
@@ -240,9 +253,9 @@ fn different(snapshot: &Snapshot, old: Arc<OldState>) -> Past {
         };
         let is_explained =
             || new.rule == crate::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause);
-        new.origin == Origin::Change
+        new.origin == FindingOrigin::Change
             && !is_explained()
             && !checked.iter().any(|it| it.is_at_place_of(new))
     });
-    Past::Different(old, found)
+    SinceLastCommit::Different(old, found)
 }

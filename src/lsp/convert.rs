@@ -12,7 +12,7 @@ pub(super) use crate::repository::disk::clean;
 
 /// The unit in which a client counts columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Encoding {
+pub(super) enum ColumnEncoding {
     Utf8,
     /// The encoding that every client must support.
     #[default]
@@ -20,7 +20,7 @@ pub(super) enum Encoding {
     Utf32,
 }
 
-impl Encoding {
+impl ColumnEncoding {
     /// Picks an encoding from those that the client offers. Prefers UTF-8, which needs no
     /// conversion.
     pub(super) fn of<'a>(mut offered: impl Iterator<Item = &'a str> + Clone) -> Self {
@@ -57,13 +57,13 @@ impl Encoding {
 
 /// An index of line starts. As in the protocol, a line ends with `\n`, `\r\n` or `\r`.
 #[derive(Clone, Debug)]
-pub(super) struct Lines {
+pub(super) struct LineStarts {
     starts: Vec<usize>,
-    encoding: Encoding,
+    encoding: ColumnEncoding,
 }
 
-impl Lines {
-    pub(super) fn of(text: &str, encoding: Encoding) -> Self {
+impl LineStarts {
+    pub(super) fn of(text: &str, encoding: ColumnEncoding) -> Self {
         let bytes = text.as_bytes();
         let ends = |at: &usize| match bytes[*at] {
             b'\n' => true,
@@ -173,15 +173,16 @@ mod tests {
 
     use gen_lsp_types::{Position, Uri};
 
-    use super::{Encoding, Lines, path_of, uri_of};
+    use super::{ColumnEncoding, LineStarts, path_of, uri_of};
 
     const TEXT: &str = "a: ä😀b\r\nc\rd\n";
 
     #[test]
     fn counts_columns_in_the_negotiated_encoding() {
-        for (encoding, column) in [(Encoding::Utf8, 9), (Encoding::Utf16, 6), (Encoding::Utf32, 5)]
+        for (encoding, column) in
+            [(ColumnEncoding::Utf8, 9), (ColumnEncoding::Utf16, 6), (ColumnEncoding::Utf32, 5)]
         {
-            let lines = Lines::of(TEXT, encoding);
+            let lines = LineStarts::of(TEXT, encoding);
             let at = TEXT.find('b').unwrap_or_default();
             assert_eq!(lines.position(TEXT, at), Position::new(0, column), "{encoding:?}");
             assert_eq!(lines.offset(TEXT, Position::new(0, column)), at, "{encoding:?}");
@@ -193,7 +194,7 @@ mod tests {
 
     #[test]
     fn clamps_positions_that_are_out_of_range() {
-        let lines = Lines::of(TEXT, Encoding::Utf16);
+        let lines = LineStarts::of(TEXT, ColumnEncoding::Utf16);
         assert_eq!(lines.line(TEXT, 3), 16..16);
         assert_eq!(lines.offset(TEXT, Position::new(0, 99)), 10);
         assert_eq!(lines.offset(TEXT, Position::new(9, 0)), TEXT.len());
@@ -203,7 +204,7 @@ mod tests {
 
     #[test]
     fn prefers_utf_8() {
-        let of = |offered: &[&str]| Encoding::of(offered.iter().copied()).name();
+        let of = |offered: &[&str]| ColumnEncoding::of(offered.iter().copied()).name();
         assert_eq!(of(&[]), "utf-16");
         assert_eq!(of(&["utf-16", "utf-8"]), "utf-8");
         assert_eq!(of(&["utf-32", "utf-16"]), "utf-16");

@@ -9,10 +9,10 @@ use crate::lsp::flow;
 
 /// The position of the cursor in the structure of a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct CursorContext {
     /// The keys and list indexes from the root to the cursor.
     pub path: Vec<String>,
-    pub slot: Slot,
+    pub slot: ExpectedElement,
     /// The byte range of the word being typed, up to the cursor.
     pub typed: Range<usize>,
     /// The byte offset of the end of the word under the cursor.
@@ -27,7 +27,7 @@ pub(super) struct Place {
 
 /// The kind of element that is expected at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Slot {
+pub(super) enum ExpectedElement {
     /// A key of the mapping at the path, or a new list item including its dash.
     Key,
     /// The value of the last key of the path.
@@ -40,12 +40,12 @@ pub(super) enum Slot {
 
 /// A dash or a key that opens a nesting level, with its column.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Segment {
+pub(super) enum NestingLevel {
     Dash(usize),
     Key(usize, String),
 }
 
-impl Segment {
+impl NestingLevel {
     /// Whether content at `column` is nested in this. A list item can have the column of its key.
     fn encloses(&self, column: usize, is_item: bool) -> bool {
         match self {
@@ -62,7 +62,7 @@ impl Segment {
 }
 
 /// Returns the cursor's context, or `None` if nothing can be completed there, as in a block scalar.
-pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
+pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
     let before = &text[start..offset];
     if let Some(comment) = comment(before) {
@@ -77,17 +77,17 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     let quoted = typed.starts_with(['"', '\'']);
     let typed_start = start + rest + usize::from(quoted);
 
-    let column = segments.first().map_or(rest, Segment::column);
-    let is_item = matches!(segments.first(), Some(Segment::Dash(_)));
+    let column = segments.first().map_or(rest, NestingLevel::column);
+    let is_item = matches!(segments.first(), Some(NestingLevel::Dash(_)));
     let mut path = parents(text, start, column, is_item)?;
     let slot = match segments.last() {
-        None => Slot::Key,
-        Some(Segment::Dash(_)) => Slot::Item,
-        Some(Segment::Key(..)) => Slot::Value,
+        None => ExpectedElement::Key,
+        Some(NestingLevel::Dash(_)) => ExpectedElement::Item,
+        Some(NestingLevel::Key(..)) => ExpectedElement::Value,
     };
     extend(&mut path, &segments);
 
-    Some(Place {
+    Some(CursorContext {
         path,
         slot,
         typed: typed_start..offset,
@@ -100,12 +100,12 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
 
 /// Appends the segments of a line to `path`. A leading dash is skipped, because [`parents`] has
 /// already added its index.
-pub(super) fn extend(path: &mut Vec<String>, segments: &[Segment]) {
+pub(super) fn extend(path: &mut Vec<String>, segments: &[NestingLevel]) {
     for (at, it) in segments.iter().enumerate() {
         match it {
-            Segment::Dash(_) if at == 0 => {}
-            Segment::Dash(_) => path.push("0".to_owned()),
-            Segment::Key(_, name) => path.push(name.clone()),
+            NestingLevel::Dash(_) if at == 0 => {}
+            NestingLevel::Dash(_) => path.push("0".to_owned()),
+            NestingLevel::Key(_, name) => path.push(name.clone()),
         }
     }
 }
@@ -126,14 +126,14 @@ fn comment(line: &str) -> Option<usize> {
 }
 
 /// Returns the context if the cursor is in the unclosed rule list of a `swarm-plan:` comment.
-fn directive(text: &str, start: usize, offset: usize) -> Option<Place> {
+fn directive(text: &str, start: usize, offset: usize) -> Option<CursorContext> {
     let comment = text.get(start..offset)?;
     let names = comment.find("swarm-plan:")?;
     let open = comment[names..].find('[')? + names;
     let typed = comment.rfind(['[', ',', ' ']).filter(|it| *it >= open)? + 1;
-    (!comment[open..].contains(']')).then(|| Place {
+    (!comment[open..].contains(']')).then(|| CursorContext {
         path: Vec::new(),
-        slot: Slot::Rule,
+        slot: ExpectedElement::Rule,
         typed: start + typed..offset,
         end: word_end(text, offset, true),
         column: 0,
@@ -150,17 +150,17 @@ pub(super) fn word_end(text: &str, offset: usize, narrow: bool) -> usize {
 }
 
 /// Returns the dashes and the key that start a line, and the offset of the rest of the line.
-pub(super) fn segments(line: &str) -> (Vec<Segment>, usize) {
+pub(super) fn segments(line: &str) -> (Vec<NestingLevel>, usize) {
     let mut found = Vec::new();
     let mut at = skip_whitespace(line, 0);
     while let Some(rest) = line.get(at..) {
         if rest == "-" || rest.starts_with("- ") {
-            found.push(Segment::Dash(at));
+            found.push(NestingLevel::Dash(at));
             at = skip_whitespace(line, at + 1);
             continue;
         }
         if let Some((name, end)) = key(rest) {
-            found.push(Segment::Key(at, name));
+            found.push(NestingLevel::Key(at, name));
             at = skip_whitespace(line, at + end);
         }
         break;
@@ -229,7 +229,7 @@ pub(super) fn parents(
 
         let (segments, value_start) = segments(line);
         if let Some(count) = &mut earlier_items
-            && segments.first() == Some(&Segment::Dash(column))
+            && segments.first() == Some(&NestingLevel::Dash(column))
         {
             *count += 1;
             continue;
@@ -245,10 +245,10 @@ pub(super) fn parents(
         path.extend(earlier_items.take().map(|count| count.to_string()));
         for (index, segment) in segments[..=parent].iter().enumerate().rev() {
             match segment {
-                Segment::Key(_, name) => path.push(name.clone()),
+                NestingLevel::Key(_, name) => path.push(name.clone()),
                 // A dash within a line starts its list. Only a leading one can have items above it.
-                Segment::Dash(_) if index > 0 => path.push("0".to_owned()),
-                Segment::Dash(_) => earlier_items = Some(0),
+                NestingLevel::Dash(_) if index > 0 => path.push("0".to_owned()),
+                NestingLevel::Dash(_) => earlier_items = Some(0),
             }
         }
         column = segments[0].column();
@@ -278,36 +278,41 @@ fn opens(rest: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Place, Slot, place};
+    use super::{CursorContext, ExpectedElement, place};
 
     /// Returns the path, the slot and the typed prefix at the `‸` in `text`.
-    fn at(text: &str) -> Option<(String, Slot, String)> {
+    fn at(text: &str) -> Option<(String, ExpectedElement, String)> {
         let offset = text.find('‸')?;
         let text = text.replace('‸', "");
-        let Place { path, slot, typed, .. } = place(&text, offset)?;
+        let CursorContext { path, slot, typed, .. } = place(&text, offset)?;
         Some((path.join("."), slot, text[typed].to_owned()))
     }
 
     #[test]
     fn finds_the_path_slot_and_prefix_at_the_cursor() {
         for (text, path, slot, typed) in [
-            ("‸", "", Slot::Key, ""),
-            ("ser‸", "", Slot::Key, "ser"),
-            ("services:\n  web:\n    im‸", "services.web", Slot::Key, "im"),
-            ("services:\n  web:\n    image: x\n\n    ‸\n  db:\n", "services.web", Slot::Key, ""),
-            ("services:\n  web:\n    image: x\n  ‸", "services", Slot::Key, ""),
-            ("a:\n  b:\n  - c: 1\n  - d: 2\n    e‸", "a.b.1", Slot::Key, "e"),
-            ("a:\n  - ‸", "a.0", Slot::Item, ""),
-            ("a:\n- x\n- y‸", "a.1", Slot::Item, "y"),
-            ("a:\n  - t: 8‸", "a.0.t", Slot::Value, "8"),
-            ("a:\n  b: \"x‸", "a.b", Slot::Value, "x"),
-            ("a:\n  'b c': ‸", "a.b c", Slot::Value, ""),
-            ("a: &x\n  ‸", "a", Slot::Key, ""),
-            ("a: {b: 1, c‸", "a", Slot::Key, "c"),
-            ("a: {b: 1, c: [d, ‸", "a.c.1", Slot::Item, ""),
-            ("a:\n  - {t: 1, p: ‸}", "a.0.p", Slot::Value, ""),
-            ("a: [\n  x,\n  y‸\n]", "a.1", Slot::Item, "y"),
-            ("a: b # swarm-plan: ignore[x, im‸", "", Slot::Rule, "im"),
+            ("‸", "", ExpectedElement::Key, ""),
+            ("ser‸", "", ExpectedElement::Key, "ser"),
+            ("services:\n  web:\n    im‸", "services.web", ExpectedElement::Key, "im"),
+            (
+                "services:\n  web:\n    image: x\n\n    ‸\n  db:\n",
+                "services.web",
+                ExpectedElement::Key,
+                "",
+            ),
+            ("services:\n  web:\n    image: x\n  ‸", "services", ExpectedElement::Key, ""),
+            ("a:\n  b:\n  - c: 1\n  - d: 2\n    e‸", "a.b.1", ExpectedElement::Key, "e"),
+            ("a:\n  - ‸", "a.0", ExpectedElement::Item, ""),
+            ("a:\n- x\n- y‸", "a.1", ExpectedElement::Item, "y"),
+            ("a:\n  - t: 8‸", "a.0.t", ExpectedElement::Value, "8"),
+            ("a:\n  b: \"x‸", "a.b", ExpectedElement::Value, "x"),
+            ("a:\n  'b c': ‸", "a.b c", ExpectedElement::Value, ""),
+            ("a: &x\n  ‸", "a", ExpectedElement::Key, ""),
+            ("a: {b: 1, c‸", "a", ExpectedElement::Key, "c"),
+            ("a: {b: 1, c: [d, ‸", "a.c.1", ExpectedElement::Item, ""),
+            ("a:\n  - {t: 1, p: ‸}", "a.0.p", ExpectedElement::Value, ""),
+            ("a: [\n  x,\n  y‸\n]", "a.1", ExpectedElement::Item, "y"),
+            ("a: b # swarm-plan: ignore[x, im‸", "", ExpectedElement::Rule, "im"),
         ] {
             let found = at(text);
             assert_eq!(found, Some((path.to_owned(), slot, typed.to_owned())), "{text}");

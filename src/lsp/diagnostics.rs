@@ -11,11 +11,11 @@ use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::Mistake;
 use crate::change::age;
-use crate::deploy::report::Report;
-use crate::lsp::check::Snapshot;
-use crate::lsp::client::Client;
-use crate::lsp::convert::Lines;
-use crate::lsp::files::Overlay;
+use crate::deploy::report::RepositoryReport;
+use crate::lsp::check::CheckSnapshot;
+use crate::lsp::client::EditorClient;
+use crate::lsp::convert::LineStarts;
+use crate::lsp::files::EditorFiles;
 use crate::lsp::project::missing;
 use crate::output;
 use crate::repository::discovery::{Project, SettingsFile};
@@ -25,19 +25,23 @@ use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Mark;
 
 /// Diagnostics grouped by file.
-pub(super) type ByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
+pub(super) type DiagnosticsByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
 
 /// The name that editors show as the source of a diagnostic.
 pub(super) const SOURCE: &str = "swarm-plan";
 
 /// Returns what the report of the `stacks` that use a file lists in that file.
-pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Vec<LspDiagnostic> {
+pub(super) fn of(
+    path: &Path,
+    mut stacks: Vec<&CheckSnapshot>,
+    client: &EditorClient,
+) -> Vec<LspDiagnostic> {
     // The check of an inventory by itself only stands in for stacks.
     if stacks.iter().any(|it| !it.files.is_empty()) {
         stacks.retain(|it| !it.files.is_empty());
     }
 
-    let has_finding = |stack: &&Snapshot| {
+    let has_finding = |stack: &&CheckSnapshot| {
         let source = stack.source(path);
         let mut findings = stack.report.findings.iter().chain(stack.consequences());
         findings.any(|it| Some(it.span.source) == source)
@@ -66,8 +70,8 @@ pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Ve
 }
 
 /// Joins stacks and the consequences of their changes in one report, and applies the baseline.
-fn settled_report(stacks: &[&Snapshot]) -> Report {
-    let mut report = Report::default();
+fn settled_report(stacks: &[&CheckSnapshot]) -> RepositoryReport {
+    let mut report = RepositoryReport::default();
     for snapshot in stacks {
         let mut stack = snapshot.report.clone();
         age::add_consequences(&mut stack, snapshot.consequences().to_vec());
@@ -80,11 +84,11 @@ fn settled_report(stacks: &[&Snapshot]) -> Report {
 }
 
 /// Returns the diagnostic of a finding, as info if it is listed on the other side of a conflict.
-fn as_shown(mut finding: Finding, snapshot: &Snapshot) -> Diagnostic {
+fn as_shown(mut finding: Finding, snapshot: &CheckSnapshot) -> Diagnostic {
     if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
         finding.diagnostic.severity = Severity::Info;
     }
-    let (diagnostic, _) = output::Mark::split(finding);
+    let (diagnostic, _) = output::FindingMetadata::split(finding);
     diagnostic
 }
 
@@ -106,9 +110,9 @@ pub(super) fn not_checked(range: Range) -> LspDiagnostic {
 }
 
 struct Converter<'a> {
-    snapshot: &'a Snapshot,
-    client: &'a Client,
-    lines: BTreeMap<SourceId, Lines>,
+    snapshot: &'a CheckSnapshot,
+    client: &'a EditorClient,
+    lines: BTreeMap<SourceId, LineStarts>,
 }
 
 impl Converter<'_> {
@@ -149,7 +153,7 @@ impl Converter<'_> {
     fn location(&mut self, span: Span) -> Location {
         let text = &self.snapshot.sources.get(span.source).text;
         let encoding = self.client.encoding;
-        let lines = self.lines.entry(span.source).or_insert_with(|| Lines::of(text, encoding));
+        let lines = self.lines.entry(span.source).or_insert_with(|| LineStarts::of(text, encoding));
         let range = lines.range(text, span.range());
         Location { uri: self.client.uri(&self.snapshot.path(span.source)), range }
     }
@@ -159,11 +163,11 @@ impl Converter<'_> {
 pub(super) fn of_settings(
     found: &SettingsFile,
     project: &Project,
-    files: &Overlay,
-    client: &Client,
+    files: &EditorFiles,
+    client: &EditorClient,
 ) -> Vec<LspDiagnostic> {
     let text = files.text(&found.path).unwrap_or_default();
-    let lines = Lines::of(&text, client.encoding);
+    let lines = LineStarts::of(&text, client.encoding);
     let mistakes = found.mistakes.iter().cloned().chain(missing(found, project, files));
 
     let diagnostic = |mistake: Mistake| LspDiagnostic {

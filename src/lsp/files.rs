@@ -8,14 +8,14 @@ use std::sync::Arc;
 use gen_lsp_types::TextDocumentContentChangeEvent;
 use swarm_plan_core::source::Files;
 
-use crate::lsp::convert::{Encoding, Lines, clean};
-use crate::lsp::unfinished::Typed;
+use crate::lsp::convert::{ColumnEncoding, LineStarts, clean};
+use crate::lsp::unfinished::TypedEdit;
 use crate::repository::disk::decode::decode;
-use crate::repository::disk::{Disk, Recorded};
+use crate::repository::disk::{Disk, RecordingFiles};
 
 /// A document that is open in the editor.
 #[derive(Clone, Debug)]
-pub(super) struct Document {
+pub(super) struct OpenDocument {
     pub path: PathBuf,
     pub language: String,
     pub version: i32,
@@ -26,12 +26,12 @@ pub(super) struct Document {
     /// Whether it was saved, and has not changed since.
     pub is_saved: bool,
     /// The last edit, if it may be unfinished.
-    pub typed: Option<Typed>,
+    pub typed: Option<TypedEdit>,
     pub text: Arc<String>,
-    pub lines: Lines,
+    pub lines: LineStarts,
 }
 
-impl Document {
+impl OpenDocument {
     /// Whether the file on disk has the same text.
     pub(super) fn is_on_disk(&self) -> bool {
         let text = Disk.read(&self.path).ok().and_then(|it| decode(it).ok());
@@ -40,7 +40,11 @@ impl Document {
 
     /// Applies the client's changes in order. Each range refers to the result of the previous
     /// change.
-    pub(super) fn change(&mut self, changes: &[TextDocumentContentChangeEvent], by: Encoding) {
+    pub(super) fn change(
+        &mut self,
+        changes: &[TextDocumentContentChangeEvent],
+        by: ColumnEncoding,
+    ) {
         let before = Arc::clone(&self.text);
         for change in changes {
             match change {
@@ -52,24 +56,27 @@ impl Document {
                     self.text = Arc::new(it.text.clone());
                 }
             }
-            self.lines = Lines::of(&self.text, by);
+            self.lines = LineStarts::of(&self.text, by);
         }
-        self.typed = Typed::between(&before, &self.text);
+        self.typed = TypedEdit::between(&before, &self.text);
     }
 }
 
 /// The disk as some work has seen it: each path that it has read, listed or missed.
-pub(super) type SeenDisk = Arc<Recorded<Box<Disk>>>;
+pub(super) type SeenDisk = Arc<RecordingFiles<Box<Disk>>>;
 
 /// A copy of the open documents that falls back to the disk for other files.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Overlay {
+pub(super) struct EditorFiles {
     texts: BTreeMap<PathBuf, Arc<String>>,
     disk: SeenDisk,
 }
 
-impl Overlay {
-    pub(super) fn of<'a>(documents: impl Iterator<Item = &'a Document>, disk: &SeenDisk) -> Self {
+impl EditorFiles {
+    pub(super) fn of<'a>(
+        documents: impl Iterator<Item = &'a OpenDocument>,
+        disk: &SeenDisk,
+    ) -> Self {
         let texts = documents.map(|it| (it.path.clone(), it.text.clone())).collect();
         Self { texts, disk: Arc::clone(disk) }
     }
@@ -100,7 +107,7 @@ impl Overlay {
     }
 }
 
-impl Files for Overlay {
+impl Files for EditorFiles {
     fn file_names(&self, directory: &Path) -> Vec<String> {
         self.disk.file_names(directory)
     }

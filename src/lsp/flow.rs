@@ -1,6 +1,8 @@
 //! Finds the cursor's context inside a YAML flow collection (`[…]` or `{…}`).
 
-use crate::lsp::cursor::{Place, Segment, Slot, extend, parents, segments, word_end};
+use crate::lsp::cursor::{
+    CursorContext, ExpectedElement, NestingLevel, extend, parents, segments, word_end,
+};
 
 /// The maximum number of lines to search backwards for the opening bracket.
 const MAX_LINES: usize = 60;
@@ -13,7 +15,7 @@ enum Level {
 }
 
 /// Returns the cursor's context, or `None` if the cursor is not in a flow collection.
-pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
+pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
     // Search upwards for the line that opens the collection.
     let mut end = offset;
     for count in 0..MAX_LINES {
@@ -57,23 +59,23 @@ fn inside(
     line: usize,
     open: usize,
     offset: usize,
-    segments: &[Segment],
-) -> Option<Place> {
+    segments: &[NestingLevel],
+) -> Option<CursorContext> {
     let Scanner { levels, word_start, quote, .. } = Scanner::run(text.get(..offset)?, open);
     let innermost = levels.last()?;
 
     let column = match segments.first() {
-        Some(Segment::Dash(column) | Segment::Key(column, _)) => *column,
+        Some(NestingLevel::Dash(column) | NestingLevel::Key(column, _)) => *column,
         None => open - line,
     };
-    let is_item = matches!(segments.first(), Some(Segment::Dash(_)));
+    let is_item = matches!(segments.first(), Some(NestingLevel::Dash(_)));
     let mut path = parents(text, line, column, is_item)?;
     extend(&mut path, segments);
 
     let slot = match innermost {
-        Level::List(_) => Slot::Item,
-        Level::Map(None) => Slot::Key,
-        Level::Map(Some(_)) => Slot::Value,
+        Level::List(_) => ExpectedElement::Item,
+        Level::Map(None) => ExpectedElement::Key,
+        Level::Map(Some(_)) => ExpectedElement::Value,
     };
     for level in levels {
         match level {
@@ -83,7 +85,7 @@ fn inside(
     }
 
     let end = word_end(text, offset, true);
-    Some(Place {
+    Some(CursorContext {
         path,
         slot,
         typed: word_start..offset,

@@ -6,8 +6,8 @@ use gen_lsp_types::{DocumentFormattingParams, DocumentRangeFormattingParams, Tex
 use swarm_plan_core::yaml::format::format;
 
 use crate::lsp::convert::path_of;
-use crate::lsp::files::Document;
-use crate::lsp::project::Role;
+use crate::lsp::files::OpenDocument;
+use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 
 /// Handles `textDocument/formatting`.
@@ -27,12 +27,15 @@ pub(super) fn range(server: &mut Server, params: &DocumentRangeFormattingParams)
 }
 
 /// Returns the document if it is a stack file or an inventory and formatting is enabled.
-fn formattable<'a>(server: &'a Server, path: &Path) -> Option<&'a Document> {
-    let is_ours = matches!(server.role(path), Role::Stack | Role::Draft | Role::Inventory);
+fn formattable<'a>(server: &'a Server, path: &Path) -> Option<&'a OpenDocument> {
+    let is_ours = matches!(
+        server.role(path),
+        DocumentRole::Stack | DocumentRole::Draft | DocumentRole::Inventory
+    );
     if is_ours && server.client.wants("formatting") { server.documents.get(path) } else { None }
 }
 
-fn edits(it: &Document, range: std::ops::Range<usize>) -> Vec<TextEdit> {
+fn edits(it: &OpenDocument, range: std::ops::Range<usize>) -> Vec<TextEdit> {
     let changes = format(&it.text, range).into_iter();
     changes.map(|own| TextEdit::new(it.lines.range(&it.text, own.range), own.new)).collect()
 }

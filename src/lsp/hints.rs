@@ -7,8 +7,8 @@ use std::sync::Arc;
 use gen_lsp_types::{Position, Range as LspRange};
 use serde_json::{Value, json};
 
-use crate::lsp::convert::{Encoding, Lines};
-use crate::lsp::placement::Placement;
+use crate::lsp::convert::{ColumnEncoding, LineStarts};
+use crate::lsp::placement::PlacementSummary;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::preview_requests::PreviewKind;
 use crate::lsp::server::Server;
@@ -79,7 +79,7 @@ fn shortened(title: &str) -> String {
     format!("{}…", words.trim_end_matches([' ', ',', ';', ':', '|']))
 }
 
-fn inlay_hint(position: Position, placement: &Placement) -> Value {
+fn inlay_hint(position: Position, placement: &PlacementSummary) -> Value {
     json!({
         "position": position,
         "label": placement.short(),
@@ -113,8 +113,8 @@ fn visible_services(
 
 /// Corrects the services `found` in a half-typed `text` with those of an older version.
 fn carry_over(found: &mut Vec<ServiceName>, text: &str, old: Vec<ServiceName>, old_text: &str) {
-    let before = Lines::of(old_text, Encoding::Utf8);
-    let now = Lines::of(text, Encoding::Utf8);
+    let before = LineStarts::of(old_text, ColumnEncoding::Utf8);
+    let now = LineStarts::of(text, ColumnEncoding::Utf8);
     let changed = ChangedLines::between(old_text, text);
     let has = |services: &[ServiceName], name: &str| services.iter().any(|(own, _)| own == name);
 
@@ -138,7 +138,7 @@ fn carry_over(found: &mut Vec<ServiceName>, text: &str, old: Vec<ServiceName>, o
 impl Server {
     /// Returns the task placements from the cached preview. If it has none, computes them now for a
     /// small stack and returns `None` for a large one.
-    pub(super) fn placements(&mut self, path: &Path) -> Option<Vec<Placement>> {
+    pub(super) fn placements(&mut self, path: &Path) -> Option<Vec<PlacementSummary>> {
         let cached = self.cached_preview(path).map(|it| it.preview.placements.clone());
         if let Some(cached) = cached.filter(|it| !it.is_empty()) {
             return Some(cached);

@@ -10,13 +10,13 @@ use swarm_plan_core::stack::neighborhood::StackName;
 use crate::analysis;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::convert::clean;
-use crate::lsp::neighbors::Related;
+use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::server::Server;
-use crate::models::calls::{Call, NameKind, ServiceId};
+use crate::models::calls::{NameKind, ServiceCall, ServiceId};
 
 /// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
 #[derive(Clone, Debug)]
-pub(super) struct Host {
+pub(super) struct HostMention {
     pub path: PathBuf,
     /// The bytes of the host, or of the whole value if the host comes from a variable.
     pub range: Range<usize>,
@@ -29,20 +29,21 @@ pub(super) struct Host {
 }
 
 /// The stacks that include a file, and the other stacks of their swarms.
-pub(super) struct Stacks {
+pub(super) struct StacksAroundFile {
     own: Vec<StackDeploy>,
     around: Vec<StackDeploy>,
     workspace: Workspace,
 }
 
-impl Stacks {
+impl StacksAroundFile {
     /// Finds the stacks for the file at `path`, as `check` does.
     pub(super) fn of(server: &Server, path: &Path) -> Self {
         let files = server.files();
         let workspace = server.projects.workspace(&files, &server.environment);
         let jobs = server.projects.stacks_of(path, &files);
 
-        let related = |job| Related::around(job, &server.projects, &server.environment, &files);
+        let related =
+            |job| RelatedStacks::around(job, &server.projects, &server.environment, &files);
         let own: Vec<_> =
             jobs.iter().filter_map(|it| related(it).deploys.get(&it.key).cloned()).collect();
         let all = jobs.first().map(related).unwrap_or_default();
@@ -64,14 +65,15 @@ impl Stacks {
     /// same text. `own` are the results of [`Self::own_hosts`].
     pub(super) fn certain_name(
         &self,
-        host: &Host,
+        host: &HostMention,
         key: &str,
-        own: &[Host],
+        own: &[HostMention],
     ) -> Option<Range<usize>> {
         let services = self.services_named(key);
         let mut same = own.iter().filter(|it| it.path == host.path && it.range == host.range);
-        let means_it =
-            |it: &Host| it.name == host.name && it.services.iter().any(|it| services.contains(it));
+        let means_it = |it: &HostMention| {
+            it.name == host.name && it.services.iter().any(|it| services.contains(it))
+        };
         let name = host.name.clone()?;
         same.all(means_it).then_some(name)
     }
@@ -103,13 +105,17 @@ impl Stacks {
     }
 
     /// Returns the hosts of the stacks that include the file.
-    pub(super) fn own_hosts(&self) -> Vec<Host> {
+    pub(super) fn own_hosts(&self) -> Vec<HostMention> {
         self.own.iter().flat_map(|it| hosts(it, &self.workspace)).collect()
     }
 
     /// Returns the hosts that lead to one of the `services`, among the `own` ones and those of the other
     /// stacks, sorted by their places.
-    pub(super) fn callers(&self, services: &[ServiceId], own: Vec<Host>) -> Vec<Host> {
+    pub(super) fn callers(
+        &self,
+        services: &[ServiceId],
+        own: Vec<HostMention>,
+    ) -> Vec<HostMention> {
         let around = if services.is_empty() { &[] } else { &self.around[..] };
         let mut all = own;
         all.extend(around.iter().flat_map(|it| hosts(it, &self.workspace)));
@@ -126,14 +132,14 @@ fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
 }
 
 /// Returns each host that a stack calls, with its place in a file and the services that it leads to.
-fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {
+fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
     let mut sources = inputs.sources.clone();
     let prepared = analysis::prepare(&mut sources, inputs.context());
     let path_of = |name: &str| clean(&inputs.working_dir.join(name));
 
-    let host = |call: &Call| {
+    let host = |call: &ServiceCall| {
         let span = call.span.unwrap_or(call.place.span);
         let (path, range) = match &call.file {
             Some(part) => (path_of(&part.path), part.range.clone()),
@@ -143,7 +149,7 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {
         let target = call.target();
         let services =
             target.into_iter().flat_map(|it| [&it.service].into_iter().chain(&it.others));
-        Host {
+        HostMention {
             path,
             range,
             services: services.cloned().collect(),

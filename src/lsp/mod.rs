@@ -62,8 +62,8 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::yaml;
 
 use crate::lsp::server::Server;
-use crate::lsp::transport::Incoming;
-use crate::lsp::worker::{Checked, PreviewResult};
+use crate::lsp::transport::IncomingFrame;
+use crate::lsp::worker::{FinishedCheck, PreviewResult};
 
 /// The startup options of the server.
 #[derive(Clone, Debug, Default)]
@@ -86,9 +86,9 @@ pub enum Ending {
 }
 
 /// An input to the main loop, from the client or from a background thread.
-enum Event {
-    Incoming(Incoming),
-    Checked(Box<Checked>),
+enum ServerEvent {
+    Incoming(IncomingFrame),
+    Checked(Box<FinishedCheck>),
     /// A deploy preview has been computed.
     PreviewReady(Box<PreviewResult>),
     /// The running swarm has changed since it was last queried.
@@ -114,23 +114,23 @@ pub fn serve(
 }
 
 /// Passes the client's messages to the main loop, until either of them ends.
-fn read_messages(mut input: impl BufRead, events: &Sender<Event>) {
+fn read_messages(mut input: impl BufRead, events: &Sender<ServerEvent>) {
     while let Ok(Some(message)) = transport::read(&mut input) {
-        if events.send(Event::Incoming(message)).is_err() {
+        if events.send(ServerEvent::Incoming(message)).is_err() {
             return;
         }
     }
 
     // Sending fails only if the main loop has already ended.
-    let _ = events.send(Event::Disconnected);
+    let _ = events.send(ServerEvent::Disconnected);
 }
 
 /// The main loop. It handles events in order, and does postponed work when none arrive.
 fn run(
     output: impl Write + 'static,
     options: Options,
-    send: &Sender<Event>,
-    receive: &Receiver<Event>,
+    send: &Sender<ServerEvent>,
+    receive: &Receiver<ServerEvent>,
 ) -> io::Result<Ending> {
     let worker = worker::start(send.clone());
     let mut server = Server::new(output, options, worker);
@@ -157,12 +157,13 @@ fn run(
 
 /// Queues the events that have arrived. Cancellations take effect at once.
 fn drain(
-    receive: &Receiver<Event>,
-    queue: &mut VecDeque<Event>,
+    receive: &Receiver<ServerEvent>,
+    queue: &mut VecDeque<ServerEvent>,
     server: &mut Server,
 ) -> io::Result<()> {
     for event in receive.try_iter() {
-        if let Event::Incoming(Incoming::Message(Message::Notification(notification))) = &event
+        if let ServerEvent::Incoming(IncomingFrame::Message(Message::Notification(notification))) =
+            &event
             && notification.method == "$/cancelRequest"
         {
             server.cancel(notification, queue)?;
@@ -174,27 +175,27 @@ fn drain(
 }
 
 /// Handles one event. Returns an ending if the server has to stop.
-fn handle(event: Event, server: &mut Server) -> io::Result<Option<Ending>> {
+fn handle(event: ServerEvent, server: &mut Server) -> io::Result<Option<Ending>> {
     match event {
-        Event::Incoming(message) => return server.incoming(message),
-        Event::Checked(checked) => server.checked(*checked)?,
-        Event::PreviewReady(result) => server.handle_preview_result(*result)?,
-        Event::SwarmChanged => server.refresh_hints()?,
-        Event::Compared => server.publish_again(),
-        Event::Disconnected => return Ok(Some(Ending::Abrupt)),
+        ServerEvent::Incoming(message) => return server.incoming(message),
+        ServerEvent::Checked(checked) => server.checked(*checked)?,
+        ServerEvent::PreviewReady(result) => server.handle_preview_result(*result)?,
+        ServerEvent::SwarmChanged => server.refresh_hints()?,
+        ServerEvent::Compared => server.publish_again(),
+        ServerEvent::Disconnected => return Ok(Some(Ending::Abrupt)),
     }
     Ok(None)
 }
 
 /// Waits for the next event. Returns `None` if the deadline passes first.
-fn next(receive: &Receiver<Event>, deadline: Option<Instant>) -> Option<Event> {
+fn next(receive: &Receiver<ServerEvent>, deadline: Option<Instant>) -> Option<ServerEvent> {
     let Some(deadline) = deadline else {
-        return Some(receive.recv().unwrap_or(Event::Disconnected));
+        return Some(receive.recv().unwrap_or(ServerEvent::Disconnected));
     };
     match receive.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
         Ok(event) => Some(event),
         Err(RecvTimeoutError::Timeout) => None,
-        Err(RecvTimeoutError::Disconnected) => Some(Event::Disconnected),
+        Err(RecvTimeoutError::Disconnected) => Some(ServerEvent::Disconnected),
     }
 }
 

@@ -10,25 +10,25 @@ use gen_lsp_types::{
     ReferenceParams, TextDocumentPositionParams,
 };
 
-use crate::lsp::convert::{Lines, path_of};
-use crate::lsp::hosts::{Host, Stacks};
+use crate::lsp::convert::{LineStarts, path_of};
+use crate::lsp::hosts::{HostMention, StacksAroundFile};
 use crate::lsp::hover::variable;
 use crate::lsp::server::Server;
-use crate::lsp::symbols::{self, Kind, Symbol};
+use crate::lsp::symbols::{self, Symbol, SymbolCategory};
 use crate::lsp::traefik;
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 use crate::models::calls::ServiceId;
 
 /// A position in a stack file, and what is written there.
-pub(super) struct Cursor {
+pub(super) struct NavigationCursor {
     path: PathBuf,
     offset: usize,
     /// The parsed files of the stacks that include the file.
-    trees: Vec<Tree>,
+    trees: Vec<ParsedStackFile>,
     symbol: Option<Symbol>,
 }
 
-impl Cursor {
+impl NavigationCursor {
     pub(super) fn at(server: &mut Server, at: &TextDocumentPositionParams) -> Option<Self> {
         let path = path_of(&at.text_document.uri);
         if !server.is_stack(&path) {
@@ -42,7 +42,7 @@ impl Cursor {
     }
 
     /// Returns the hosts at the position.
-    fn hosts<'h>(&self, all: &'h [Host]) -> impl Iterator<Item = &'h Host> {
+    fn hosts<'h>(&self, all: &'h [HostMention]) -> impl Iterator<Item = &'h HostMention> {
         let holds = |it: &Range<usize>| it.start <= self.offset && self.offset <= it.end;
         all.iter().filter(move |it| it.path == self.path && holds(&it.range))
     }
@@ -50,13 +50,13 @@ impl Cursor {
     /// Returns the symbol to rename: the one at the position, or the service's name in a host.
     pub(super) fn renamed(&self, server: &Server) -> Option<Symbol> {
         self.symbol.clone().or_else(|| {
-            let stacks = Stacks::of(server, &self.path);
+            let stacks = StacksAroundFile::of(server, &self.path);
             let all = stacks.own_hosts();
             let host = self.hosts(&all).next()?;
             let name = host.services.first()?.service.clone();
             let range = stacks.certain_name(host, &name, &all)?;
             Some(Symbol {
-                kind: Kind::Service,
+                kind: SymbolCategory::Service,
                 name,
                 path: self.path.clone(),
                 range,
@@ -67,12 +67,12 @@ impl Cursor {
 }
 
 /// Converts byte ranges of files to locations.
-pub(super) struct Locator<'s> {
+pub(super) struct LocationConverter<'s> {
     server: &'s Server,
-    files: BTreeMap<PathBuf, Option<(Arc<String>, Lines)>>,
+    files: BTreeMap<PathBuf, Option<(Arc<String>, LineStarts)>>,
 }
 
-impl<'s> Locator<'s> {
+impl<'s> LocationConverter<'s> {
     pub(super) fn new(server: &'s Server) -> Self {
         Self { server, files: BTreeMap::new() }
     }
@@ -81,7 +81,7 @@ impl<'s> Locator<'s> {
     pub(super) fn locate(&mut self, path: &Path, range: &Range<usize>) -> Option<Location> {
         let read = || {
             let text = self.server.files().text(path)?;
-            let lines = Lines::of(&text, self.server.client.encoding);
+            let lines = LineStarts::of(&text, self.server.client.encoding);
             Some((text, lines))
         };
         let (text, lines) = self.files.entry(path.to_owned()).or_insert_with(read).as_ref()?;
@@ -100,15 +100,15 @@ impl<'s> Locator<'s> {
 /// Returns the occurrences of services in the files of their stacks, declarations first.
 fn symbols_of(
     server: &mut Server,
-    stacks: &Stacks,
+    stacks: &StacksAroundFile,
     services: &BTreeSet<&ServiceId>,
 ) -> Vec<Symbol> {
     let mut found = Vec::new();
     for id in services {
-        let trees: Vec<Tree> =
+        let trees: Vec<ParsedStackFile> =
             stacks.files_of(&id.stack).iter().filter_map(|it| server.tree(it)).collect();
         let own = trees.iter().flat_map(symbols::of);
-        found.extend(own.filter(|it| it.kind == Kind::Service && it.name == id.service));
+        found.extend(own.filter(|it| it.kind == SymbolCategory::Service && it.name == id.service));
     }
     found.sort_by_key(|it| (!it.is_declaration, it.path.clone(), it.range.start));
     found.dedup();
@@ -117,42 +117,42 @@ fn symbols_of(
 
 /// Handles `textDocument/definition`.
 pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<Location> {
-    let Some(cursor) = Cursor::at(server, &params.text_document_position_params) else {
+    let Some(cursor) = NavigationCursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
     };
 
     let found = variable::definitions(server, &cursor.path, cursor.offset);
     if let Some(found) = found.or_else(|| traefik::definitions(server, &cursor.path, cursor.offset))
     {
-        let mut locator = Locator::new(server);
+        let mut locator = LocationConverter::new(server);
         return found.iter().filter_map(|(path, range)| locator.locate(path, range)).collect();
     }
 
     let all = if let Some(symbol) = &cursor.symbol {
         symbols::all(&cursor.trees, symbol)
     } else {
-        let stacks = Stacks::of(server, &cursor.path);
+        let stacks = StacksAroundFile::of(server, &cursor.path);
         let hosts = stacks.own_hosts();
         symbols_of(server, &stacks, &cursor.hosts(&hosts).flat_map(|it| &it.services).collect())
     };
 
-    let mut locator = Locator::new(server);
+    let mut locator = LocationConverter::new(server);
     all.iter().filter(|it| it.is_declaration).filter_map(|it| locator.symbol(it)).collect()
 }
 
 /// Handles `textDocument/references`. The references of a service include the hosts that lead to it.
 pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<Location> {
-    let Some(cursor) = Cursor::at(server, &params.text_document_position_params) else {
+    let Some(cursor) = NavigationCursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
     };
 
     let (occurrences, callers) = match &cursor.symbol {
-        Some(symbol) if symbol.kind != Kind::Service => {
+        Some(symbol) if symbol.kind != SymbolCategory::Service => {
             (symbols::all(&cursor.trees, symbol), Vec::new())
         }
         // The cursor is on the name of a service, or perhaps on a host that leads to one.
         symbol => {
-            let stacks = Stacks::of(server, &cursor.path);
+            let stacks = StacksAroundFile::of(server, &cursor.path);
             let hosts = stacks.own_hosts();
             let services: Vec<ServiceId> = match symbol {
                 Some(symbol) => stacks.services_named(&symbol.name),
@@ -163,7 +163,7 @@ pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<L
         }
     };
 
-    let mut locator = Locator::new(server);
+    let mut locator = LocationConverter::new(server);
     let wanted =
         occurrences.iter().filter(|it| params.context.include_declaration || !it.is_declaration);
     let places = wanted.map(|it| (&it.path, &it.range));
@@ -176,14 +176,14 @@ pub(super) fn highlight(
     server: &mut Server,
     params: &DocumentHighlightParams,
 ) -> Vec<DocumentHighlight> {
-    let cursor = Cursor::at(server, &params.text_document_position_params);
-    let Some(Cursor { trees, symbol: Some(symbol), .. }) = cursor else {
+    let cursor = NavigationCursor::at(server, &params.text_document_position_params);
+    let Some(NavigationCursor { trees, symbol: Some(symbol), .. }) = cursor else {
         return Vec::new();
     };
 
     let all = symbols::all(&trees, &symbol);
     let own = all.iter().filter(|it| it.path == symbol.path);
-    let mut locator = Locator::new(server);
+    let mut locator = LocationConverter::new(server);
     let highlight = |symbol: &Symbol| {
         let kind = if symbol.is_declaration {
             DocumentHighlightKind::Write

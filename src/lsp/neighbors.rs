@@ -8,27 +8,28 @@ use swarm_plan_core::stack::environment::Environment;
 
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, Workspace, neighbors};
-use crate::lsp::files::Overlay;
+use crate::lsp::files::EditorFiles;
 use crate::lsp::lock;
-use crate::lsp::project::{Job, Key, Projects};
-use crate::models::subject::Subject;
+use crate::lsp::project::{CheckJob, CheckJobKey, ProjectCache};
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Stops;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]
-pub(super) struct Related {
-    pub deploys: BTreeMap<Key, StackDeploy>,
+pub(super) struct RelatedStacks {
+    pub deploys: BTreeMap<CheckJobKey, StackDeploy>,
     /// Their keys, in the order of a report.
-    pub keys: Vec<Key>,
+    pub keys: Vec<CheckJobKey>,
 }
 
 /// The related stacks of each project root, for one state of the documents. A stack that the project
 /// does not have, such as a draft, gets an entry of its own.
-pub(super) type Cache = Mutex<BTreeMap<(PathBuf, Option<Key>), Arc<Related>>>;
+pub(super) type RelatedStacksCache =
+    Mutex<BTreeMap<(PathBuf, Option<CheckJobKey>), Arc<RelatedStacks>>>;
 
-impl Related {
+impl RelatedStacks {
     /// Returns the errors of a stack that `check` lists under another stack with the same conflict. If the conflict
     /// also stops a task, it already has two errors, and marking these would make a third.
     pub(super) fn listed_elsewhere(
@@ -53,7 +54,7 @@ impl Related {
         workspace: &Workspace,
         checked: &mut BTreeMap<usize, Vec<Finding>>,
     ) -> bool {
-        let Some(Subject::Shared { stacks, .. }) = error.conflict() else { return false };
+        let Some(FindingSubject::Shared { stacks, .. }) = error.conflict() else { return false };
         let rank = Rank::of(error, stack.index);
 
         for (index, key) in self.keys.iter().enumerate() {
@@ -80,12 +81,12 @@ impl Related {
 
     /// Returns the stacks of the project of `job`, which is always among them.
     pub(super) fn around(
-        job: &Job,
-        projects: &Projects,
+        job: &CheckJob,
+        projects: &ProjectCache,
         variables: &Environment,
-        files: &Overlay,
+        files: &EditorFiles,
     ) -> Arc<Self> {
-        let relate = |jobs: Vec<Job>| {
+        let relate = |jobs: Vec<CheckJob>| {
             let (keys, mut deploys): (Vec<_>, Vec<_>) =
                 jobs.into_iter().map(|it| (it.key, it.deploy)).unzip();
             neighbors::link(&mut deploys, &[], &projects.workspace(files, variables));
@@ -118,7 +119,7 @@ struct Rank {
 
 impl Rank {
     fn of(finding: &Finding, index: usize) -> Self {
-        Self { is_other_side: finding.origin == Origin::OtherSide, index }
+        Self { is_other_side: finding.origin == FindingOrigin::OtherSide, index }
     }
 }
 

@@ -12,12 +12,12 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Entry, Node, Value as Yaml};
 
 use crate::lsp::complete::matches;
-use crate::lsp::convert::{Lines, clean, path_of};
-use crate::lsp::files::Document;
+use crate::lsp::convert::{LineStarts, clean, path_of};
+use crate::lsp::files::OpenDocument;
 use crate::lsp::project::SETTINGS;
 use crate::lsp::server::Server;
 use crate::lsp::target::{holds, written};
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 
 /// The nesting depth of document symbols, which reaches the keys of a service.
 const MAX_SYMBOL_DEPTH: usize = 3;
@@ -39,7 +39,7 @@ pub(super) fn symbols(server: &mut Server, params: &DocumentSymbolParams) -> Opt
     Some(json!(flat))
 }
 
-fn open(server: &mut Server, path: &Path) -> Option<(Document, Tree)> {
+fn open(server: &mut Server, path: &Path) -> Option<(OpenDocument, ParsedStackFile)> {
     if !server.is_stack(path) {
         return None;
     }
@@ -47,7 +47,7 @@ fn open(server: &mut Server, path: &Path) -> Option<(Document, Tree)> {
 }
 
 /// Returns the nested symbols for the keys of the mapping at `path`, except those that come from an alias.
-fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Value> {
+fn entries(document: &OpenDocument, node: &Node, path: &mut Vec<String>) -> Vec<Value> {
     if path.len() >= MAX_SYMBOL_DEPTH || node.place.via.is_some() {
         return Vec::new();
     }
@@ -133,7 +133,7 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
     let mut found = Vec::new();
     for path in paths {
         let Some(tree) = server.tree(&path) else { continue };
-        let lines = Lines::of(&tree.text, server.client.encoding);
+        let lines = LineStarts::of(&tree.text, server.client.encoding);
         let declared = crate::lsp::symbols::of(&tree).into_iter().filter(|it| it.is_declaration);
         for symbol in declared.filter(|it| is_subsequence(&query, &it.name.to_lowercase())) {
             let Some(section) = symbol.kind.section() else { continue };
@@ -230,7 +230,7 @@ pub(super) fn selections(
 }
 
 /// Returns the innermost range around an offset, with each wider one as a parent.
-fn selection(document: &Document, root: &Node, offset: usize) -> SelectionRange {
+fn selection(document: &OpenDocument, root: &Node, offset: usize) -> SelectionRange {
     let text = &document.text;
     let mut spans = vec![Span::new(root.span().source, 0, text.len())];
     let mut node = root;

@@ -9,16 +9,16 @@ use swarm_plan_core::plural::in_column;
 use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::source::SourceId;
 
-use crate::analysis::Rules;
+use crate::analysis::RulesToRun;
 use crate::analysis::inventory::assume;
 use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
 use crate::analysis::requests::Entrances;
-use crate::analysis::{PlanRequest, Scope, judge, prepare};
-use crate::lsp::check::Snapshot;
+use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
+use crate::lsp::check::CheckSnapshot;
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]
-pub(super) struct Placement {
+pub(super) struct PlacementSummary {
     /// The service's name in the stack file.
     pub service: String,
     pub placed: usize,
@@ -37,7 +37,7 @@ const MAX_NAMED_NODES: usize = 4;
 
 /// Places the tasks of every service. Returns an empty list if Docker refuses
 /// the stack, or the plan would be too large.
-pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
+pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
     let inputs = snapshot.with_unknown_variables();
     let mut sources = inputs.sources.clone();
 
@@ -60,7 +60,8 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
         return Vec::new();
     }
 
-    let scope = Scope { rules: Rules::Verdict, simulation: Some(PlanRequest::default()) };
+    let scope =
+        JudgmentScope { rules: RulesToRun::Verdict, simulation: Some(PlanRequest::default()) };
     let entrances = Entrances::new(&prepared, &sources);
     let judgment = judge(&prepared, &sources, scope);
     let Some(plan) = &judgment.plan else { return Vec::new() };
@@ -73,7 +74,7 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
 }
 
 /// Extracts the placement of each of the stack's services from a plan.
-pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
+pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<PlacementSummary> {
     let cluster = plan.cluster;
     let mut found = Vec::new();
     for (index, service) in plan.services.iter().enumerate() {
@@ -92,7 +93,7 @@ pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
         let update = plan.updates.iter().find(|it| it.service == index).map(|update| {
             describe_update(update, entrances.downtime(plan, update).map(|lost| lost.to_string()))
         });
-        found.push(Placement {
+        found.push(PlacementSummary {
             service: key.to_owned(),
             placed: service.running(),
             wanted: service.wanted(),
@@ -119,7 +120,7 @@ fn describe_update(update: &Update, lost: Option<String>) -> String {
     }
 }
 
-impl Placement {
+impl PlacementSummary {
     /// Formats the nodes, as in `→ w1 ×2, w2`.
     pub(super) fn short(&self) -> String {
         if self.nodes.is_empty() {

@@ -11,14 +11,14 @@ use swarm_plan_core::stack::verdict;
 use crate::analysis;
 use crate::analysis::PlanRequest;
 use crate::change::old_state::OldState;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::deployers::command::SwarmSelection;
-use crate::lsp::check::Snapshot;
-use crate::lsp::commit::Past;
-use crate::lsp::placement::{self, Placement};
+use crate::lsp::check::CheckSnapshot;
+use crate::lsp::commit::SinceLastCommit;
+use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::swarm::RunningSwarm;
-use crate::output::Reviewed;
-use crate::output::views::compare::{Options, compare};
+use crate::output::ReviewedComparison;
+use crate::output::views::compare::{ComparisonOptions, compare};
 use crate::rules::framework::rule::Stops;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
@@ -26,7 +26,7 @@ use crate::rules::framework::rule::Stops;
 pub(super) struct DeployPreview {
     /// The lens of each service, keyed by its name in the stack file; `None` if there is nothing to say.
     pub summaries: BTreeMap<String, Option<String>>,
-    pub placements: Vec<Placement>,
+    pub placements: Vec<PlacementSummary>,
     /// Whether the deploy fails before it creates or updates any service.
     pub is_refused: bool,
     /// A description of the baseline, such as "the last commit". Empty if nothing was compared.
@@ -34,7 +34,7 @@ pub(super) struct DeployPreview {
 }
 
 /// Returns the placements after a deploy. An update that fails has no duration.
-fn placements_after(comparison: &Reviewed) -> Vec<Placement> {
+fn placements_after(comparison: &ReviewedComparison) -> Vec<PlacementSummary> {
     let Some(plan) = comparison.plan else { return Vec::new() };
 
     let mut placements = placement::of_plan(plan, &comparison.review.connections.entrances);
@@ -52,9 +52,9 @@ impl DeployPreview {
     /// It is compared with the first of these: the `running` swarm, the saved swarm in the inventory, or its `past`.
     /// Without any, the summaries count the tasks that can run.
     pub(super) fn compute(
-        snapshot: &Snapshot,
+        snapshot: &CheckSnapshot,
         running: Option<&RunningSwarm>,
-        past: &Past,
+        past: &SinceLastCommit,
     ) -> Self {
         // A diagnostic says why Docker refuses the files, as far as that is certain.
         let mut preview = if analysis::refusal(&snapshot.analysis.stack).is_some() {
@@ -71,7 +71,7 @@ impl DeployPreview {
     }
 
     /// Counts the tasks that can run, except for services whose failure a diagnostic explains.
-    fn of_task_counts(snapshot: &Snapshot) -> Self {
+    fn of_task_counts(snapshot: &CheckSnapshot) -> Self {
         let placements = snapshot.placements().to_vec();
         let untold = placements.iter().filter(|placement| {
             placement.placed as u64 == placement.wanted
@@ -110,9 +110,9 @@ impl DeployPreview {
 
 /// Returns `None` if there is nothing to compare the stack with, or the comparison fails.
 fn compare_with_baseline(
-    snapshot: &Snapshot,
+    snapshot: &CheckSnapshot,
     running: Option<&RunningSwarm>,
-    past: &Past,
+    past: &SinceLastCommit,
 ) -> Option<DeployPreview> {
     match (running, past) {
         (Some(RunningSwarm { cluster, services }), _) => {
@@ -121,7 +121,7 @@ fn compare_with_baseline(
             live.deploy.method.swarm = Some(swarm.into());
             compare_with(snapshot, &live, services, "the running swarm")
         }
-        (None, Past::Same) => {
+        (None, SinceLastCommit::Same) => {
             let placements = if snapshot.cluster.is_some() {
                 snapshot.placements().to_vec()
             } else {
@@ -129,8 +129,10 @@ fn compare_with_baseline(
             };
             Some(DeployPreview { placements, ..DeployPreview::default() })
         }
-        (None, Past::Different(old, _)) => compare_with(snapshot, snapshot, old, "the last commit"),
-        (None, Past::Unknown) => {
+        (None, SinceLastCommit::Different(old, _)) => {
+            compare_with(snapshot, snapshot, old, "the last commit")
+        }
+        (None, SinceLastCommit::Unknown) => {
             let saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
             compare_with(snapshot, snapshot, &saved, "the saved swarm")
         }
@@ -139,13 +141,14 @@ fn compare_with_baseline(
 
 /// Previews a deploy of `inputs` over the `old` state. Returns `None` if the comparison fails.
 fn compare_with(
-    snapshot: &Snapshot,
-    inputs: &Inputs,
+    snapshot: &CheckSnapshot,
+    inputs: &DeployInputs,
     old: &OldState,
     baseline_name: &'static str,
 ) -> Option<DeployPreview> {
     let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
-    let options = Options { simulation, show_secrets: false, ..Options::default() };
+    let options =
+        ComparisonOptions { simulation, show_secrets: false, ..ComparisonOptions::default() };
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();
 
@@ -169,7 +172,7 @@ fn compare_with(
 }
 
 /// Whether the check has already judged why a service is refused or cannot run.
-fn is_failure_told(snapshot: &Snapshot, service: &str) -> bool {
+fn is_failure_told(snapshot: &CheckSnapshot, service: &str) -> bool {
     let mut findings = snapshot.report.findings.iter().chain(snapshot.consequences());
     verdict(&snapshot.analysis.stack.problems).is_some()
         || findings.any(|it| it.stops != Stops::Nothing && it.service.as_deref() == Some(service))

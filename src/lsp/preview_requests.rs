@@ -40,7 +40,7 @@ use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::path_of;
 use crate::lsp::hints;
 use crate::lsp::preview::DeployPreview;
-use crate::lsp::project::Key;
+use crate::lsp::project::CheckJobKey;
 use crate::lsp::server::{RequestError, Server};
 use crate::lsp::swarm::{RunningSwarm, SwarmCache};
 use crate::lsp::typing::is_half_typed;
@@ -125,7 +125,7 @@ impl CachedPreview {
 /// the background thread shares just the running swarm.
 #[derive(Debug, Default)]
 pub(super) struct PreviewState {
-    pub cache: BTreeMap<Key, CachedPreview>,
+    pub cache: BTreeMap<CheckJobKey, CachedPreview>,
     pending: Vec<PendingRequest>,
     swarm: Arc<SwarmCache>,
     /// Whether a computation has started whose result the main loop has not handled yet.

@@ -9,26 +9,26 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::analysis::settings::Mistake;
-use crate::deploy::Memory;
+use crate::deploy::ParseCache;
 use crate::deploy::report::Baseline;
-use crate::deploy::{StackDeploy, Texts, Workspace};
-use crate::lsp::commit::{Commits, OldStates};
+use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
+use crate::lsp::commit::{LastCommits, OldStates};
 use crate::lsp::convert::clean;
-use crate::lsp::files::{Document, Overlay, SeenDisk};
+use crate::lsp::files::{EditorFiles, OpenDocument, SeenDisk};
 use crate::lsp::{lock, neighbors};
 use crate::repository::discovery::{
-    Configuration, DeployId, Deployment, Inventories, Project, SettingsFile, Tree,
+    DeployId, Deployment, Inventories, Project, ProjectSettings, SettingsFile, Tree,
     is_named_inventory, is_repository, root_of,
 };
 use crate::repository::disk::discover::{self, Kind};
-use crate::repository::disk::{self, Disk, Head, Question};
+use crate::repository::disk::{self, Disk, FileAccess, Head};
 
 pub(super) use crate::repository::discovery::NAME as SETTINGS;
 
 /// A stack to check, or an inventory to check without a stack.
 #[derive(Clone, Debug)]
-pub(super) struct Job {
-    pub key: Key,
+pub(super) struct CheckJob {
+    pub key: CheckJobKey,
     pub deploy: StackDeploy,
     /// The path of the settings file that applies to the job.
     pub settings: Option<PathBuf>,
@@ -36,7 +36,7 @@ pub(super) struct Job {
 
 /// The identity of a job, used as the key of cached results.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Key {
+pub(super) struct CheckJobKey {
     /// The stack files. Empty if only the inventory is checked.
     pub files: Vec<PathBuf>,
     /// The stack name, which is needed because the same files can be deployed as several stacks.
@@ -48,7 +48,7 @@ pub(super) struct Key {
 
 /// The role of an open document, which determines the features it gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum DocumentRole {
     Stack,
     /// A file that looks like a stack by its name, language or contents, but is not yet part of
     /// one.
@@ -63,7 +63,7 @@ const LANGUAGES: &[&str] = &["dockercompose", "docker-compose", "yaml.docker-com
 
 /// A cache of the projects that contain the open documents.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Projects {
+pub(super) struct ProjectCache {
     /// The settings file to use instead of the nearest one.
     pub settings: Option<PathBuf>,
     /// The working directory for documents that have no path.
@@ -77,10 +77,10 @@ pub(super) struct Projects {
     cache: Arc<Mutex<BTreeMap<PathBuf, Arc<Discovery>>>>,
     /// Whether one of them was discovered before the last edit.
     pub is_discovery_outdated: bool,
-    pub commits: Arc<Commits>,
+    pub commits: Arc<LastCommits>,
     pub old_states: Arc<OldStates>,
     /// The inventories and the neighboring stacks that earlier checks have parsed.
-    memory: Arc<Memory>,
+    memory: Arc<ParseCache>,
     /// It is replaced after each change, so that a check of older documents cannot add to it.
     pub current: Arc<Current>,
 }
@@ -90,7 +90,7 @@ pub(super) struct Projects {
 pub(super) struct Current {
     /// A project without stacks, which reads each settings file once.
     settings: Mutex<Option<Project>>,
-    pub related: neighbors::Cache,
+    pub related: neighbors::RelatedStacksCache,
     /// The baselines, by their paths.
     baselines: Mutex<BTreeMap<PathBuf, Arc<[Baseline]>>>,
     /// What all work except discovery has asked of the disk.
@@ -121,7 +121,7 @@ fn list(root: &Path, is_recursive: bool) -> Vec<String> {
 /// Projects that take longer than this to discover are discovered again only when the user stops typing.
 const MAX_REDISCOVERY_TIME: Duration = Duration::from_millis(20);
 
-impl Projects {
+impl ProjectCache {
     pub(super) fn new(settings: Option<PathBuf>, folder: PathBuf) -> Self {
         Self { settings, folder, ..Self::default() }
     }
@@ -149,8 +149,8 @@ impl Projects {
                 .all(|(root, it)| holds(&it.disk) && list(root, it.is_recursive) == it.listing)
     }
 
-    /// Passes each question that was asked of the disk to `visit`, which must not read through an [`Overlay`].
-    pub(super) fn for_each_question(&self, mut visit: impl FnMut(Question, &Path)) {
+    /// Passes each question that was asked of the disk to `visit`, which must not read through an [`EditorFiles`].
+    pub(super) fn for_each_question(&self, mut visit: impl FnMut(FileAccess, &Path)) {
         let cache = lock(&self.cache);
         for disk in cache.values().map(|it| &it.disk).chain([&self.current.disk]) {
             disk.with_known(|it| it.questions().for_each(|(question, path)| visit(question, path)));
@@ -178,7 +178,7 @@ impl Projects {
     }
 
     /// Returns the baseline of a deploy, if it has one. One that cannot be read accepts nothing.
-    pub(super) fn baselines(&self, deploy: &StackDeploy, files: &Overlay) -> Arc<[Baseline]> {
+    pub(super) fn baselines(&self, deploy: &StackDeploy, files: &EditorFiles) -> Arc<[Baseline]> {
         let Some(path) = deploy.baseline.clone() else { return Arc::default() };
         let read =
             || Baseline::all(None, std::slice::from_ref(deploy), files).unwrap_or_default().into();
@@ -203,7 +203,7 @@ impl Projects {
     /// Returns the project root for `folder` and whether that root is a git repository. The root is
     /// the enclosing repository, or else the outermost workspace folder that contains `folder`, or
     /// else `folder` itself.
-    pub(super) fn root(&self, folder: &Path, files: &Overlay) -> (PathBuf, bool) {
+    pub(super) fn root(&self, folder: &Path, files: &EditorFiles) -> (PathBuf, bool) {
         let top = root_of(folder, files);
         if Head::is_checked_out_in(&top) {
             return (top, true);
@@ -216,12 +216,12 @@ impl Projects {
 
     /// Returns the project that contains `folder`, discovering it if it is not cached. The project
     /// is empty if its settings cannot be read.
-    pub(super) fn project_at(&self, folder: &Path, files: &Overlay) -> Arc<Project> {
+    pub(super) fn project_at(&self, folder: &Path, files: &EditorFiles) -> Arc<Project> {
         Arc::clone(&self.discovery(folder, files).project)
     }
 
     /// Finds the stacks of the project around `folder`. The result is cached for each root.
-    fn discovery(&self, folder: &Path, files: &Overlay) -> Arc<Discovery> {
+    fn discovery(&self, folder: &Path, files: &EditorFiles) -> Arc<Discovery> {
         let (root, is_repository) = self.root(folder, files);
         let mut cache = lock(&self.cache);
         if let Some(it) = cache.get(&root) {
@@ -261,18 +261,18 @@ impl Projects {
     }
 
     /// Returns the settings that apply to a file.
-    pub(super) fn settings(&self, path: &Path, files: &Overlay) -> Option<Arc<SettingsFile>> {
+    pub(super) fn settings(&self, path: &Path, files: &EditorFiles) -> Option<Arc<SettingsFile>> {
         self.configuration(path, files).map(|it| it.file.clone())
     }
 
-    fn configuration(&self, path: &Path, files: &Overlay) -> Option<Arc<Configuration>> {
+    fn configuration(&self, path: &Path, files: &EditorFiles) -> Option<Arc<ProjectSettings>> {
         let mut project = lock(&self.current.settings);
         let project = project.get_or_insert_with(|| Project::of_settings(self.settings.clone()));
         project.configuration(&self.folder_of(path), files).ok().flatten()
     }
 
     /// Returns the path at which to create a settings file for `path`, in the project root.
-    pub(super) fn default_settings_path(&self, path: &Path, files: &Overlay) -> PathBuf {
+    pub(super) fn default_settings_path(&self, path: &Path, files: &EditorFiles) -> PathBuf {
         let (root, _) = self.root(&self.folder_of(path), files);
         root.join(SETTINGS)
     }
@@ -295,16 +295,16 @@ impl Projects {
     }
 
     /// Classifies an open document.
-    pub(super) fn role(&self, document: &Document, files: &Overlay) -> Role {
+    pub(super) fn role(&self, document: &OpenDocument, files: &EditorFiles) -> DocumentRole {
         let path = &document.path;
-        let Some(name) = path.file_name() else { return Role::Nothing };
+        let Some(name) = path.file_name() else { return DocumentRole::Nothing };
         if name == SETTINGS || Some(path) == self.settings.as_ref() {
-            return Role::Settings;
+            return DocumentRole::Settings;
         }
 
         let found = self.discovery(&self.folder_of(path), files);
         if found.project.stacks_with(path).next().is_some() {
-            return Role::Stack;
+            return DocumentRole::Stack;
         }
 
         let configured_nodes = || self.settings(path, files).and_then(|it| it.nodes());
@@ -314,26 +314,26 @@ impl Projects {
             || self.named_nodes(path).or_else(configured_nodes).as_ref() == Some(path)
             || found.used_nodes.get_or_init(nodes_of_stacks).contains(path)
         {
-            return Role::Inventory;
+            return DocumentRole::Inventory;
         }
 
         let has_compose_language = LANGUAGES.contains(&document.language.as_str());
         let looks_like_stack = discover::kind_of(name).is_some()
             || has_compose_language
             || discover::reason_to_pass(&document.text, Kind::Stack).is_none();
-        if looks_like_stack { Role::Draft } else { Role::Nothing }
+        if looks_like_stack { DocumentRole::Draft } else { DocumentRole::Nothing }
     }
 
     /// Returns the jobs to check while `document` is open.
-    pub(super) fn jobs(&self, document: &Document, files: &Overlay) -> Vec<Job> {
+    pub(super) fn jobs(&self, document: &OpenDocument, files: &EditorFiles) -> Vec<CheckJob> {
         let path = &document.path;
         match self.role(document, files) {
-            Role::Stack => self.stacks_of(path, files),
-            Role::Inventory => {
+            DocumentRole::Stack => self.stacks_of(path, files),
+            DocumentRole::Inventory => {
                 // Check the inventory by itself, and with each stack that uses it.
                 let StackDeploy { levels, settings, baseline, .. } = self.alone(path, files).deploy;
                 let nodes = Some(path.clone());
-                let job = Job::of(StackDeploy {
+                let job = CheckJob::of(StackDeploy {
                     settings,
                     baseline,
                     levels,
@@ -345,22 +345,22 @@ impl Projects {
                 let served = stacks.into_iter().filter(|it| it.key.nodes.as_ref() == Some(path));
                 std::iter::once(job).chain(served).collect()
             }
-            Role::Settings => {
+            DocumentRole::Settings => {
                 let all = self.all(path, files).into_iter();
                 all.filter(|it| it.settings.as_ref() == Some(path)).collect()
             }
-            Role::Draft | Role::Nothing => Vec::new(),
+            DocumentRole::Draft | DocumentRole::Nothing => Vec::new(),
         }
     }
 
     /// Returns a job for every stack in the project that contains `path`.
-    pub(super) fn all(&self, path: &Path, files: &Overlay) -> Vec<Job> {
+    pub(super) fn all(&self, path: &Path, files: &EditorFiles) -> Vec<CheckJob> {
         let found = self.discovery(&self.folder_of(path), files);
         found.project.stacks.iter().map(|it| self.job(&found, it, files)).collect()
     }
 
     /// Returns the jobs of the stacks in a workspace folder. Each belongs to the same project as if its file were open.
-    pub(super) fn below(&self, folder: &Path, files: &Overlay) -> Vec<Job> {
+    pub(super) fn below(&self, folder: &Path, files: &EditorFiles) -> Vec<CheckJob> {
         let mut jobs = Vec::new();
         for job in self.all(&folder.join(SETTINGS), files) {
             let Some(file) = job.key.files.iter().find(|it| it.starts_with(folder)) else {
@@ -377,25 +377,25 @@ impl Projects {
     }
 
     /// Returns the stacks that include `path`.
-    pub(super) fn stacks_with(&self, path: &Path, files: &Overlay) -> Vec<Job> {
+    pub(super) fn stacks_with(&self, path: &Path, files: &EditorFiles) -> Vec<CheckJob> {
         let found = self.discovery(&self.folder_of(path), files);
         found.project.stacks_with(path).map(|it| self.job(&found, it, files)).collect()
     }
 
     /// Returns the stacks that include `path`. If there are none, treats the file as its own stack,
     /// on top of its base file if it has one.
-    pub(super) fn stacks_of(&self, path: &Path, files: &Overlay) -> Vec<Job> {
+    pub(super) fn stacks_of(&self, path: &Path, files: &EditorFiles) -> Vec<CheckJob> {
         let found = self.stacks_with(path, files);
         if found.is_empty() { vec![self.alone(path, files)] } else { found }
     }
 
     /// Returns a job that treats `path` as its own stack.
-    fn alone(&self, path: &Path, files: &Overlay) -> Job {
+    fn alone(&self, path: &Path, files: &EditorFiles) -> CheckJob {
         let found = self.discovery(&self.folder_of(path), files);
         self.job(&found, &found.project.alone(path), files)
     }
 
-    fn job(&self, found: &Discovery, stack: &Deployment, files: &Overlay) -> Job {
+    fn job(&self, found: &Discovery, stack: &Deployment, files: &EditorFiles) -> CheckJob {
         let project = &*found.project;
         let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
         let configuration = self.configuration(&first, files);
@@ -410,12 +410,12 @@ impl Projects {
                 &files.over(&found.disk),
             );
         }
-        Job::of(deploy)
+        CheckJob::of(deploy)
     }
 
     /// Returns a workspace that reads from `files` and uses the server's environment variables.
-    pub(super) fn workspace(&self, files: &Overlay, variables: &Environment) -> Workspace {
-        let files: Texts = Arc::new(files.clone());
+    pub(super) fn workspace(&self, files: &EditorFiles, variables: &Environment) -> Workspace {
+        let files: SharedFileSource = Arc::new(files.clone());
         Workspace {
             inventories: Arc::clone(&files),
             files,
@@ -426,17 +426,25 @@ impl Projects {
     }
 }
 
-impl Job {
+impl CheckJob {
     fn of(deploy: StackDeploy) -> Self {
         let StackDeploy { files, name, nodes, id, .. } = &deploy;
-        let key =
-            Key { files: files.clone(), name: name.clone(), nodes: nodes.clone(), id: id.clone() };
+        let key = CheckJobKey {
+            files: files.clone(),
+            name: name.clone(),
+            nodes: nodes.clone(),
+            id: id.clone(),
+        };
         Self { key, settings: deploy.settings.as_ref().map(|it| it.path.clone()), deploy }
     }
 }
 
 /// Returns a mistake for each missing file that the settings of a project refer to.
-pub(super) fn missing(settings: &SettingsFile, project: &Project, files: &Overlay) -> Vec<Mistake> {
+pub(super) fn missing(
+    settings: &SettingsFile,
+    project: &Project,
+    files: &EditorFiles,
+) -> Vec<Mistake> {
     let inventory = settings.absent(settings.settings.nodes.iter(), files);
     let of_inventory = inventory.into_iter().map(|it| Mistake {
         span: it.span(),

@@ -8,19 +8,19 @@ use std::time::Instant;
 use gen_lsp_types::{Diagnostic, PublishDiagnosticsParams};
 use serde_json::Value;
 
-use crate::lsp::diagnostics::{self, ByFile};
-use crate::lsp::files::{Document, Overlay};
-use crate::lsp::project::{Job, Key, Role};
+use crate::lsp::diagnostics::{self, DiagnosticsByFile};
+use crate::lsp::files::{EditorFiles, OpenDocument};
+use crate::lsp::project::{CheckJob, CheckJobKey, DocumentRole};
 use crate::lsp::server::Server;
-use crate::lsp::worker::{CheckRequest, Checked};
+use crate::lsp::worker::{CheckRequest, FinishedCheck};
 
 /// The diagnostics that the client has received, and those that it waits for.
 #[derive(Debug, Default)]
-pub(super) struct Published {
+pub(super) struct PublishedDiagnostics {
     /// The diagnostics of the settings files.
-    pub settings: ByFile,
+    pub settings: DiagnosticsByFile,
     /// The stacks that the worker is checking in this round.
-    pub checking: BTreeSet<Key>,
+    pub checking: BTreeSet<CheckJobKey>,
     /// The document version and the diagnostics that were last published for each file.
     pub sent: BTreeMap<PathBuf, (Option<i32>, Vec<Diagnostic>)>,
 }
@@ -49,7 +49,7 @@ impl Server {
 
     /// Drops the outdated stacks that read no open file, since only those files have a use for them.
     fn drop_unused_stacks(&mut self) {
-        let reads_open_file = |key: &Key| {
+        let reads_open_file = |key: &CheckJobKey| {
             self.snapshots
                 .get(key)
                 .is_some_and(|stack| stack.paths().any(|it| self.documents.contains_key(it)))
@@ -60,9 +60,10 @@ impl Server {
     }
 
     /// Gives the worker the jobs that are due, unless it already has them.
-    fn start_due_checks(&mut self, jobs: BTreeMap<Key, Job>, files: Overlay) {
-        let is_due = |it: &Job| self.is_due(&it.key) && !self.published.checking.contains(&it.key);
-        let jobs: Vec<Job> = jobs.into_values().filter(is_due).collect();
+    fn start_due_checks(&mut self, jobs: BTreeMap<CheckJobKey, CheckJob>, files: EditorFiles) {
+        let is_due =
+            |it: &CheckJob| self.is_due(&it.key) && !self.published.checking.contains(&it.key);
+        let jobs: Vec<CheckJob> = jobs.into_values().filter(is_due).collect();
 
         if self.client.wants("diagnostics") && !jobs.is_empty() {
             self.published.checking.extend(jobs.iter().map(|it| it.key.clone()));
@@ -92,13 +93,13 @@ impl Server {
     }
 
     /// Returns the jobs for all open documents.
-    pub(super) fn jobs(&self, files: &Overlay) -> BTreeMap<Key, Job> {
+    pub(super) fn jobs(&self, files: &EditorFiles) -> BTreeMap<CheckJobKey, CheckJob> {
         let jobs = self.documents.values().flat_map(|it| self.projects.jobs(it, files));
         jobs.map(|it| (it.key.clone(), it)).collect()
     }
 
     /// Updates the diagnostics of the settings that apply to the open documents.
-    pub(super) fn check_settings(&mut self, files: &Overlay) {
+    pub(super) fn check_settings(&mut self, files: &EditorFiles) {
         let mut all = BTreeMap::new();
         for document in self.documents.keys() {
             let Some(settings) = self.projects.settings(document, files) else { continue };
@@ -111,7 +112,7 @@ impl Server {
     }
 
     /// Stores and publishes a result from the worker, unless its round is outdated.
-    pub(super) fn checked(&mut self, it: Checked) -> io::Result<()> {
+    pub(super) fn checked(&mut self, it: FinishedCheck) -> io::Result<()> {
         if it.round != self.round {
             return Ok(());
         }
@@ -140,7 +141,7 @@ impl Server {
     /// Returns whether a running check includes `path`.
     fn is_checking(&self, path: &Path) -> bool {
         let checking = &self.published.checking;
-        let names_it = |key: &Key| {
+        let names_it = |key: &CheckJobKey| {
             key.files.iter().chain(&key.nodes).any(|it| it.as_os_str() == path.as_os_str())
         };
         checking.iter().any(names_it)
@@ -155,7 +156,7 @@ impl Server {
         let mut files = self.checked_files();
         files.extend(self.published.sent.keys().cloned());
         let texts = self.files();
-        let is_ours = |it: &Document| self.projects.role(it, &texts) != Role::Nothing;
+        let is_ours = |it: &OpenDocument| self.projects.role(it, &texts) != DocumentRole::Nothing;
         let open = self.documents.values().filter(|it| is_ours(it));
         files.extend(open.map(|it| it.path.clone()));
         self.publish(files)

@@ -12,18 +12,18 @@ use serde_json::{Value, json};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::lsp::check::SharedSnapshot;
-use crate::lsp::client::Client;
-use crate::lsp::files::Document;
+use crate::lsp::client::EditorClient;
+use crate::lsp::files::OpenDocument;
 use crate::lsp::preview_requests::{PreviewKind, PreviewState};
-use crate::lsp::project::{Key, Projects};
-use crate::lsp::publish::Published;
+use crate::lsp::project::{CheckJobKey, ProjectCache};
+use crate::lsp::publish::PublishedDiagnostics;
 use crate::lsp::tokens::SentTokens;
-use crate::lsp::transport::{self, Incoming};
+use crate::lsp::transport::{self, IncomingFrame};
 use crate::lsp::trees::TreeCache;
-use crate::lsp::watch::Watching;
+use crate::lsp::watch::WatchedPaths;
 use crate::lsp::worker::Worker;
 use crate::lsp::workspace_diagnostics::WorkspaceRequest;
-use crate::lsp::{Ending, Event, Options, capabilities, requests};
+use crate::lsp::{Ending, Options, ServerEvent, capabilities, requests};
 
 /// The stage of the protocol's lifecycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,11 +38,11 @@ enum Lifecycle {
 pub(super) struct Server {
     out: Box<dyn Write>,
     stage: Lifecycle,
-    pub client: Client,
-    pub projects: Projects,
+    pub client: EditorClient,
+    pub projects: ProjectCache,
     pub environment: Environment,
     /// The open documents, by path.
-    pub documents: BTreeMap<PathBuf, Document>,
+    pub documents: BTreeMap<PathBuf, OpenDocument>,
     pub worker: Worker,
     /// A counter that increases with every change. Results of checks from an earlier round are
     /// discarded.
@@ -55,13 +55,13 @@ pub(super) struct Server {
     pub check_started: Instant,
     /// The time from the start of the last check until its diagnostics were sent.
     pub check_duration: Duration,
-    pub snapshots: BTreeMap<Key, SharedSnapshot>,
+    pub snapshots: BTreeMap<CheckJobKey, SharedSnapshot>,
     /// The stacks whose inputs have changed since their snapshot was taken.
-    pub stale: BTreeSet<Key>,
+    pub stale: BTreeSet<CheckJobKey>,
     /// The last snapshot of each stack in which no half-typed line hid a part of the stack.
-    pub last_intact: BTreeMap<Key, SharedSnapshot>,
-    pub published: Published,
-    pub watching: Watching,
+    pub last_intact: BTreeMap<CheckJobKey, SharedSnapshot>,
+    pub published: PublishedDiagnostics,
+    pub watching: WatchedPaths,
     /// The number of times that a document was opened.
     pub openings: u64,
     pub previews: PreviewState,
@@ -100,8 +100,8 @@ impl Server {
         Self {
             out: Box::new(out),
             stage: Lifecycle::New,
-            client: Client::default(),
-            projects: Projects::new(settings, folder),
+            client: EditorClient::default(),
+            projects: ProjectCache::new(settings, folder),
             environment,
             documents: BTreeMap::new(),
             worker,
@@ -113,8 +113,8 @@ impl Server {
             snapshots: BTreeMap::new(),
             stale: BTreeSet::new(),
             last_intact: BTreeMap::new(),
-            published: Published::default(),
-            watching: Watching::default(),
+            published: PublishedDiagnostics::default(),
+            watching: WatchedPaths::default(),
             openings: 0,
             previews: PreviewState::default(),
             tree_cache: TreeCache::default(),
@@ -139,16 +139,16 @@ impl Server {
     }
 
     /// Handles a message from the client. Returns `Some` if the server should exit.
-    pub(super) fn incoming(&mut self, it: Incoming) -> io::Result<Option<Ending>> {
+    pub(super) fn incoming(&mut self, it: IncomingFrame) -> io::Result<Option<Ending>> {
         match it {
-            Incoming::Message(Message::Request(it)) => self.request(it)?,
-            Incoming::Message(Message::Notification(it)) if it.method == "exit" => {
+            IncomingFrame::Message(Message::Request(it)) => self.request(it)?,
+            IncomingFrame::Message(Message::Notification(it)) if it.method == "exit" => {
                 let orderly = self.stage == Lifecycle::ShutDown;
                 return Ok(Some(if orderly { Ending::Orderly } else { Ending::Abrupt }));
             }
-            Incoming::Message(Message::Notification(it)) => self.notification(it)?,
-            Incoming::Message(Message::Response(it)) => self.response(&it),
-            Incoming::Invalid => {
+            IncomingFrame::Message(Message::Notification(it)) => self.notification(it)?,
+            IncomingFrame::Message(Message::Response(it)) => self.response(&it),
+            IncomingFrame::Invalid => {
                 let error = json!({ "code": -32700, "message": "this is not a valid message" });
                 self.write(&json!({ "id": null, "error": error }))?;
             }
@@ -194,7 +194,7 @@ impl Server {
 
     /// Takes the client's capabilities and settings, and returns the server's capabilities.
     fn initialize(&mut self, params: &Value) -> Value {
-        self.client = Client::of(params);
+        self.client = EditorClient::of(params);
         self.projects.folders.clone_from(&self.client.folders);
         self.projects.nodes.clone_from(&self.client.settings.nodes);
         self.stage = Lifecycle::Running;
@@ -256,13 +256,15 @@ impl Server {
     pub(super) fn cancel(
         &mut self,
         it: &Notification,
-        queue: &mut VecDeque<Event>,
+        queue: &mut VecDeque<ServerEvent>,
     ) -> io::Result<()> {
         let id = it.params.get("id").cloned().unwrap_or_default();
         let Ok(id) = serde_json::from_value::<RequestId>(id) else { return Ok(()) };
 
-        let is_cancelled = |event: &Event| match event {
-            Event::Incoming(Incoming::Message(Message::Request(request))) => request.id == id,
+        let is_cancelled = |event: &ServerEvent| match event {
+            ServerEvent::Incoming(IncomingFrame::Message(Message::Request(request))) => {
+                request.id == id
+            }
             _ => false,
         };
         let Some(at) = queue.iter().position(is_cancelled) else {

@@ -9,28 +9,28 @@ use std::sync::Arc;
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::source::Files;
 
-use crate::lsp::check::{self, SharedSnapshot, Snapshot};
-use crate::lsp::files::{Document, Overlay};
-use crate::lsp::project::{Job, Key, Role};
+use crate::lsp::check::{self, CheckSnapshot, SharedSnapshot};
+use crate::lsp::files::{EditorFiles, OpenDocument};
+use crate::lsp::project::{CheckJob, CheckJobKey, DocumentRole};
 use crate::lsp::server::Server;
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 use crate::lsp::typing::{ChangedLines, hides_change, hides_part, is_half_typed};
 use crate::lsp::{diagnostics, unfinished};
 use crate::repository::disk::discover::{self, Kind};
 
 impl Server {
     /// Returns a view of the file system with the current contents of the open documents.
-    pub(super) fn files(&self) -> Overlay {
-        Overlay::of(self.documents.values(), &self.projects.current.disk)
+    pub(super) fn files(&self) -> EditorFiles {
+        EditorFiles::of(self.documents.values(), &self.projects.current.disk)
     }
 
     /// Whether a stack has not been checked since the last change.
-    pub(super) fn is_due(&self, key: &Key) -> bool {
+    pub(super) fn is_due(&self, key: &CheckJobKey) -> bool {
         self.stale.contains(key) || !self.snapshots.contains_key(key)
     }
 
     /// Drops the cached results of all stacks for which `is_kept` returns false.
-    pub(super) fn retain_stacks(&mut self, is_kept: impl Fn(&Key) -> bool) {
+    pub(super) fn retain_stacks(&mut self, is_kept: impl Fn(&CheckJobKey) -> bool) {
         self.snapshots.retain(|it, _| is_kept(it));
         self.last_intact.retain(|it, _| is_kept(it));
         self.previews.cache.retain(|it, _| is_kept(it));
@@ -38,7 +38,7 @@ impl Server {
     }
 
     /// Whether a file of the stack has edits that are not saved.
-    pub(super) fn is_being_typed(&self, snapshot: &Snapshot) -> bool {
+    pub(super) fn is_being_typed(&self, snapshot: &CheckSnapshot) -> bool {
         snapshot.job.key.files.iter().filter_map(|it| self.documents.get(it)).any(|it| it.is_edited)
     }
 
@@ -51,7 +51,7 @@ impl Server {
             if let Some(document) = self.documents.get(&path).filter(|it| *it.text == *text) {
                 let text = document.text.clone();
                 let document = file.document.clone();
-                self.tree_cache.put(Tree { path, text, document });
+                self.tree_cache.put(ParsedStackFile { path, text, document });
             }
         }
 
@@ -102,19 +102,23 @@ impl Server {
         }
     }
 
-    /// Returns the role of a file, or [`Role::Nothing`] if it is not open.
-    pub(super) fn role(&self, path: &Path) -> Role {
-        let Some(document) = self.documents.get(path) else { return Role::Nothing };
+    /// Returns the role of a file, or [`DocumentRole::Nothing`] if it is not open.
+    pub(super) fn role(&self, path: &Path) -> DocumentRole {
+        let Some(document) = self.documents.get(path) else { return DocumentRole::Nothing };
         self.projects.role(document, &self.files())
     }
 
     /// Returns whether `path` is an open stack file or a draft of one.
     pub(super) fn is_stack(&self, path: &Path) -> bool {
-        matches!(self.role(path), Role::Stack | Role::Draft)
+        matches!(self.role(path), DocumentRole::Stack | DocumentRole::Draft)
     }
 
     /// Returns the snapshot of a job. Checks the stack now if it is due.
-    pub(super) fn current_snapshot(&mut self, job: Job, files: &Overlay) -> SharedSnapshot {
+    pub(super) fn current_snapshot(
+        &mut self,
+        job: CheckJob,
+        files: &EditorFiles,
+    ) -> SharedSnapshot {
         if !self.is_due(&job.key) {
             return Arc::clone(&self.snapshots[&job.key]);
         }
@@ -176,22 +180,22 @@ impl Server {
 
     /// Returns the hint that a file with services is not checked: if it has a `deploy` key, or is new or edited and not
     /// named for Compose.
-    fn draft_hint(&self, document: &Document) -> Option<Diagnostic> {
+    fn draft_hint(&self, document: &OpenDocument) -> Option<Diagnostic> {
         const KEY: &str = "services:";
-        let Document { path, text, lines, .. } = document;
+        let OpenDocument { path, text, lines, .. } = document;
         let starts_line = |at: usize| at == 0 || text[..at].ends_with(['\n', '\u{feff}']);
         let (start, _) = text.match_indices(KEY).find(|(at, _)| starts_line(*at))?;
 
         let is_compose = path.file_name()?.to_string_lossy().contains("compose");
-        let is_needed = self.role(path) == Role::Draft
+        let is_needed = self.role(path) == DocumentRole::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
                 || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
         is_needed.then(|| diagnostics::not_checked(lines.range(text, start..start + KEY.len())))
     }
 
     /// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the analysis.
-    fn add_hidden(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&Snapshot]) {
-        fn text<'a>(stack: &'a Snapshot, path: &Path) -> Option<&'a str> {
+    fn add_hidden(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&CheckSnapshot]) {
+        fn text<'a>(stack: &'a CheckSnapshot, path: &Path) -> Option<&'a str> {
             Some(&stack.sources.get(stack.source(path)?).text)
         }
 
@@ -199,7 +203,7 @@ impl Server {
         let intact = stacks.iter().filter_map(|now| {
             self.last_intact.get(&now.job.key).filter(|it| is_half_typed(it, now))
         });
-        let mut intact: Vec<&Snapshot> = intact.map(Arc::as_ref).collect();
+        let mut intact: Vec<&CheckSnapshot> = intact.map(Arc::as_ref).collect();
         let Some(old) = intact.first().and_then(|stack| text(stack, path)) else { return };
         let Some(new) = stacks.first().and_then(|stack| text(stack, path)) else { return };
         intact.retain(|stack| text(stack, path) == Some(old));

@@ -10,11 +10,11 @@ use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::mount;
 use swarm_plan_core::yaml::{Entry, Key, Node};
 
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 
 /// The kind of object that a name refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum SymbolCategory {
     Service,
     Network,
     Volume,
@@ -24,7 +24,7 @@ pub(super) enum Kind {
     Anchor,
 }
 
-impl Kind {
+impl SymbolCategory {
     /// Every kind that is declared at the top level.
     pub(super) const DECLARED: [Self; 5] =
         [Self::Service, Self::Network, Self::Volume, Self::Secret, Self::Config];
@@ -56,7 +56,7 @@ impl Kind {
 /// One occurrence of a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Symbol {
-    pub kind: Kind,
+    pub kind: SymbolCategory,
     pub name: String,
     pub path: PathBuf,
     /// The byte range of the name, without quotes.
@@ -65,7 +65,7 @@ pub(super) struct Symbol {
 }
 
 /// Returns the symbol at a byte offset of a file.
-pub(super) fn at(trees: &[Tree], path: &Path, offset: usize) -> Option<Symbol> {
+pub(super) fn at(trees: &[ParsedStackFile], path: &Path, offset: usize) -> Option<Symbol> {
     let own = trees.iter().find(|it| it.path == path)?;
     let found = of(own).into_iter().filter(|it| it.range.start <= offset && offset <= it.range.end);
     // If symbols overlap, as with a secret's name inside a path, pick the shortest.
@@ -73,11 +73,11 @@ pub(super) fn at(trees: &[Tree], path: &Path, offset: usize) -> Option<Symbol> {
 }
 
 /// Returns all occurrences of a symbol, declarations first.
-pub(super) fn all(trees: &[Tree], symbol: &Symbol) -> Vec<Symbol> {
+pub(super) fn all(trees: &[ParsedStackFile], symbol: &Symbol) -> Vec<Symbol> {
     let is_same = |it: &Symbol| {
         it.kind == symbol.kind
             && it.name == symbol.name
-            && (it.kind != Kind::Anchor || it.path == symbol.path)
+            && (it.kind != SymbolCategory::Anchor || it.path == symbol.path)
     };
     let mut found: Vec<Symbol> = trees.iter().flat_map(of).filter(is_same).collect();
     found.sort_by(|a, b| {
@@ -88,10 +88,10 @@ pub(super) fn all(trees: &[Tree], symbol: &Symbol) -> Vec<Symbol> {
 }
 
 /// Returns all symbols of a file, in source order.
-pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
+pub(super) fn of(tree: &ParsedStackFile) -> Vec<Symbol> {
     let mut collector = SymbolCollector { tree, found: Vec::new() };
     let root = &tree.document.root;
-    for kind in Kind::DECLARED {
+    for kind in SymbolCategory::DECLARED {
         for entry in kind.section().into_iter().flat_map(|section| entries(root.get(section))) {
             collector.key(kind, &entry.key, true);
         }
@@ -102,9 +102,19 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
 
     // The name starts after the `&` of an anchor, or the `*` of an alias.
     for anchor in &tree.document.anchors {
-        collector.add(Kind::Anchor, &anchor.name, anchor.span.start() + 1..anchor.span.end(), true);
+        collector.add(
+            SymbolCategory::Anchor,
+            &anchor.name,
+            anchor.span.start() + 1..anchor.span.end(),
+            true,
+        );
         for alias in &anchor.uses {
-            collector.add(Kind::Anchor, &anchor.name, alias.start() + 1..alias.end(), false);
+            collector.add(
+                SymbolCategory::Anchor,
+                &anchor.name,
+                alias.start() + 1..alias.end(),
+                false,
+            );
         }
     }
 
@@ -115,7 +125,11 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
 }
 
 /// Returns the names of the services in a file that refer to an object.
-pub(super) fn services_using<'a>(tree: &'a Tree, kind: Kind, name: &str) -> Vec<&'a str> {
+pub(super) fn services_using<'a>(
+    tree: &'a ParsedStackFile,
+    kind: SymbolCategory,
+    name: &str,
+) -> Vec<&'a str> {
     let refers_to_object = |service: &&Entry| {
         let mut collector = SymbolCollector { tree, found: Vec::new() };
         collector.service(&service.node);
@@ -139,14 +153,16 @@ pub(super) fn items(node: Option<&Node>) -> impl Iterator<Item = &Node> {
 pub(super) const SECRETS: &str = "/run/secrets/";
 
 struct SymbolCollector<'a> {
-    tree: &'a Tree,
+    tree: &'a ParsedStackFile,
     found: Vec<Symbol>,
 }
 
 impl SymbolCollector<'_> {
     /// Collects the names that a service refers to, also in the paths of its secrets.
     fn service(&mut self, service: &Node) {
-        for (key, kind) in [("networks", Kind::Network), ("depends_on", Kind::Service)] {
+        for (key, kind) in
+            [("networks", SymbolCategory::Network), ("depends_on", SymbolCategory::Service)]
+        {
             for item in items(service.get(key)) {
                 self.value(kind, item);
             }
@@ -155,7 +171,9 @@ impl SymbolCollector<'_> {
             }
         }
 
-        for (key, kind) in [("secrets", Kind::Secret), ("configs", Kind::Config)] {
+        for (key, kind) in
+            [("secrets", SymbolCategory::Secret), ("configs", SymbolCategory::Config)]
+        {
             for item in items(service.get(key)) {
                 self.value(kind, item);
                 if let Some(source) = item.get("source") {
@@ -168,7 +186,7 @@ impl SymbolCollector<'_> {
             self.mount(mount);
         }
         if let Some(config) = service.get("credential_spec").and_then(|it| it.get("config")) {
-            self.value(Kind::Config, config);
+            self.value(SymbolCategory::Config, config);
         }
 
         let secrets: Vec<_> = items(service.get("secrets")).filter_map(Node::as_text).collect();
@@ -183,7 +201,7 @@ impl SymbolCollector<'_> {
         if let Some(source) = it.get("source") {
             let kind = it.get("type").and_then(Node::as_text);
             if kind.and_then(MountType::parse) == Some(MountType::Volume) {
-                self.value(Kind::Volume, source);
+                self.value(SymbolCategory::Volume, source);
             }
             return;
         }
@@ -195,7 +213,7 @@ impl SymbolCollector<'_> {
                 .is_ok_and(|it| it.kind == mount::Kind::Volume)
             && !source.contains('$')
         {
-            self.start(Kind::Volume, source, it);
+            self.start(SymbolCategory::Volume, source, it);
         }
     }
 
@@ -208,22 +226,22 @@ impl SymbolCollector<'_> {
         let name = &text[at + SECRETS.len()..];
         if secrets.contains(&name) {
             let start = start as usize + at + SECRETS.len();
-            self.add(Kind::Secret, name, start..start + name.len(), false);
+            self.add(SymbolCategory::Secret, name, start..start + name.len(), false);
         }
     }
 
-    fn value(&mut self, kind: Kind, it: &Node) {
+    fn value(&mut self, kind: SymbolCategory, it: &Node) {
         if let Some(name) = it.as_text() {
             self.start(kind, name, it);
         }
     }
 
     /// Records the name with which a scalar starts.
-    fn start(&mut self, kind: Kind, name: &str, scalar: &Node) {
+    fn start(&mut self, kind: SymbolCategory, name: &str, scalar: &Node) {
         self.add(kind, name, scalar.place.part(0, name.len()).range(), false);
     }
 
-    fn key(&mut self, kind: Kind, key: &Key, is_declaration: bool) {
+    fn key(&mut self, kind: SymbolCategory, key: &Key, is_declaration: bool) {
         let mut range = key.span.range();
         let text = self.tree.text.get(range.clone()).unwrap_or_default();
         let bare = text.trim_matches(['"', '\'']);
@@ -233,7 +251,7 @@ impl SymbolCollector<'_> {
         self.add(kind, &key.text, range, is_declaration);
     }
 
-    fn add(&mut self, kind: Kind, name: &str, range: Range<usize>, is_declaration: bool) {
+    fn add(&mut self, kind: SymbolCategory, name: &str, range: Range<usize>, is_declaration: bool) {
         // Skip names whose source text differs from their value, for example because of escapes.
         // They cannot be renamed by replacing the range.
         if self.tree.text.get(range.clone()) == Some(name) {

@@ -13,9 +13,9 @@ use lsp_server::Response;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::lsp::convert::{Lines, path_of};
-use crate::lsp::files::Document;
-use crate::lsp::project::Key;
+use crate::lsp::convert::{LineStarts, path_of};
+use crate::lsp::files::OpenDocument;
+use crate::lsp::project::CheckJobKey;
 use crate::lsp::server::Server;
 
 /// The time to wait for another keystroke before diagnostics are sent.
@@ -92,7 +92,7 @@ impl Server {
         self.client.remember_uri(&path, &opened.uri);
         self.openings += 1;
 
-        let document = Document {
+        let document = OpenDocument {
             opening: self.openings,
             is_edited: false,
             is_saved: false,
@@ -103,7 +103,7 @@ impl Server {
                 .and_then(|it| it.as_str().map(str::to_owned))
                 .unwrap_or_default(),
             version: opened.version,
-            lines: Lines::of(&opened.text, self.client.encoding),
+            lines: LineStarts::of(&opened.text, self.client.encoding),
             text: Arc::new(opened.text),
         };
 
@@ -171,7 +171,7 @@ impl Server {
     /// Handles typing in a document. Any stack can depend on it, through discovery or as a neighbor.
     fn edited(&mut self, path: &Path) {
         self.projects.invalidate_after_edit(path);
-        let has_file = |key: &Key| key.files.iter().any(|it| it == path);
+        let has_file = |key: &CheckJobKey| key.files.iter().any(|it| it == path);
         self.dependencies_changed |= !self.snapshots.keys().all(has_file);
         self.last_intact.retain(|key, _| has_file(key));
         self.typing_ends = Some(Instant::now() + LONG_PAUSE);

@@ -5,7 +5,7 @@ use swarm_plan_core::yaml::{Key, Node, Value};
 
 /// The innermost key or value that contains an offset.
 #[derive(Clone, Debug)]
-pub(super) struct Target<'a> {
+pub(super) struct NodeAtOffset<'a> {
     /// The keys and list indexes from the root to the target, including its own key.
     pub path: Vec<String>,
     /// The key of the entry, or `None` for a list item.
@@ -17,7 +17,7 @@ pub(super) struct Target<'a> {
     pub alias: Option<Span>,
 }
 
-impl Target<'_> {
+impl NodeAtOffset<'_> {
     /// Returns the span of the key, alias or value that contains the offset.
     pub(super) fn span(&self) -> Span {
         match self.key {
@@ -28,8 +28,9 @@ impl Target<'_> {
 }
 
 /// Returns the key, alias or scalar at `offset`, or `None` if the offset is between them.
-pub(super) fn target(root: &Node, offset: usize) -> Option<Target<'_>> {
-    let mut found = Target { path: Vec::new(), key: None, node: root, on_key: false, alias: None };
+pub(super) fn target(root: &Node, offset: usize) -> Option<NodeAtOffset<'_>> {
+    let mut found =
+        NodeAtOffset { path: Vec::new(), key: None, node: root, on_key: false, alias: None };
     loop {
         match &found.node.value {
             Value::Map(map) => {

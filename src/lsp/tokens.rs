@@ -11,10 +11,10 @@ use swarm_plan_core::value::{constraint, duration, interpolation, template};
 use swarm_plan_core::yaml::{Node, Value as Yaml};
 
 use crate::lsp::complete::matches;
-use crate::lsp::convert::{Encoding, path_of};
-use crate::lsp::files::Document;
+use crate::lsp::convert::{ColumnEncoding, path_of};
+use crate::lsp::files::OpenDocument;
 use crate::lsp::server::Server;
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 
 /// The token legend, which uses the protocol's standard token types.
 pub(super) const KINDS: &[&str] =
@@ -106,7 +106,7 @@ fn data(
     Some(encode(document, &found, server.client.encoding))
 }
 
-fn encode(document: &Document, tokens: &[Token], encoding: Encoding) -> Vec<u32> {
+fn encode(document: &OpenDocument, tokens: &[Token], encoding: ColumnEncoding) -> Vec<u32> {
     let mut data = Vec::with_capacity(tokens.len() * 5);
     let mut line = 0;
     let mut column = 0;
@@ -125,7 +125,7 @@ fn encode(document: &Document, tokens: &[Token], encoding: Encoding) -> Vec<u32>
 }
 
 /// Returns the tokens of a file in source order, without empty, overlapping or multi-line tokens.
-fn tokens(tree: &Tree) -> Vec<Token> {
+fn tokens(tree: &ParsedStackFile) -> Vec<Token> {
     let mut collector = TokenCollector { text: &tree.text, found: Vec::new() };
     collector.node(&tree.document.root, &mut Vec::new());
     let mut found = collector.found;

@@ -3,7 +3,7 @@
 //! This scans the text before the cursor instead of parsing it, because the file is rarely valid
 //! TOML while the user types.
 
-use crate::lsp::cursor::{Place, Slot, word_end};
+use crate::lsp::cursor::{CursorContext, ExpectedElement, word_end};
 
 /// An unclosed array or inline table. An array has the index of its current item.
 enum Level {
@@ -28,7 +28,7 @@ struct Reader {
 }
 
 /// Returns the cursor's context, or `None` if the cursor is in a comment.
-pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
+pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
     let mut reader = Reader::default();
     let before = text.get(..offset)?;
     for (at, c) in before.char_indices() {
@@ -40,7 +40,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     }
 
     let flow = !open.is_empty();
-    let mut slot = if key.is_some() { Slot::Value } else { Slot::Key };
+    let mut slot = if key.is_some() { ExpectedElement::Value } else { ExpectedElement::Key };
     if header.is_some() {
         section.clear();
     }
@@ -51,17 +51,17 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
         slot = match level {
             Level::List(index) => {
                 section.push(index.to_string());
-                Slot::Item
+                ExpectedElement::Item
             }
-            Level::Table(None) => Slot::Key,
+            Level::Table(None) => ExpectedElement::Key,
             Level::Table(Some(key)) => {
                 section.extend(steps(&key));
-                Slot::Value
+                ExpectedElement::Value
             }
         };
     }
 
-    Some(Place {
+    Some(CursorContext {
         path: section,
         slot,
         typed: word..offset,
@@ -176,10 +176,10 @@ impl Reader {
 #[cfg(test)]
 mod tests {
     use super::place;
-    use crate::lsp::cursor::Slot;
+    use crate::lsp::cursor::ExpectedElement;
 
     /// Returns the path, the slot and the typed prefix at the `‸` in `text`.
-    fn at(text: &str) -> Option<(String, Slot, String)> {
+    fn at(text: &str) -> Option<(String, ExpectedElement, String)> {
         let offset = text.find('‸')?;
         let text = text.replace('‸', "");
         let place = place(&text, offset)?;
@@ -189,18 +189,28 @@ mod tests {
     #[test]
     fn finds_the_section_and_key_at_the_cursor() {
         for (text, path, slot, typed) in [
-            ("‸", "", Slot::Key, ""),
-            ("pre‸", "", Slot::Key, "pre"),
-            ("preset = ‸", "preset", Slot::Value, ""),
-            ("preset = \"al‸\"", "preset", Slot::Value, "al"),
-            ("a = 1\n[ru‸", "", Slot::Key, "ru"),
-            ("[rules]\nimage-‸", "rules", Slot::Key, "image-"),
-            ("[rules]\nx = { ‸", "rules/x", Slot::Key, ""),
-            ("[rules]\nx = { level = \"‸", "rules/x/level", Slot::Value, ""),
-            ("[rules.x]\nlevel = ‸", "rules/x/level", Slot::Value, ""),
-            ("[[stacks]]\nfiles = [\"a.yml\", \"‸\"]", "stacks/0/files/1", Slot::Item, ""),
-            ("[[stacks]]\nfiles = [\n  \"a.yml\",\n  ‸\n]", "stacks/0/files/1", Slot::Item, ""),
-            ("[[stacks]]\nfiles = [\"a\"] # x\nn‸", "stacks/0", Slot::Key, "n"),
+            ("‸", "", ExpectedElement::Key, ""),
+            ("pre‸", "", ExpectedElement::Key, "pre"),
+            ("preset = ‸", "preset", ExpectedElement::Value, ""),
+            ("preset = \"al‸\"", "preset", ExpectedElement::Value, "al"),
+            ("a = 1\n[ru‸", "", ExpectedElement::Key, "ru"),
+            ("[rules]\nimage-‸", "rules", ExpectedElement::Key, "image-"),
+            ("[rules]\nx = { ‸", "rules/x", ExpectedElement::Key, ""),
+            ("[rules]\nx = { level = \"‸", "rules/x/level", ExpectedElement::Value, ""),
+            ("[rules.x]\nlevel = ‸", "rules/x/level", ExpectedElement::Value, ""),
+            (
+                "[[stacks]]\nfiles = [\"a.yml\", \"‸\"]",
+                "stacks/0/files/1",
+                ExpectedElement::Item,
+                "",
+            ),
+            (
+                "[[stacks]]\nfiles = [\n  \"a.yml\",\n  ‸\n]",
+                "stacks/0/files/1",
+                ExpectedElement::Item,
+                "",
+            ),
+            ("[[stacks]]\nfiles = [\"a\"] # x\nn‸", "stacks/0", ExpectedElement::Key, "n"),
         ] {
             assert_eq!(at(text), Some((path.to_owned(), slot, typed.to_owned())), "{text}");
         }

@@ -4,20 +4,22 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::image::traefik::{Key, Meaning, Type};
+use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType, TraefikValueKind};
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::stack::Stack;
 
 use crate::lsp::cursor;
-use crate::lsp::hosts::Stacks;
+use crate::lsp::hosts::StacksAroundFile;
 use crate::lsp::server::Server;
-use crate::models::traefik::{self, Location, Protocol, Section, View, matchers};
+use crate::models::traefik::{
+    self, ProxyView, TraefikLocation, TraefikProtocol, TraefikSection, matchers,
+};
 
 /// A key of Traefik in a stack file. It is found in the text of its line, which need not be valid YAML yet.
-pub(super) struct Setting<'t> {
+pub(super) struct TraefikSetting<'t> {
     /// The words of the key, without `traefik.` or the dashes.
     path: &'t str,
-    key: &'static Key,
+    key: &'static TraefikKey,
     /// The bytes of `path`.
     range: Range<usize>,
     /// The service, if it is an option in its command.
@@ -30,7 +32,7 @@ pub(super) struct Setting<'t> {
 
 /// A value that a setting can take.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Choice {
+pub(super) struct SettingChoice {
     pub name: String,
     pub noun: &'static str,
     /// The number of its values, if it is a matcher.
@@ -42,7 +44,7 @@ struct WrittenKey<'t> {
     /// The offset of `path`, after `traefik.` or the dashes.
     start: usize,
     path: &'t str,
-    key: &'static Key,
+    key: &'static TraefikKey,
     is_option: bool,
 }
 
@@ -63,12 +65,12 @@ impl<'t> WrittenKey<'t> {
         let path = parts.next()?.trim_end_matches(']');
 
         let is_option = prefix == "--";
-        let table = if is_option { Key::options() } else { Key::routes() };
+        let table = if is_option { TraefikKey::options() } else { TraefikKey::routes() };
         Some(Self { start, path, key: table.find(path)?, is_option })
     }
 }
 
-impl<'t> Setting<'t> {
+impl<'t> TraefikSetting<'t> {
     /// Finds the nearest label or option of Traefik that starts at or before `offset` on its line.
     pub(super) fn at(text: &'t str, offset: usize) -> Option<Self> {
         let (before, after) = text.split_at_checked(offset)?;
@@ -90,7 +92,7 @@ impl<'t> Setting<'t> {
 
         // In a flow list, the cursor can be in a later item, which shows by the dots of its key.
         let range = start..start + path.len();
-        let may_have_dots = key.meaning == Some(Meaning::Rule);
+        let may_have_dots = key.meaning == Some(TraefikValueKind::Rule);
         let typed = text.get(range.end..offset).filter(|it| !it.is_empty());
         let typed = typed.filter(|it| may_have_dots || !it.contains('.'));
 
@@ -104,11 +106,11 @@ impl<'t> Setting<'t> {
         })
     }
 
-    fn protocol(&self) -> Protocol {
-        Protocol::ALL
+    fn protocol(&self) -> TraefikProtocol {
+        TraefikProtocol::ALL
             .into_iter()
             .find(|it| self.path.starts_with(it.key()))
-            .unwrap_or(Protocol::Http)
+            .unwrap_or(TraefikProtocol::Http)
     }
 
     /// Whether Traefik gets the setting. Other programs have options of the same names.
@@ -119,7 +121,7 @@ impl<'t> Setting<'t> {
     }
 
     /// Returns the values that fit at the cursor. `None` if the table of keys does not decide them.
-    pub(super) fn choices(&self, server: &Server, path: &Path) -> Option<Vec<Choice>> {
+    pub(super) fn choices(&self, server: &Server, path: &Path) -> Option<Vec<SettingChoice>> {
         let typed = self.typed?;
         let is_in_variable = typed.rsplit_once('$').is_some_and(|(_, rest)| !rest.contains('}'));
         let is_in_quotes = typed.matches('`').count() % 2 == 1;
@@ -128,59 +130,63 @@ impl<'t> Setting<'t> {
         }
 
         let meaning = match self.key.kind {
-            Type::Boolean if typed.starts_with('=') => Meaning::OneOf("true|false"),
+            TraefikKeyType::Boolean if typed.starts_with('=') => {
+                TraefikValueKind::OneOf("true|false")
+            }
             _ => self.key.meaning?,
         };
 
         let find = |stack: &Stack, _: &dyn Fn(Span) -> PathBuf| {
-            self.is_for_traefik(stack).then(|| self.names(meaning, &View::of_swarm(stack)))
+            self.is_for_traefik(stack).then(|| self.names(meaning, &ProxyView::of_swarm(stack)))
         };
-        let all = Stacks::of(server, path).read(None, find);
+        let all = StacksAroundFile::of(server, path).read(None, find);
         Some(Vec::from_iter(all.into_iter().flatten().collect::<BTreeSet<_>>()))
             .filter(|it| !it.is_empty())
     }
 
     /// Returns the names that a value of this `meaning` can have, such as the entry points of the proxy.
-    fn names(&self, meaning: Meaning, view: &View) -> Vec<Choice> {
+    fn names(&self, meaning: TraefikValueKind, view: &ProxyView) -> Vec<SettingChoice> {
         let protocol = self.protocol();
         let proxy = view.proxy();
-        let choice = |name: &str, noun| Choice { name: name.to_owned(), noun, values: 0 };
+        let choice = |name: &str, noun| SettingChoice { name: name.to_owned(), noun, values: 0 };
 
-        match (meaning, Section::of(meaning)) {
+        match (meaning, TraefikSection::of(meaning)) {
             (_, Some(section)) => {
                 let names = view.names(protocol, section, self.option_of.is_some());
                 names.iter().map(|it| choice(it, section.noun())).collect()
             }
-            (Meaning::EntryPoint, _) => {
-                let entry_points = proxy.into_iter().flat_map(traefik::Proxy::entry_points);
+            (TraefikValueKind::EntryPoint, _) => {
+                let entry_points = proxy.into_iter().flat_map(traefik::TraefikProxy::entry_points);
                 let usable = entry_points.filter(|point| {
-                    point.address.is_none_or(|it| it.is_udp == (protocol == Protocol::Udp))
+                    point.address.is_none_or(|it| it.is_udp == (protocol == TraefikProtocol::Udp))
                 });
                 usable.map(|it| choice(it.name, "entry point")).collect()
             }
-            (Meaning::Resolver, _) => {
+            (TraefikValueKind::Resolver, _) => {
                 let resolvers =
                     proxy.into_iter().flat_map(|it| it.options.below("certificatesresolvers"));
                 resolvers.map(|it| choice(&it.name, "certificate resolver")).collect()
             }
-            (Meaning::Rule, _) => {
+            (TraefikValueKind::Rule, _) => {
                 let router_name = self.path.split('.').nth(2);
                 let router =
                     view.routers().map(|it| it.object).find(|it| Some(it.name()) == router_name);
                 let matchers = matchers::names(protocol, matchers::syntax(router, proxy));
                 matchers
-                    .map(|(name, values)| Choice { values, ..choice(name, "matcher") })
+                    .map(|(name, values)| SettingChoice { values, ..choice(name, "matcher") })
                     .collect()
             }
-            (Meaning::OneOf(words), _) => words.split('|').map(|it| choice(it, "value")).collect(),
+            (TraefikValueKind::OneOf(words), _) => {
+                words.split('|').map(|it| choice(it, "value")).collect()
+            }
             _ => Vec::new(),
         }
     }
 
     /// Returns the definitions of a name, each with its stack if that is another one.
-    fn find(&self, name: &str, view: &View) -> Option<Vec<(Option<String>, Location)>> {
+    fn find(&self, name: &str, view: &ProxyView) -> Option<Vec<(Option<String>, TraefikLocation)>> {
         let meaning = self.key.meaning?;
-        if let Some(section) = Section::of(meaning) {
+        if let Some(section) = TraefikSection::of(meaning) {
             let all = view.find(self.protocol(), section, name, false);
             let definitions = all.map(|found| {
                 let stack = found.entry.and_then(|it| it.stack.clone());
@@ -190,8 +196,8 @@ impl<'t> Setting<'t> {
         }
 
         let section = match meaning {
-            Meaning::EntryPoint => "entrypoints",
-            Meaning::Resolver => "certificatesresolvers",
+            TraefikValueKind::EntryPoint => "entrypoints",
+            TraefikValueKind::Resolver => "certificatesresolvers",
             _ => return None,
         };
         let seen = view.seen.as_ref()?;
@@ -229,10 +235,10 @@ pub(super) fn hover(
     text: &str,
     offset: usize,
 ) -> Option<(String, Span)> {
-    let setting = Setting::at(text, offset).filter(|it| offset <= it.range.end)?;
+    let setting = TraefikSetting::at(text, offset).filter(|it| offset <= it.range.end)?;
     if setting.option_of.is_some() {
-        let answers =
-            Stacks::of(server, path).read(None, |stack, _| Some(setting.is_for_traefik(stack)));
+        let answers = StacksAroundFile::of(server, path)
+            .read(None, |stack, _| Some(setting.is_for_traefik(stack)));
         if !answers.contains(&true) {
             return None;
         }
@@ -251,39 +257,47 @@ pub(super) fn hover(
 }
 
 /// Explains, in Markdown, what the value of a key refers to.
-fn explain(meaning: Meaning) -> String {
+fn explain(meaning: TraefikValueKind) -> String {
     let text = match meaning {
-        Meaning::EntryPoint => {
+        TraefikValueKind::EntryPoint => {
             "An entry point is a port that Traefik listens on. Define it in the static \
              configuration, for example with `--entrypoints.NAME.address=:443`."
         }
-        Meaning::Middleware => {
+        TraefikValueKind::Middleware => {
             "Middlewares process requests in the listed order. To use one from another provider, \
              add a suffix, as in `auth@file`."
         }
-        Meaning::Service => {
+        TraefikValueKind::Service => {
             "The Traefik service that receives the traffic. This is the NAME in labels such as \
              `traefik.http.services.NAME`, which can differ from the Swarm service name."
         }
-        Meaning::Transport => {
+        TraefikValueKind::Transport => {
             "The servers transport that controls how Traefik connects to the backend."
         }
-        Meaning::TlsOptions => {
+        TraefikValueKind::TlsOptions => {
             "The name of a set of TLS options from the dynamic configuration, such as `modern@file`."
         }
-        Meaning::Resolver => {
+        TraefikValueKind::Resolver => {
             "The certificate resolver that obtains TLS certificates, for example from Let's \
              Encrypt. Define it in the static configuration, under `certificatesresolvers.NAME`."
         }
-        Meaning::Rule => "The condition that traffic must match, such as a hostname or a path.",
-        Meaning::Range => "IP addresses or CIDR ranges, such as `10.0.0.0/8`.",
-        Meaning::Regex => "A regular expression in Go syntax. Write `$` as `$$` in a stack file.",
-        Meaning::Address => "The address to listen on, such as `:443` or `:53/udp`.",
-        Meaning::Port => "A port number. For a backend, use the port inside the container.",
-        Meaning::Url => "A URL that includes the scheme, such as `http://auth:9091`.",
-        Meaning::Status => "HTTP status codes or ranges, such as `404` or `500-599`.",
-        Meaning::Formula => "An expression that Traefik evaluates to true or false.",
-        Meaning::OneOf(words) => return format!("Valid values: `{}`.", words.replace('|', "`, `")),
+        TraefikValueKind::Rule => {
+            "The condition that traffic must match, such as a hostname or a path."
+        }
+        TraefikValueKind::Range => "IP addresses or CIDR ranges, such as `10.0.0.0/8`.",
+        TraefikValueKind::Regex => {
+            "A regular expression in Go syntax. Write `$` as `$$` in a stack file."
+        }
+        TraefikValueKind::Address => "The address to listen on, such as `:443` or `:53/udp`.",
+        TraefikValueKind::Port => {
+            "A port number. For a backend, use the port inside the container."
+        }
+        TraefikValueKind::Url => "A URL that includes the scheme, such as `http://auth:9091`.",
+        TraefikValueKind::Status => "HTTP status codes or ranges, such as `404` or `500-599`.",
+        TraefikValueKind::Formula => "An expression that Traefik evaluates to true or false.",
+        TraefikValueKind::OneOf(words) => {
+            return format!("Valid values: `{}`.", words.replace('|', "`, `"));
+        }
     };
     text.to_owned()
 }
@@ -295,8 +309,8 @@ pub(super) fn definitions(
     offset: usize,
 ) -> Option<Vec<(PathBuf, Range<usize>)>> {
     let text = &server.documents.get(path)?.text;
-    let setting = Setting::at(text, offset).filter(|it| it.typed.is_some())?;
-    let stacks = Stacks::of(server, path);
+    let setting = TraefikSetting::at(text, offset).filter(|it| it.typed.is_some())?;
+    let stacks = StacksAroundFile::of(server, path);
     let name = &text[setting.word.clone()];
 
     // A place has a meaning only among the sources of its own stack, so each holder finds its own definitions.

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 /// A frame received from the client.
 #[derive(Debug)]
-pub(super) enum Incoming {
+pub(super) enum IncomingFrame {
     Message(Message),
     /// A complete frame whose body is too long or is not a valid message.
     Invalid,
@@ -21,11 +21,11 @@ const MAX_MESSAGE_BYTES: u64 = 256 << 20;
 
 /// Reads the next message, skipping any input before a valid header. Returns `None` at the end of
 /// the input.
-pub(super) fn read(input: &mut impl BufRead) -> io::Result<Option<Incoming>> {
+pub(super) fn read(input: &mut impl BufRead) -> io::Result<Option<IncomingFrame>> {
     let Some(length) = header(input)? else { return Ok(None) };
     if length > MAX_MESSAGE_BYTES {
         let skipped = io::copy(&mut input.take(length), &mut io::sink())?;
-        return Ok((skipped == length).then_some(Incoming::Invalid));
+        return Ok((skipped == length).then_some(IncomingFrame::Invalid));
     }
 
     // Do not preallocate: the header can claim more bytes than the client sends.
@@ -35,8 +35,8 @@ pub(super) fn read(input: &mut impl BufRead) -> io::Result<Option<Incoming>> {
         return Ok(None);
     }
     Ok(Some(match serde_json::from_slice(&body) {
-        Ok(message) => Incoming::Message(message),
-        Err(_) => Incoming::Invalid,
+        Ok(message) => IncomingFrame::Message(message),
+        Err(_) => IncomingFrame::Invalid,
     }))
 }
 
@@ -80,16 +80,16 @@ pub(super) fn write(output: &mut impl Write, message: &impl Serialize) -> io::Re
 
 #[cfg(test)]
 mod tests {
-    use super::{Incoming, read};
+    use super::{IncomingFrame, read};
     use lsp_server::Message;
 
     fn all(mut bytes: &[u8]) -> Vec<String> {
         let mut found = Vec::new();
         while let Some(it) = read(&mut bytes).expect("bytes in memory can be read") {
             found.push(match it {
-                Incoming::Message(Message::Notification(it)) => it.method,
-                Incoming::Message(it) => format!("{it:?}"),
-                Incoming::Invalid => "garbage".to_owned(),
+                IncomingFrame::Message(Message::Notification(it)) => it.method,
+                IncomingFrame::Message(it) => format!("{it:?}"),
+                IncomingFrame::Invalid => "garbage".to_owned(),
             });
         }
         found

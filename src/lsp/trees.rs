@@ -7,12 +7,12 @@ use std::sync::Arc;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::lsp::files::Overlay;
+use crate::lsp::files::EditorFiles;
 use crate::lsp::server::Server;
 
 /// A parsed file of a stack.
 #[derive(Clone, Debug)]
-pub(super) struct Tree {
+pub(super) struct ParsedStackFile {
     pub path: PathBuf,
     pub text: Arc<String>,
     pub document: Arc<Document>,
@@ -20,13 +20,13 @@ pub(super) struct Tree {
 
 /// The most recent parse of each file. An entry is reused while the file's contents are the same.
 #[derive(Debug, Default)]
-pub(super) struct TreeCache(BTreeMap<PathBuf, Tree>);
+pub(super) struct TreeCache(BTreeMap<PathBuf, ParsedStackFile>);
 
 /// The size in bytes above which completion does not parse the whole file again.
 const LONG_FILE_BYTES: usize = 32 << 10;
 
 impl TreeCache {
-    fn get(&mut self, path: &Path, files: &Overlay) -> Option<Tree> {
+    fn get(&mut self, path: &Path, files: &EditorFiles) -> Option<ParsedStackFile> {
         let text = files.text(path)?;
         if let Some(cached) = self.0.get(path)
             && (Arc::ptr_eq(&cached.text, &text) || cached.text == text)
@@ -34,18 +34,18 @@ impl TreeCache {
             return Some(cached.clone());
         }
         let document = Arc::new(yaml::parse(SourceId::default(), &text));
-        let tree = Tree { path: path.to_owned(), text, document };
+        let tree = ParsedStackFile { path: path.to_owned(), text, document };
         self.0.insert(path.to_owned(), tree.clone());
         Some(tree)
     }
 
     /// Returns the most recent parse of a file, even if the file has changed since.
-    fn last(&self, path: &Path) -> Option<&Tree> {
+    fn last(&self, path: &Path) -> Option<&ParsedStackFile> {
         self.0.get(path)
     }
 
     /// Stores a tree that was parsed elsewhere.
-    pub(super) fn put(&mut self, tree: Tree) {
+    pub(super) fn put(&mut self, tree: ParsedStackFile) {
         self.0.insert(tree.path.clone(), tree);
     }
 
@@ -57,7 +57,7 @@ impl TreeCache {
 
 impl Server {
     /// Returns the parsed current contents of a file, or `None` if it cannot be read.
-    pub(super) fn tree(&mut self, path: &Path) -> Option<Tree> {
+    pub(super) fn tree(&mut self, path: &Path) -> Option<ParsedStackFile> {
         let files = self.files();
         self.tree_cache.get(path, &files)
     }
@@ -77,7 +77,7 @@ impl Server {
         &mut self,
         path: &Path,
         offset: usize,
-    ) -> Option<(Arc<Document>, Vec<Tree>)> {
+    ) -> Option<(Arc<Document>, Vec<ParsedStackFile>)> {
         let text = self.documents.get(path)?.text.clone();
         let is_long = text.len() > LONG_FILE_BYTES;
         let old = if is_long {
@@ -107,7 +107,7 @@ impl Server {
     }
 
     /// Returns the files of the stacks that include `path`, including `path` itself.
-    fn stack_files(&self, path: &Path, files: &Overlay) -> Vec<PathBuf> {
+    fn stack_files(&self, path: &Path, files: &EditorFiles) -> Vec<PathBuf> {
         let jobs = self.projects.stacks_of(path, files);
         let mut paths: Vec<PathBuf> = jobs.into_iter().flat_map(|it| it.key.files).collect();
         if paths.is_empty() {
@@ -119,7 +119,7 @@ impl Server {
     }
 
     /// Returns the trees of all files in the stacks that include `path`.
-    pub(super) fn trees(&mut self, path: &Path) -> Vec<Tree> {
+    pub(super) fn trees(&mut self, path: &Path) -> Vec<ParsedStackFile> {
         let files = self.files();
         let paths = self.stack_files(path, &files);
         paths.iter().filter_map(|it| self.tree_cache.get(it, &files)).collect()
@@ -189,7 +189,7 @@ pub(super) fn at<'a>(root: &'a Node, path: &[impl AsRef<str>]) -> Option<&'a Nod
 }
 
 /// Returns the names declared in a top-level section, in file order and without duplicates.
-pub(super) fn declared(trees: &[Tree], section: &str) -> Vec<String> {
+pub(super) fn declared(trees: &[ParsedStackFile], section: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
     for tree in trees {
         let map = tree.document.root.get(section).and_then(Node::as_map);

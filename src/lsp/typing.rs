@@ -4,12 +4,12 @@ use std::ops::Range;
 
 use swarm_plan_core::yaml::Node;
 
-use crate::lsp::check::Snapshot;
+use crate::lsp::check::CheckSnapshot;
 use crate::rules;
 
 /// Returns whether exactly one file has changed, and only within one entry such as a line or a
 /// service. The user is probably still typing such a change.
-pub(super) fn is_half_typed(previous: &Snapshot, now: &Snapshot) -> bool {
+pub(super) fn is_half_typed(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool {
     let mut changed = 0;
     for &id in &now.files {
         let text = now.sources.get(id).text.as_str();
@@ -26,20 +26,21 @@ pub(super) fn is_half_typed(previous: &Snapshot, now: &Snapshot) -> bool {
 }
 
 /// Returns whether an edit keeps a part of the files from being checked.
-pub(super) fn hides_part(previous: &Snapshot, now: &Snapshot) -> bool {
+pub(super) fn hides_part(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool {
     now.analysis.stack.is_broken() || hides_services(previous, now)
 }
 
 /// Returns whether a half-typed entry makes Docker refuse the stack, so that the change cannot be judged.
-pub(super) fn hides_change(previous: &Snapshot, now: &Snapshot) -> bool {
-    let is_refused =
-        |it: &Snapshot| it.report.findings.iter().any(|it| rules::is_refusal(it.rule, it.severity));
+pub(super) fn hides_change(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool {
+    let is_refused = |it: &CheckSnapshot| {
+        it.report.findings.iter().any(|it| rules::is_refusal(it.rule, it.severity))
+    };
     is_refused(now) && !is_refused(previous) && is_half_typed(previous, now)
 }
 
 /// Returns whether an edit made services on unchanged lines disappear, as a top-level key typed
 /// between two services does.
-pub(super) fn hides_services(previous: &Snapshot, now: &Snapshot) -> bool {
+pub(super) fn hides_services(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool {
     let files = &now.analysis.stack.files;
     files.iter().any(|file| {
         let old = previous.source(&now.path(file.source));

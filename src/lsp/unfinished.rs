@@ -3,8 +3,8 @@
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 
-use crate::lsp::cursor::{self, Slot};
-use crate::lsp::files::Document;
+use crate::lsp::cursor::{self, ExpectedElement};
+use crate::lsp::files::OpenDocument;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -13,14 +13,14 @@ const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];
 
 /// An edit at the end of one line.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Typed {
+pub(super) struct TypedEdit {
     /// The byte offset at which the edit ends.
     offset: usize,
     /// Whether it was a single key, and no pause has followed.
     pub goes_on: bool,
 }
 
-impl Typed {
+impl TypedEdit {
     /// Returns the edit that turns `old` into `new`, if it is of this kind.
     pub(super) fn between(old: &str, new: &str) -> Option<Self> {
         let start = common_length(old.chars(), new.chars());
@@ -54,8 +54,8 @@ impl Typed {
         let word = before.get(place.typed).unwrap_or_default();
         let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
 
-        let is_block_item = place.slot == Slot::Item && !place.flow;
-        let is_key = place.slot == Slot::Key || is_block_item;
+        let is_block_item = place.slot == ExpectedElement::Item && !place.flow;
+        let is_key = place.slot == ExpectedElement::Key || is_block_item;
         let is_nothing_typed = word.is_empty() && !before.ends_with(CLOSERS);
         let is_variable_or_alias = word.starts_with(['$', '*']);
 
@@ -66,7 +66,7 @@ impl Typed {
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
                     || ["x-", "<<"].iter().any(is_special)
             }
-            Shape::Map(_) if place.slot == Slot::Key => true,
+            Shape::Map(_) if place.slot == ExpectedElement::Key => true,
             Shape::Enum(words) if !is_variable_or_alias => {
                 words.iter().any(|it| it.starts_with(word) && (place.flow || *it != word))
             }
@@ -81,7 +81,7 @@ fn common_length(one: impl Iterator<Item = char>, other: impl Iterator<Item = ch
 }
 
 /// Removes the errors and warnings on an unfinished line, and the errors that it causes around it.
-pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &Document) {
+pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &OpenDocument) {
     let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text)) else { return };
     let lines: Vec<&str> = document.text[..typed.offset].split('\n').collect();
     found.retain(|diagnostic| !is_caused_by_last_line(diagnostic, &lines));

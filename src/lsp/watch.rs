@@ -16,7 +16,7 @@ use swarm_plan_core::source::Files;
 use crate::lsp::convert::{clean, path_of, uri_of};
 use crate::lsp::server::Server;
 use crate::lsp::sync::PAUSE;
-use crate::repository::disk::{Disk, Head, Question};
+use crate::repository::disk::{Disk, FileAccess, Head};
 
 /// The protocol's bits for the events of created and deleted files.
 const CREATED_OR_DELETED: u8 = 0b101;
@@ -59,7 +59,7 @@ impl Pattern {
 
 /// What the client has been asked to watch.
 #[derive(Debug, Default)]
-pub(super) struct Watching {
+pub(super) struct WatchedPaths {
     /// Whether the disk may have changed since it was read.
     pub must_look: bool,
     is_started: bool,
@@ -85,7 +85,7 @@ impl Server {
         let mut new = Vec::new();
         let covered = &mut self.watching.covered;
         self.projects.for_each_question(|question, path| {
-            if question != Question::Names && !covered.contains(path.as_os_str()) {
+            if question != FileAccess::Names && !covered.contains(path.as_os_str()) {
                 covered.insert(path.into());
                 new.push(clean(path));
             }
@@ -166,7 +166,7 @@ impl Server {
             self.projects.for_each_question(|question, path| {
                 let path = clean(path);
                 matters |= path.ancestors().any(|it| paths.contains(it))
-                    || question == Question::Names
+                    || question == FileAccess::Names
                         && paths.iter().any(|it| it.parent() == Some(&*path));
             });
         }

@@ -9,27 +9,27 @@ use std::thread;
 
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::lsp::Event;
-use crate::lsp::check::{self, SharedSnapshot, Snapshot};
-use crate::lsp::files::Overlay;
+use crate::lsp::ServerEvent;
+use crate::lsp::check::{self, CheckSnapshot, SharedSnapshot};
+use crate::lsp::files::EditorFiles;
 use crate::lsp::preview::DeployPreview;
-use crate::lsp::project::{Job, Key, Projects};
+use crate::lsp::project::{CheckJob, CheckJobKey, ProjectCache};
 use crate::lsp::swarm::{RunningSwarm, SwarmCache};
 
 /// The stacks to check, with a copy of the open documents.
 #[derive(Debug)]
 pub(super) struct CheckRequest {
     pub round: u64,
-    pub jobs: Vec<Job>,
-    pub files: Overlay,
-    pub projects: Projects,
+    pub jobs: Vec<CheckJob>,
+    pub files: EditorFiles,
+    pub projects: ProjectCache,
     pub environment: Environment,
 }
 
 /// The result of checking one stack. `snapshot` is `None` if the check panicked.
-pub(super) struct Checked {
+pub(super) struct FinishedCheck {
     pub round: u64,
-    pub key: Key,
+    pub key: CheckJobKey,
     pub snapshot: Option<SharedSnapshot>,
 }
 
@@ -38,7 +38,7 @@ pub(super) struct PreviewRequest {
     pub snapshot: SharedSnapshot,
     /// The other stacks that use the same file.
     pub others: Vec<SharedSnapshot>,
-    pub projects: Projects,
+    pub projects: ProjectCache,
     pub environment: Environment,
     pub swarm: Arc<SwarmCache>,
     /// Whether the user has enabled comparison with the running swarm.
@@ -56,8 +56,8 @@ pub(super) struct PreviewResult {
 
 /// A stack to compare with its last commit, unless a later check has replaced it.
 struct CompareRequest {
-    snapshot: Weak<Snapshot>,
-    projects: Projects,
+    snapshot: Weak<CheckSnapshot>,
+    projects: ProjectCache,
     environment: Environment,
 }
 
@@ -68,14 +68,14 @@ pub(super) struct Worker {
     comparisons: Sender<CompareRequest>,
     /// The current round. The worker abandons jobs from any other round.
     latest: Arc<AtomicU64>,
-    events: Sender<Event>,
+    events: Sender<ServerEvent>,
 }
 
 /// The stack size of background threads, equal to the usual size for the main thread.
 const THREAD_STACK_BYTES: usize = 8 << 20;
 
 /// Starts the background threads, which report to the main loop through `events`.
-pub(super) fn start(events: Sender<Event>) -> Worker {
+pub(super) fn start(events: Sender<ServerEvent>) -> Worker {
     let latest = Arc::new(AtomicU64::new(0));
     let work = start_checking(events.clone(), Arc::clone(&latest));
     let comparisons = start_comparing(events.clone());
@@ -83,7 +83,7 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
 }
 
 /// Starts the thread that checks the stacks of the `wanted` round.
-fn start_checking(events: Sender<Event>, wanted: Arc<AtomicU64>) -> Sender<CheckRequest> {
+fn start_checking(events: Sender<ServerEvent>, wanted: Arc<AtomicU64>) -> Sender<CheckRequest> {
     let (send, receive) = mpsc::channel::<CheckRequest>();
     let run = move || {
         for work in receive {
@@ -98,8 +98,8 @@ fn start_checking(events: Sender<Event>, wanted: Arc<AtomicU64>) -> Sender<Check
                 // The panic hook has already printed the error. Continue with the other stacks.
                 let snapshot = catch_unwind(AssertUnwindSafe(check_job)).ok().map(Arc::new);
 
-                let checked = Box::new(Checked { round, key, snapshot });
-                if events.send(Event::Checked(checked)).is_err() {
+                let checked = Box::new(FinishedCheck { round, key, snapshot });
+                if events.send(ServerEvent::Checked(checked)).is_err() {
                     return;
                 }
             }
@@ -111,7 +111,7 @@ fn start_checking(events: Sender<Event>, wanted: Arc<AtomicU64>) -> Sender<Check
     send
 }
 
-fn start_comparing(events: Sender<Event>) -> Sender<CompareRequest> {
+fn start_comparing(events: Sender<ServerEvent>) -> Sender<CompareRequest> {
     let (send, receive) = mpsc::channel::<CompareRequest>();
     let run = move || {
         for CompareRequest { snapshot, projects, environment } in receive {
@@ -120,7 +120,7 @@ fn start_comparing(events: Sender<Event>) -> Sender<CompareRequest> {
             let _ = catch_unwind(AssertUnwindSafe(|| {
                 snapshot.past(&projects, &environment);
             }));
-            if !snapshot.consequences().is_empty() && events.send(Event::Compared).is_err() {
+            if !snapshot.consequences().is_empty() && events.send(ServerEvent::Compared).is_err() {
                 return;
             }
         }
@@ -152,7 +152,7 @@ impl Worker {
                 if is_live {
                     running = swarm.get_or_query();
                 }
-                let preview = |stack: &Snapshot| {
+                let preview = |stack: &CheckSnapshot| {
                     let past = stack.past(&projects, &environment);
                     DeployPreview::compute(stack, running.as_deref(), past)
                 };
@@ -165,8 +165,10 @@ impl Worker {
 
             let result = Box::new(PreviewResult { snapshot, others, preview, running });
             // Sending fails if the main loop has ended. The swarm is not needed then.
-            if events.send(Event::PreviewReady(result)).is_ok() && swarm.refresh_swarm(is_live) {
-                let _ = events.send(Event::SwarmChanged);
+            if events.send(ServerEvent::PreviewReady(result)).is_ok()
+                && swarm.refresh_swarm(is_live)
+            {
+                let _ = events.send(ServerEvent::SwarmChanged);
             }
         };
 
@@ -179,7 +181,7 @@ impl Worker {
     pub(super) fn compare(
         &self,
         snapshot: &SharedSnapshot,
-        projects: &Projects,
+        projects: &ProjectCache,
         environment: &Environment,
     ) {
         // The thread lives as long as the loop.

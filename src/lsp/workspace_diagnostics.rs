@@ -12,7 +12,7 @@ use lsp_server::{ErrorCode, RequestId};
 use serde_json::{Value, json};
 
 use crate::lsp::convert::path_of;
-use crate::lsp::project::Job;
+use crate::lsp::project::CheckJob;
 use crate::lsp::pull::report;
 use crate::lsp::server::{RequestError, Server};
 
@@ -26,7 +26,7 @@ pub(super) struct WorkspaceRequest {
     /// The result id that the client has for each file.
     result_ids: BTreeMap<PathBuf, String>,
     /// The jobs that remain, or `None` if the request has not started.
-    jobs: Option<Vec<Job>>,
+    jobs: Option<Vec<CheckJob>>,
     count: usize,
     /// The token for progress reports.
     progress: Option<Value>,
@@ -108,7 +108,7 @@ impl Server {
     }
 
     /// Checks one stack of a request, and reports the progress and the files that are done.
-    fn check_next(&mut self, request: &mut WorkspaceRequest, job: Job) -> io::Result<()> {
+    fn check_next(&mut self, request: &mut WorkspaceRequest, job: CheckJob) -> io::Result<()> {
         let key = job.key.clone();
         let files = self.files();
         // The panic hook has already printed any error. Continue with the other stacks.

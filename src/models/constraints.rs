@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::{Field, has_unknown};
+use swarm_plan_core::stack::field::{FieldValue, has_unknown};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::Part;
@@ -25,7 +25,7 @@ impl ParsedConstraint<'_> {
 pub(crate) fn parsed_constraints(service: &Named<Service>) -> Vec<ParsedConstraint<'_>> {
     let placement = service.deploy.iter().map(|it| &it.placement);
     let written = placement.flat_map(|it| it.constraints.iter().zip(&it.conditions));
-    let whole = written.filter(|(text, _)| !Field::of(*text).is_unknown());
+    let whole = written.filter(|(text, _)| !FieldValue::of(*text).is_unknown());
     whole
         .filter_map(|(text, condition)| {
             Some(ParsedConstraint { text, constraint: condition.as_ref()? })

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::image::repository;
 use swarm_plan_core::shell::{
-    CommandLine, Invocation, Target, Word, program_name, without_wrappers,
+    CommandLine, CommandWord, ProgramInvocation, WrapperTarget, program_name, without_wrappers,
 };
 use swarm_plan_core::source::{Place, Written};
 use swarm_plan_core::stack::Service;
@@ -16,7 +16,7 @@ use crate::models::files::may_exist;
 use crate::models::services::{command_line, image};
 
 /// A file that a container executes.
-pub(crate) struct Program<'a> {
+pub(crate) struct ExecutedFile<'a> {
     pub word: &'a Text,
     /// False if it is an argument of an entrypoint that is not known, and that probably executes it.
     pub is_certain: bool,
@@ -41,22 +41,25 @@ fn is_script(word: &Text) -> bool {
 }
 
 /// Returns the files that the container of a service executes when it starts.
-pub(crate) fn programs(service: &Service) -> Vec<Program<'_>> {
+pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
         // Docker's official images execute a script that they get. Any other file may be their configuration.
         let is_official = image(service)
             .is_some_and(|it| !repository(&it.value).trim_start_matches("library/").contains('/'));
         let word = command.filter(|it| is_script(it));
-        return word.map(|word| Program { word, is_certain: is_official }).into_iter().collect();
+        return word
+            .map(|word| ExecutedFile { word, is_certain: is_official })
+            .into_iter()
+            .collect();
     }
 
     let first = executed(service);
     // A start script usually ends with `exec "$@"`.
     let has_start_script = first.is_some_and(|it| is_script(it) && it.contains('.'));
     let passed = command.filter(|it| has_start_script && is_script(it));
-    let first = first.map(|word| Program { word, is_certain: true });
-    first.into_iter().chain(passed.map(|word| Program { word, is_certain: false })).collect()
+    let first = first.map(|word| ExecutedFile { word, is_certain: true });
+    first.into_iter().chain(passed.map(|word| ExecutedFile { word, is_certain: false })).collect()
 }
 
 /// Returns the word of the command line that is executed behind its wrappers. That can be a shell.
@@ -64,7 +67,7 @@ fn executed(service: &Service) -> Option<&Text> {
     let items: Vec<&Text> = command_line(service).filter(|it| !it.is_empty()).collect();
     let command = without_wrappers(&items.iter().map(|it| it.as_str()).collect::<Vec<_>>());
     let at = match command.target {
-        Target::Program => command.start,
+        WrapperTarget::Program => command.start,
         _ => command.wrappers.last()?.words.start,
     };
     items.get(at).copied()
@@ -82,7 +85,7 @@ pub(crate) fn words(service: &Service) -> Vec<Text> {
     commands(service).words().map(|word| located(word, items[word.item])).collect()
 }
 
-fn located(word: &Word, item: &Text) -> Text {
+fn located(word: &CommandWord, item: &Text) -> Text {
     let written = match item.place.written {
         Written::Verbatim(_) if word.text != item.value => Written::Encoded,
         other => other,
@@ -105,8 +108,9 @@ pub(crate) fn runs_file(service: &Service, path: &str) -> bool {
     // A script can repair a file before it runs it.
     let line = commands(service);
     let first = line.commands.iter().find(|command| command.words.iter().any(|it| it.text == path));
-    let is_started = |it: &Invocation| {
-        it.words[0].text == path && (it.target == Target::ScriptFile || line.script.is_some())
+    let is_started = |it: &ProgramInvocation| {
+        it.words[0].text == path
+            && (it.target == WrapperTarget::ScriptFile || line.script.is_some())
     };
     first.is_some_and(is_started) || programs(service).iter().any(|it| it.word.value == path)
 }
@@ -125,15 +129,15 @@ pub(crate) fn has_unknown_option(service: &Service) -> bool {
         || line.commands.iter().any(|it| is_unread_script(it, service))
 }
 
-fn is_unread_script(command: &Invocation, service: &Service) -> bool {
-    let Some(Word { text: file, .. }) = command.words.first() else { return false };
+fn is_unread_script(command: &ProgramInvocation, service: &Service) -> bool {
+    let Some(CommandWord { text: file, .. }) = command.words.first() else { return false };
     if command.takes_text() || file.starts_with('-') {
         return false;
     }
 
     let name = program_name(file);
     let ending = name.rsplit_once('.').map(|(_, ending)| ending);
-    let is_script = command.target == Target::ScriptFile
+    let is_script = command.target == WrapperTarget::ScriptFile
         || matches!(ending, Some("sh" | "bash" | "py"))
         || matches!(name, "." | "source" | "eval");
     if file.starts_with('/') && may_exist(service, file) {

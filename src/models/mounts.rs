@@ -4,7 +4,7 @@ use swarm_plan_core::image::Known;
 use swarm_plan_core::image::quirks::sqlite_path;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{
-    Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
+    FieldValue, could_be_anything, could_start_with, has_unknown, known_items, known_start,
 };
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack, Volume};
@@ -41,7 +41,7 @@ pub(crate) fn volume_source(mount: &Mount) -> Option<&Text> {
 
 /// Returns the source of a mount of one type, unless it is empty, unknown or a template.
 fn known_source(mount: &Mount, kind: MountType) -> Option<&Text> {
-    let Field::Known(source) = Field::of(&mount.source) else { return None };
+    let FieldValue::Known(source) = FieldValue::of(&mount.source) else { return None };
     let is_one = !source.is_empty() && !source.contains("{{");
     (is_one && mount.has_type(kind)).then_some(source)
 }
@@ -146,7 +146,7 @@ pub(crate) fn is_read_only(mount: &Mount, stack: &Stack) -> bool {
 
 /// Whether a mount is certain to lack the flag `read_only`.
 pub(crate) fn is_writable(mount: &Mount) -> bool {
-    !Field::of(&mount.read_only).may_be(|it| *it)
+    !FieldValue::of(&mount.read_only).may_be(|it| *it)
 }
 
 /// Whether a mount whose target is unknown could be at a path, above it or under it.

@@ -3,14 +3,14 @@
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
 use crate::models::services::{has_unknown_network, image, networks, program};
-use crate::models::traefik::{Labels, is_traefik, table};
+use crate::models::traefik::{TraefikLabels, is_traefik, table};
 use crate::models::words::advice;
 
 /// Returns the name of the stack, unless it is a guess.
@@ -41,8 +41,12 @@ pub(crate) fn full_name(key: &str, stack: &Stack) -> String {
 }
 
 /// Returns the help that tells Traefik which network of a service to use.
-pub(crate) fn add_network_label(service: &Service, labels: &Labels, stack: &Stack) -> String {
-    let proxies = Peer::find(stack, Proxy::Traefik);
+pub(crate) fn add_network_label(
+    service: &Service,
+    labels: &TraefikLabels,
+    stack: &Stack,
+) -> String {
+    let proxies = PeerService::find(stack, ProxyKind::Traefik);
     let is_shared =
         |key: &&str| !proxies.is_empty() && proxies.iter().all(|it| it.may_be_on(key, stack));
     let (name, which) = match networks(service).into_iter().find(is_shared) {
@@ -67,7 +71,7 @@ pub(crate) fn add_network_label(service: &Service, labels: &Labels, stack: &Stac
 
 /// A proxy that reads its routes from other services.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Proxy {
+pub(crate) enum ProxyKind {
     Traefik,
     /// `caddy-docker-proxy`.
     Caddy,
@@ -75,7 +79,7 @@ pub(crate) enum Proxy {
     Nginx,
 }
 
-impl Proxy {
+impl ProxyKind {
     pub(crate) fn runs_in(self, service: &Service) -> bool {
         match self {
             Self::Traefik => is_traefik(service),
@@ -85,7 +89,7 @@ impl Proxy {
     }
 }
 
-impl Key for Proxy {
+impl NeighborKey for ProxyKind {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
         let all = [Self::Traefik, Self::Caddy, Self::Nginx].into_iter();
         all.filter(|proxy| proxy.runs_in(&it.service)).collect()
@@ -94,14 +98,14 @@ impl Key for Proxy {
 
 /// A service of this stack or of another stack in the swarm.
 #[derive(Clone, Copy)]
-pub(crate) enum Peer<'a> {
+pub(crate) enum PeerService<'a> {
     Own(&'a Named<Service>),
     Neighbor(&'a NeighborService),
 }
 
-impl<'a> Peer<'a> {
+impl<'a> PeerService<'a> {
     /// Returns the proxies of a kind in this stack or, if it has none, those in the other stacks.
-    pub(crate) fn find(stack: &'a Stack, proxy: Proxy) -> Vec<Self> {
+    pub(crate) fn find(stack: &'a Stack, proxy: ProxyKind) -> Vec<Self> {
         let own = stack.services.iter().filter(|it| proxy.runs_in(it));
         let own: Vec<_> = own.map(Self::Own).collect();
         if !own.is_empty() {

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Named, Place, Span};
-use swarm_plan_core::stack::field::{Field, could_start_with, has_unknown, known_items};
+use swarm_plan_core::stack::field::{FieldValue, could_start_with, has_unknown, known_items};
 use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
 use swarm_plan_core::stack::{Network, Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
@@ -82,15 +82,15 @@ pub(crate) fn replicas(service: &Service) -> Option<u64> {
         return None;
     }
     match service.replicas() {
-        Field::Absent => Some(1),
-        Field::Unknown(_) => None,
-        Field::Known(it) => Some(it.value),
+        FieldValue::Absent => Some(1),
+        FieldValue::Unknown(_) => None,
+        FieldValue::Known(it) => Some(it.value),
     }
 }
 
 /// Returns `update_config.order` if it is `start-first`.
 pub(crate) fn start_first(service: &Service) -> Option<&Text> {
-    let Field::Known(order) = service.update_order() else { return None };
+    let FieldValue::Known(order) = service.update_order() else { return None };
     (UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst)).then_some(order)
 }
 
@@ -109,7 +109,7 @@ pub(crate) fn has_one_node(service: &Named<Service>) -> bool {
 
 /// Returns the published number of a port in host mode.
 pub(crate) fn host_port(port: &Port) -> Option<u32> {
-    let Field::Known(published) = Field::of(&port.published) else { return None };
+    let FieldValue::Known(published) = FieldValue::of(&port.published) else { return None };
     (text(port.mode.as_ref()) == "host" && published.value > 0).then_some(published.value)
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 /// The thing that a finding is about. Texts from the files are hashed, because they can be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Subject {
+pub(crate) enum FindingSubject {
     /// A key of a service, or of the stack. `path` is a hash of the keys and the names of list items that lead to it.
     Key { service: Option<String>, path: u64 },
     /// Something that several keys can name, such as a variable or a file. Holds a hash of its name.
@@ -13,7 +13,7 @@ pub(crate) enum Subject {
     Shared { claim: String, stacks: BTreeSet<String> },
 }
 
-impl Subject {
+impl FindingSubject {
     /// Returns the subject of something that several keys can name.
     pub(crate) fn named(name: &str) -> Self {
         Self::Named(step(0, name))

@@ -10,13 +10,13 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::deployers::Tool;
-use crate::output::Mark;
+use crate::output::FindingMetadata;
+use crate::output::{ChangeOmissions, Corrections, QuotableFindings};
 use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask,
     pull_request, sarif, short,
 };
-use crate::output::{Corrections, Novelty, Quoted};
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The results and display options that a format needs to write a report.
@@ -49,16 +49,16 @@ pub struct CheckView<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CheckExtras<'a> {
     /// The tool that deploys each stack, and the evidence for the stack.
-    pub tools: &'a [(Tool, Evidence)],
+    pub tools: &'a [(Tool, DeployEvidence)],
     /// The label of each stack.
     pub labels: &'a [&'a str],
     pub not_checked: &'a NotChecked,
     /// The facts about the findings of each stack, in their order.
-    pub marks: &'a [&'a [Mark]],
+    pub marks: &'a [&'a [FindingMetadata]],
     /// What the terminal suggests to the owner after the verdict.
     pub corrections: Option<&'a Corrections>,
     /// What the report leaves out, if it lists only the findings that a change adds.
-    pub novelty: Option<&'a Novelty>,
+    pub novelty: Option<&'a ChangeOmissions>,
 }
 
 /// The optional sections of text output.
@@ -165,8 +165,8 @@ impl CheckFormat {
     }
 
     /// Returns which messages a report can show.
-    pub(crate) fn quoted(self, report: CheckView) -> Quoted {
-        if self == Self::Human { Quoted::of(report) } else { Quoted::All }
+    pub(crate) fn quoted(self, report: CheckView) -> QuotableFindings {
+        if self == Self::Human { QuotableFindings::of(report) } else { QuotableFindings::All }
     }
 
     /// Writes a report.

@@ -7,11 +7,11 @@ use swarm_plan_core::plan::{Cause, Plan, Problem};
 use crate::analysis::outcome;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
 use crate::output::signs::Sign;
-use crate::output::{Mark, fingerprint};
+use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
-use crate::rules::framework::copies::Copies;
+use crate::rules::framework::copies::CopyKeys;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::identity::Identity;
+use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::{Check, Group, Stops};
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
@@ -27,7 +27,7 @@ pub(crate) struct ReportedFinding {
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
     pub breaks: bool,
     /// What it has in common with its copies in other stacks.
-    pub copies: Copies,
+    pub copies: CopyKeys,
     /// Its [`outcome::doubted_service`] before masking, for looking it up in a plan.
     pub doubted_service: Option<String>,
     /// The name in the ignore comment that the report offers, if any.
@@ -36,7 +36,7 @@ pub(crate) struct ReportedFinding {
 
 /// The part of a service's row in a plan that an error disproves, from least to most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Broken {
+pub(crate) enum DisprovedPart {
     /// The deploy of the service does not go as simulated.
     Update,
     /// Nor does a task work once it has a node.
@@ -53,11 +53,11 @@ impl Deref for ReportedFinding {
 
 impl ReportedFinding {
     /// The sign that the finding gives its deploy.
-    pub(crate) fn sign(&self) -> outcome::DeploySign {
+    pub(crate) fn sign(&self) -> outcome::DeployStatus {
         if self.is_doubt() && !self.breaks {
-            return outcome::DeploySign::Unknown;
+            return outcome::DeployStatus::Unknown;
         }
-        outcome::DeploySign::of_concern(self.breaks)
+        outcome::DeployStatus::of_concern(self.breaks)
     }
 
     /// Whether it only says that a changed input was not understood.
@@ -80,7 +80,7 @@ impl ReportedFinding {
 
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
     /// or if the simulation already shows the failure.
-    pub(super) fn broken(&self) -> Option<Broken> {
+    pub(super) fn broken(&self) -> Option<DisprovedPart> {
         if !self.breaks || self.is_of_placement() {
             return None;
         }
@@ -88,8 +88,8 @@ impl ReportedFinding {
         let entry = rules::find(self.rule)?;
         match self.stops {
             Stops::Nothing => None,
-            Stops::Tasks if entry.rule.group != Group::Rollout => Some(Broken::Tasks),
-            Stops::Tasks | Stops::Deploy => Some(Broken::Update),
+            Stops::Tasks if entry.rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
+            Stops::Tasks | Stops::Deploy => Some(DisprovedPart::Update),
         }
     }
 
@@ -104,8 +104,8 @@ impl ReportedFinding {
     }
 
     /// Whether `check` has reported the same finding, given that the rules are equal.
-    pub(super) fn is_same_as(&self, mark: &Mark) -> bool {
-        let key = |it: &Identity| (it.subject, it.value);
+    pub(super) fn is_same_as(&self, mark: &FindingMetadata) -> bool {
+        let key = |it: &FindingIdentity| (it.subject, it.value);
         self.identities.iter().any(|own| mark.facts.identities.iter().any(|it| key(it) == key(own)))
     }
 
@@ -134,13 +134,13 @@ impl ReportedFinding {
     }
 }
 
-impl From<outcome::DeploySign> for Sign {
-    fn from(sign: outcome::DeploySign) -> Self {
+impl From<outcome::DeployStatus> for Sign {
+    fn from(sign: outcome::DeployStatus) -> Self {
         match sign {
-            outcome::DeploySign::Works => Self::Works,
-            outcome::DeploySign::Unknown => Self::Unknown,
-            outcome::DeploySign::Risk => Self::Risk,
-            outcome::DeploySign::Fails => Self::Fails,
+            outcome::DeployStatus::Works => Self::Works,
+            outcome::DeployStatus::Unknown => Self::Unknown,
+            outcome::DeployStatus::Risk => Self::Risk,
+            outcome::DeployStatus::Fails => Self::Fails,
         }
     }
 }

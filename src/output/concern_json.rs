@@ -8,7 +8,7 @@ use crate::rules::framework::diagnostic::Severity;
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct ShownConcern {
+pub(super) struct StatusFindingJson {
     rule: &'static str,
     #[serde(serialize_with = "severity")]
     #[cfg_attr(test, schemars(with = "String", extend("enum" = ["error", "warning"])))]
@@ -28,7 +28,7 @@ pub(super) struct ShownConcern {
     breaks: bool,
 }
 
-impl From<&ReportedFinding> for ShownConcern {
+impl From<&ReportedFinding> for StatusFindingJson {
     fn from(finding: &ReportedFinding) -> Self {
         Self {
             rule: finding.rule,

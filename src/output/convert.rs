@@ -9,8 +9,8 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Sources;
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::deployers::convert::{Conversion, Kind, Note};
-use crate::output::json::{Range, range};
+use crate::deployers::convert::{Conversion, ConversionNote, ConversionNoteKind};
+use crate::output::json::{RangeJson, range};
 use crate::output::{escaped, place, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::diagnostic::help_lines;
@@ -55,7 +55,7 @@ struct JsonNote<'a> {
     message: String,
     /// The path of the source file.
     path: &'a str,
-    range: Range,
+    range: RangeJson,
     /// The service of the finding.
     service: Option<&'a str>,
     /// The keys that lead to the location, such as `services.web.ports`.
@@ -68,7 +68,7 @@ impl ConversionReport<'_> {
     pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         let notes = self.conversion.notes.iter();
         let (translations, findings): (Vec<_>, Vec<_>) =
-            notes.partition(|it| it.kind == Kind::Translation);
+            notes.partition(|it| it.kind == ConversionNoteKind::Translation);
         let report = Converted {
             schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
@@ -83,11 +83,11 @@ impl ConversionReport<'_> {
         writeln!(out)
     }
 
-    fn finding<'a>(&'a self, note: &'a Note) -> JsonNote<'a> {
+    fn finding<'a>(&'a self, note: &'a ConversionNote) -> JsonNote<'a> {
         let (rule, severity) = match note.kind {
-            Kind::Decision => ("decision", Severity::Warning),
-            Kind::Remark => ("remark", Severity::Info),
-            Kind::Translation => ("translation", Severity::Hint),
+            ConversionNoteKind::Decision => ("decision", Severity::Warning),
+            ConversionNoteKind::Remark => ("remark", Severity::Info),
+            ConversionNoteKind::Translation => ("translation", Severity::Hint),
         };
         let separator = if note.item.is_empty() { "" } else { ": " };
 
@@ -114,8 +114,8 @@ impl ConversionReport<'_> {
 
         self.write_stack_file(out, is_verbose)?;
         self.write_other_files(out)?;
-        self.write_notes(out, Kind::Decision, "decide", Color::Yellow, width)?;
-        self.write_notes(out, Kind::Remark, "note", Color::Cyan, width)?;
+        self.write_notes(out, ConversionNoteKind::Decision, "decide", Color::Yellow, width)?;
+        self.write_notes(out, ConversionNoteKind::Remark, "note", Color::Cyan, width)?;
 
         writeln!(out, "\nNext:")?;
         self.conversion.steps.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
@@ -124,8 +124,11 @@ impl ConversionReport<'_> {
     /// Names the stack file, and counts or lists its translations.
     fn write_stack_file(&self, out: &mut dyn WriteColor, is_verbose: bool) -> io::Result<()> {
         // Services that share an anchor share its translations.
-        let line = |it: &Note| (it.span, format!("{}: {}", self.place(it), escaped(&it.message)));
-        let translations: BTreeSet<_> = self.of_kind(Kind::Translation).map(line).collect();
+        let line = |it: &ConversionNote| {
+            (it.span, format!("{}: {}", self.place(it), escaped(&it.message)))
+        };
+        let translations: BTreeSet<_> =
+            self.of_kind(ConversionNoteKind::Translation).map(line).collect();
         let hint =
             if is_verbose || translations.is_empty() { "" } else { ". Use -v to list them." };
         writeln!(
@@ -163,12 +166,12 @@ impl ConversionReport<'_> {
     fn write_notes(
         &self,
         out: &mut dyn WriteColor,
-        kind: Kind,
+        kind: ConversionNoteKind,
         label: &str,
         color: Color,
         width: usize,
     ) -> io::Result<()> {
-        let mut groups: IndexMap<_, Vec<&Note>> = IndexMap::new();
+        let mut groups: IndexMap<_, Vec<&ConversionNote>> = IndexMap::new();
         for note in self.of_kind(kind) {
             groups.entry((&note.message, &note.choices)).or_default().push(note);
         }
@@ -187,8 +190,10 @@ impl ConversionReport<'_> {
         Ok(())
     }
 
-    fn write_places(&self, out: &mut dyn WriteColor, notes: &[&Note]) -> io::Result<()> {
-        let owner = |note: &Note| escaped(note.path.get(1).map_or("", String::as_str)).into_owned();
+    fn write_places(&self, out: &mut dyn WriteColor, notes: &[&ConversionNote]) -> io::Result<()> {
+        let owner = |note: &ConversionNote| {
+            escaped(note.path.get(1).map_or("", String::as_str)).into_owned()
+        };
         let rows: Vec<_> =
             notes.iter().map(|it| (self.place(it), owner(it), escaped(&it.item))).collect();
         let places =
@@ -206,11 +211,11 @@ impl ConversionReport<'_> {
         Ok(())
     }
 
-    fn of_kind(&self, kind: Kind) -> impl Iterator<Item = &Note> {
+    fn of_kind(&self, kind: ConversionNoteKind) -> impl Iterator<Item = &ConversionNote> {
         self.conversion.notes.iter().filter(move |it| it.kind == kind)
     }
 
-    fn place(&self, note: &Note) -> String {
+    fn place(&self, note: &ConversionNote) -> String {
         let (line, column) = place(self.sources, note.span, note.span.start());
         format!("{}:{line}:{column}", escaped(&self.sources.get(note.span.source).name))
     }

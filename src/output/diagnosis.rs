@@ -7,16 +7,16 @@ use std::sync::Arc;
 use serde::Serialize;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::value::shell;
-use swarm_plan_core::watch::{Cause, Details, EndedServer, HealthFailure, Progress};
+use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::matches;
-use crate::output::plan::{NodeRefusal, Page};
+use crate::output::plan::{NodeRefusal, TerminalPage};
 use crate::output::text::{column, listed};
 use crate::output::watch::without_secrets;
-use crate::output::watch_release::Release;
+use crate::output::watch_release::WatchedRelease;
 use crate::output::watch_undo::SwarmState;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 
 /// An error with more characters than this is printed in full only once.
 const LONG_ERROR: usize = 100;
@@ -29,14 +29,14 @@ const MINUTE: u64 = 60_000;
 
 /// What the verdict of `watch` shows in addition to the states of the services.
 #[derive(Debug, Default)]
-pub(crate) struct Evidence {
+pub(crate) struct WatchEvidence {
     /// The latest details of each service, by name.
-    pub(crate) details: BTreeMap<String, Details>,
+    pub(crate) details: BTreeMap<String, ProgressDetails>,
     /// The latest state of all followed services.
     pub(crate) progress: Vec<Progress>,
     /// Why the nodes refuse the pending tasks, by service.
     pub(crate) refusals: BTreeMap<String, Vec<NodeRefusal>>,
-    pub(crate) release: Release,
+    pub(crate) release: WatchedRelease,
     pub(crate) state: SwarmState,
     pub(crate) logs: Vec<TaskLog>,
     /// The options with which another command finds the stack files, and their values.
@@ -45,7 +45,7 @@ pub(crate) struct Evidence {
     pub(crate) swarm: Arc<SwarmSelection>,
 }
 
-impl Evidence {
+impl WatchEvidence {
     /// Whether the verdict has the end of a log of this service.
     pub(super) fn shows_log_of(&self, service: &str) -> bool {
         let is_read = |it: &&TaskLog| it.problem.is_none() && !it.lines.is_empty();
@@ -106,7 +106,10 @@ impl<'a> Diagnosis<'a> {
 }
 
 /// Explains the errors of the services, each cause once.
-pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec<Diagnosis<'a>> {
+pub(super) fn diagnoses<'a>(
+    failed: &[&'a Progress],
+    evidence: &WatchEvidence,
+) -> Vec<Diagnosis<'a>> {
     let mut diagnoses = Vec::new();
     let mut texts_by_error = BTreeMap::new();
     for progress in failed {
@@ -143,7 +146,7 @@ fn add_diagnosis<'a>(diagnoses: &mut Vec<Diagnosis<'a>>, service: &'a str, texts
 fn explain_details(
     progress: &Progress,
     failed: &[&Progress],
-    evidence: &Evidence,
+    evidence: &WatchEvidence,
 ) -> Option<[String; 3]> {
     let own = evidence.details.get(&progress.service)?;
     let known = failed.iter().filter_map(|it| evidence.details.get_key_value(&it.service));
@@ -187,11 +190,11 @@ fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
 fn ended<'a>(
     swarm: &SwarmSelection,
     reason: EndedServer,
-    services: impl Iterator<Item = (&'a String, &'a Details)>,
+    services: impl Iterator<Item = (&'a String, &'a ProgressDetails)>,
 ) -> [String; 3] {
-    let restart = |(name, details): (&String, &Details)| {
-        let losses = Action::Restart(Workload::of_spec(&details.spec)).losses();
-        let command = format!("`{}`", Command::restart_service(swarm, name));
+    let restart = |(name, details): (&String, &ProgressDetails)| {
+        let losses = SuggestedAction::Restart(Workload::of_spec(&details.spec)).losses();
+        let command = format!("`{}`", SuggestedCommand::restart_service(swarm, name));
         losses.iter().fold(command, |text, loss| format!("{text} ({loss})"))
     };
     let commands: Vec<String> = services.map(restart).collect();
@@ -263,7 +266,11 @@ pub(crate) fn abbreviated(line: &str, progress: &Progress) -> String {
 }
 
 /// Writes the explanations, and then the logs.
-pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(
+    failed: &[&Progress],
+    evidence: &WatchEvidence,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     write_refusals(evidence, page)?;
     write_diagnoses(failed, evidence, page)?;
     write_logs(evidence, page)
@@ -273,7 +280,7 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
 const MAX_NODES_WIDTH: usize = 30;
 
 /// Writes why no node takes the pending tasks. Services with the same reasons share a paragraph.
-fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+fn write_refusals(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Result<()> {
     let mut groups: Vec<(Vec<&String>, &Vec<NodeRefusal>)> = Vec::new();
     for (service, refusals) in &evidence.refusals {
         match groups.iter_mut().find(|(_, known)| *known == refusals) {
@@ -294,14 +301,18 @@ fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
     }
 
     if !evidence.refusals.is_empty() {
-        let plan =
-            Command::reading_swarm(&evidence.swarm, "plan --live").words(&evidence.file_options);
+        let plan = SuggestedCommand::reading_swarm(&evidence.swarm, "plan --live")
+            .words(&evidence.file_options);
         page.line(0, &format!("Run `{plan}` for suggested fixes."))?;
     }
     Ok(())
 }
 
-fn write_diagnoses(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+fn write_diagnoses(
+    failed: &[&Progress],
+    evidence: &WatchEvidence,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     // The reasons of the nodes replace the list of all possible causes.
     let unexplained = failed.iter().copied().filter(|progress| {
         let is_told_by_log = evidence.shows_log_of(&progress.service) && points_to_log(progress);
@@ -320,7 +331,7 @@ fn write_diagnoses(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -
     Ok(())
 }
 
-fn write_logs(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+fn write_logs(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Result<()> {
     for TaskLog { task, lines, problem, .. } in &evidence.logs {
         page.blank()?;
         match problem {

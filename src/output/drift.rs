@@ -10,9 +10,9 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
 pub use crate::change::history::Origin;
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::not_checked;
-use crate::output::plan::Page;
+use crate::output::plan::TerminalPage;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch::NO_NETWORKS;
@@ -58,7 +58,7 @@ pub struct Drift {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DriftExtras {
     /// The worst sign of a deploy of each stack.
-    pub sign: outcome::DeploySign,
+    pub sign: outcome::DeployStatus,
     /// Whether such a deploy adds a finding at the level of `--fail-on`.
     pub adds_too_much: bool,
     /// The services and stacks that need attention although they match their files, each with the reason.
@@ -85,12 +85,12 @@ impl Drift {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.differences(extras, &mut Page { out, width })?;
+        self.differences(extras, &mut TerminalPage { out, width })?;
         not_checked::human(&extras.not_checked, width, out)
     }
 
     /// Writes the verdict, a line for each difference or trouble, and the command that shows the details.
-    fn differences(&self, extras: &DriftExtras, page: &mut Page) -> io::Result<()> {
+    fn differences(&self, extras: &DriftExtras, page: &mut TerminalPage) -> io::Result<()> {
         let workers =
             extras.lost_workers.iter().map(|it| (it.clone(), "this worker is down".to_owned()));
         let troubles: Vec<_> = extras.troubles.iter().cloned().chain(workers).collect();
@@ -109,7 +109,7 @@ impl Drift {
             1 if self.stacks.len() == 1 => format!("{} differs from the files", differs[0].name),
             number => format!("{number} of {all} {verb} from the files"),
         };
-        page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &verdict)?;
+        page.verdict(extras.sign.max(outcome::DeployStatus::Risk).into(), &verdict)?;
         self.limits(extras, page)?;
 
         page.blank()?;
@@ -120,14 +120,14 @@ impl Drift {
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };
         page.blank()?;
-        let next = Command::reading_swarm(&extras.swarm, "diff --live")
+        let next = SuggestedCommand::reading_swarm(&extras.swarm, "diff --live")
             .with_same_inputs()
             .option("-s", &first.name);
         page.command(0, &format!("For details, run: {next}"))
     }
 
     /// Writes what could not be compared.
-    fn limits(&self, extras: &DriftExtras, page: &mut Page) -> io::Result<()> {
+    fn limits(&self, extras: &DriftExtras, page: &mut TerminalPage) -> io::Result<()> {
         if !extras.unread.is_empty() {
             let names = few(&extras.unread);
             page.line(
@@ -146,7 +146,7 @@ fn lines(swarm: &SwarmSelection, stack: &StackDrift) -> Vec<(String, String)> {
         Drifted::No => return Vec::new(),
         Drifted::Refused => format!(
             "Docker will reject the files; see `{}`",
-            Command::swarm_plan(swarm, "check").with_same_inputs()
+            SuggestedCommand::swarm_plan(swarm, "check").with_same_inputs()
         ),
         Drifted::NotDeployed(files) => format!("is not deployed ({})", few(files)),
         Drifted::NoFile(services) => {

@@ -11,7 +11,7 @@ use crate::secrecy::mask::stream;
 
 /// A source line that is ready to be printed.
 #[derive(Debug)]
-pub(super) struct Line {
+pub(super) struct ExcerptLine {
     /// The line number, counted from one.
     pub number: usize,
     pub text: String,
@@ -34,7 +34,7 @@ pub(super) fn lines(
     places: &[(usize, Span)],
     hidden: &[Span],
     most: usize,
-) -> Vec<Line> {
+) -> Vec<ExcerptLine> {
     let shown = places.iter().map(|(index, span)| {
         let line = source.line_of(span.start());
         let range = source.line_range(line);
@@ -65,7 +65,7 @@ fn overlapping<'a>(spans: &'a [Span], range: &Range<usize>) -> &'a [Span] {
 }
 
 /// Prepares the line that contains all spans in `shown`: cuts it around the first, and puts stars for what is `hidden`.
-fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], max_width: usize) -> Line {
+fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], max_width: usize) -> ExcerptLine {
     let whole = source.line_range(shown[0].line);
     let cut = window(&source.text, &whole, shown[0].range.start, max_width);
     let hidden = overlapping(hidden, &cut);
@@ -92,7 +92,7 @@ fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], max_width: usize) 
         in_text
     };
     let places = shown.iter().map(|it| (it.index, offset(it.range.start)..offset(it.range.end)));
-    Line { number: shown[0].line + 1, places: places.collect(), text }
+    ExcerptLine { number: shown[0].line + 1, places: places.collect(), text }
 }
 
 /// Returns the byte range to show of a line: all of it if it fits, otherwise the part around `at`.

@@ -3,7 +3,7 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::output::outline::Outlines;
 use crate::output::{CheckView, Checked};
 use crate::rules;
@@ -71,10 +71,10 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
 }
 
 /// Returns the fingerprint of a conflict between stacks.
-pub(super) fn of_conflict(rule: &str, conflict: &Subject) -> String {
+pub(super) fn of_conflict(rule: &str, conflict: &FindingSubject) -> String {
     let mut hash = Hash::new();
     hash.add(rule);
-    if let Subject::Shared { claim, stacks } = conflict {
+    if let FindingSubject::Shared { claim, stacks } = conflict {
         std::iter::once(claim).chain(stacks).for_each(|it| hash.add(it));
     }
     format!("{:032x}", hash.value)

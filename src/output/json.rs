@@ -8,7 +8,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
-use crate::output::Mark;
+use crate::output::FindingMetadata;
 use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
@@ -20,7 +20,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::output::{About, CheckView, Checked, place};
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/check/1";
@@ -56,7 +56,7 @@ struct Stack<'a> {
     deployed_with: Option<&'static str>,
     /// How sure it is that the stack exists. `from` has the place.
     #[serde(skip_serializing_if = "Option::is_none")]
-    evidence: Option<Evidence>,
+    evidence: Option<DeployEvidence>,
 }
 
 #[derive(Serialize)]
@@ -70,7 +70,7 @@ struct JsonFinding<'a> {
     message: &'a str,
     /// The path of the file, or `<stdin>` for standard input.
     path: &'a str,
-    range: Range,
+    range: RangeJson,
     /// The service of the finding.
     service: Option<&'a str>,
     /// Other locations that explain the finding.
@@ -104,7 +104,7 @@ struct JsonFinding<'a> {
 /// A part of a file. The end is not included.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Range {
+pub(super) struct RangeJson {
     start: Position,
     end: Position,
 }
@@ -125,7 +125,7 @@ struct Related<'a> {
     message: &'a str,
     /// The path of the file, or `<stdin>` for standard input.
     path: &'a str,
-    range: Range,
+    range: RangeJson,
 }
 
 #[derive(Serialize)]
@@ -142,7 +142,7 @@ struct Fix<'a> {
 struct Edit<'a> {
     /// The path of the file, or `<stdin>` for standard input.
     path: &'a str,
-    range: Range,
+    range: RangeJson,
     replacement: &'a str,
 }
 
@@ -232,7 +232,11 @@ fn findings<'a>(report: CheckView<'a>, extras: Option<CheckExtras<'a>>) -> Vec<J
 }
 
 /// Returns what a baseline saves to recognize a finding.
-fn subjects(stack: &Checked, diagnostic: &Diagnostic, mark: &Mark) -> Option<Vec<SavedSubject>> {
+fn subjects(
+    stack: &Checked,
+    diagnostic: &Diagnostic,
+    mark: &FindingMetadata,
+) -> Option<Vec<SavedSubject>> {
     // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
     if rules::is_refusal(diagnostic.rule, diagnostic.severity) {
         return None;
@@ -259,7 +263,7 @@ fn finding<'a>(
     diagnostic: &'a Diagnostic,
     fingerprint: String,
     key: String,
-    mark: Option<&'a Mark>,
+    mark: Option<&'a FindingMetadata>,
 ) -> JsonFinding<'a> {
     let sources = stack.sources;
     let related = diagnostic.related.iter().map(|label| Related {
@@ -296,12 +300,12 @@ fn path(sources: &Sources, span: Span) -> &str {
     &sources.get(span.source).name
 }
 
-pub(super) fn range(sources: &Sources, span: Span) -> Range {
+pub(super) fn range(sources: &Sources, span: Span) -> RangeJson {
     let position = |at| {
         let (line, column) = place(sources, span, at);
         Position { line, column }
     };
-    Range { start: position(span.start()), end: position(span.end()) }
+    RangeJson { start: position(span.start()), end: position(span.end()) }
 }
 
 #[test]

@@ -8,14 +8,14 @@ use crate::output::uri::encoded;
 
 /// Where the files of a commit are on the web. The default makes no links.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Links<'a> {
+pub(super) struct WebLinks<'a> {
     /// The URL of the top of the repository, without a final `/`.
     pub top: Option<&'a str>,
     /// The directory in the repository at which paths start: empty, or with a final `/`.
     pub below: &'a str,
 }
 
-impl Links<'_> {
+impl WebLinks<'_> {
     /// Makes some Markdown a link to a one-based line, if the file is in the repository.
     pub(super) fn to(self, file: &str, line: usize, markdown: String) -> String {
         let Some(top) = self.top else { return markdown };

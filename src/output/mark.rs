@@ -6,15 +6,15 @@ use crate::output::finding::FoldKey;
 use crate::output::{CheckExtras, CheckView, Checked, few, fingerprint};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Listing};
-use crate::rules::framework::rule::Harm;
+use crate::rules::framework::finding::{Finding, ListingFacts};
+use crate::rules::framework::rule::Impact;
 
 /// The finding behind a diagnostic of a report, and what follows from listing it.
 #[derive(Clone, Debug)]
-pub(crate) struct Mark {
+pub(crate) struct FindingMetadata {
     /// Its texts are not masked, so reports print those of the diagnostic instead.
     pub facts: Finding,
-    pub listing: Listing,
+    pub listing: ListingFacts,
     /// The fingerprint of its conflict between stacks, which is the same on each side.
     pub conflict: Option<String>,
     /// The list of the stacks that have it, if other stacks use its file without having it.
@@ -23,7 +23,7 @@ pub(crate) struct Mark {
     pub(super) fold_key: FoldKey,
 }
 
-impl Mark {
+impl FindingMetadata {
     /// Returns a listed finding as reports show it, and the facts about it.
     pub(crate) fn split(mut finding: Finding) -> (Diagnostic, Self) {
         let listing = finding.listing.take().unwrap_or_default();
@@ -40,18 +40,18 @@ impl Mark {
 
 /// A finding with its place in a report.
 #[derive(Clone, Copy)]
-pub(super) struct Ranked<'a> {
+pub(super) struct RankedFinding<'a> {
     pub stack: &'a Checked<'a>,
     pub stack_index: usize,
     /// Its index among the findings of its stack.
     pub index: usize,
     pub finding: &'a Diagnostic,
-    pub harm: Harm,
+    pub harm: Impact,
     pub is_new: bool,
-    /// See [`Mark::only_in`].
+    /// See [`FindingMetadata::only_in`].
     pub only_in: Option<&'a str>,
     /// `None` if a library user has supplied the finding.
-    pub mark: Option<&'a Mark>,
+    pub mark: Option<&'a FindingMetadata>,
 }
 
 /// Returns all findings of a report, the worst first: errors and warnings before the others, those that a change
@@ -59,13 +59,13 @@ pub(super) struct Ranked<'a> {
 pub(super) fn ranked<'a>(
     report: CheckView<'a>,
     extras: Option<CheckExtras<'a>>,
-) -> Vec<Ranked<'a>> {
+) -> Vec<RankedFinding<'a>> {
     let mut all = Vec::new();
     for (stack_index, stack) in report.stacks.iter().enumerate() {
         let marks = extras.and_then(|it| it.marks.get(stack_index).copied()).unwrap_or_default();
         all.extend(stack.diagnostics.iter().enumerate().map(|(index, finding)| {
             let mark = marks.get(index);
-            Ranked {
+            RankedFinding {
                 stack,
                 stack_index,
                 index,
@@ -79,7 +79,7 @@ pub(super) fn ranked<'a>(
         }));
     }
 
-    all.sort_by_key(|&Ranked { finding, is_new, harm, .. }| {
+    all.sort_by_key(|&RankedFinding { finding, is_new, harm, .. }| {
         let severity = finding.severity;
         let is_new_error = is_new && severity == Severity::Error;
         // Errors and warnings share the highest tier.

@@ -13,7 +13,7 @@ const RESERVE: usize = 500;
 
 /// A comment that accepts parts until it reaches the size limit.
 #[derive(Default)]
-pub(super) struct Comment {
+pub(super) struct MarkdownComment {
     text: String,
     /// The length in UTF-16 code units, as GitHub counts it.
     length: usize,
@@ -21,7 +21,7 @@ pub(super) struct Comment {
     end: String,
 }
 
-impl Comment {
+impl MarkdownComment {
     /// Adds a part if all of it fits, and returns whether it did.
     pub(super) fn add(&mut self, part: &str) -> bool {
         let length = self.length + part.encode_utf16().count();
@@ -159,7 +159,7 @@ pub(super) fn folded(title: &str, body: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Comment, MOST, block, code, folded, plain};
+    use super::{MOST, MarkdownComment, block, code, folded, plain};
 
     #[test]
     fn names_cannot_inject_markdown() {
@@ -189,7 +189,7 @@ mod tests {
 
     #[test]
     fn full_comment_counts_the_omitted_rows() {
-        let mut comment = Comment::default();
+        let mut comment = MarkdownComment::default();
         let rows = vec!["→ row\n".repeat(100); 200];
         comment.add_all(&rows, |count| format!("and {count} more\n"));
         assert!(!comment.add(&"x".repeat(1000)));

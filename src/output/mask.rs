@@ -23,14 +23,14 @@ pub(crate) static VOCABULARY: LazyLock<String> = LazyLock::new(|| {
 });
 
 /// The findings of a stack with its secrets masked.
-pub(super) struct Masked {
+pub(super) struct MaskedFindings {
     pub diagnostics: Vec<Diagnostic>,
     pub silenced: Vec<Silenced>,
     pub unshown: Vec<Diagnostic>,
 }
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
-pub(super) fn findings(stack: &Checked) -> Option<Masked> {
+pub(super) fn findings(stack: &Checked) -> Option<MaskedFindings> {
     if stack.diagnostics.is_empty() && stack.silenced.is_empty()
         || stack.hidden.spans.is_empty() && stack.hidden.values.is_empty()
     {
@@ -38,7 +38,7 @@ pub(super) fn findings(stack: &Checked) -> Option<Masked> {
     }
 
     let mask = Mask::of(Some(&[*stack]));
-    let mut masked = Masked {
+    let mut masked = MaskedFindings {
         diagnostics: stack.diagnostics.to_vec(),
         silenced: stack.silenced.to_vec(),
         unshown: stack.unshown.to_vec(),

@@ -66,35 +66,37 @@ pub use crate::compat::{Format, Report};
 pub use crate::secrecy::escape::escaped;
 pub(crate) use changes::GateReport;
 pub use changes::{Comparison, Overview, StackChange, View, service_lines};
-pub(crate) use changes::{Refusal, Review, Reviewed};
+pub(crate) use changes::{DiffReview, RejectionSummary, ReviewedComparison};
 pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
 pub(crate) use concern::ReportedFinding;
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
-pub(crate) use diagnosis::{Evidence, TaskLog, abbreviated, has_log};
+pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
 pub(crate) use diff::write_starred_diff;
 pub use diff::{starred, write_diff};
 pub(crate) use drift::DriftExtras;
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use fingerprint::Prints;
-pub(crate) use human::Quoted;
-pub(crate) use mark::Mark;
+pub(crate) use human::QuotableFindings;
+pub(crate) use mark::FindingMetadata;
 pub use mask::masked;
 pub(crate) use mask::{VOCABULARY, hidden_in_settings};
-pub(crate) use plan::{MaintenanceReport, Managers, NodeRefusal, PlanExtras, node_refusals};
+pub(crate) use plan::{MaintenanceReport, ManagerFacts, NodeRefusal, PlanExtras, node_refusals};
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
-pub(crate) use ports::{Objections, PortsExtras};
+pub(crate) use ports::{PortFindings, PortsExtras};
 pub(crate) use service_note::missing_tasks;
 pub use signs::{Sign, Signs};
-pub(crate) use summary::{Corrections, MAX_HIGHLIGHTS, Novelty, OldFailure, is_highlighted};
+pub(crate) use summary::{
+    ChangeOmissions, Corrections, MAX_HIGHLIGHTS, OldFailure, is_highlighted,
+};
 pub(crate) use text::{few, shortened, wrap_to};
 pub use unused::UnusedReport;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
 pub(crate) use watch_note::WatchNote;
-pub(crate) use watch_release::Release;
+pub(crate) use watch_release::WatchedRelease;
 pub(crate) use watch_undo::SwarmState;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
@@ -135,9 +137,9 @@ impl<'a> Checked<'a> {
     }
 
     /// Returns the stack with its findings replaced by the `masked` ones, if there are any.
-    fn masked<'b>(&'b self, masked: Option<&'b mask::Masked>) -> Checked<'b> {
+    fn masked<'b>(&'b self, masked: Option<&'b mask::MaskedFindings>) -> Checked<'b> {
         match masked {
-            Some(mask::Masked { diagnostics, silenced, unshown }) => {
+            Some(mask::MaskedFindings { diagnostics, silenced, unshown }) => {
                 Checked { diagnostics, silenced, unshown, ..*self }
             }
             None => *self,

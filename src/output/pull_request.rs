@@ -10,9 +10,9 @@ use crate::output::CheckExtras;
 use crate::output::Sign;
 use crate::output::finding::RemarkLine;
 use crate::output::human::{by_severity, causes, findings, names};
-use crate::output::links::Links;
-use crate::output::mark::Ranked;
-use crate::output::markdown::{Comment, block, code, folded, with_code};
+use crate::output::links::WebLinks;
+use crate::output::mark::RankedFinding;
+use crate::output::markdown::{MarkdownComment, block, code, folded, with_code};
 use crate::output::not_checked;
 use crate::output::summary::{CheckSummary, finding_counts};
 use crate::output::text::few;
@@ -35,7 +35,7 @@ pub(super) fn write(
 
     let CheckSummary { status, verdict, details } = CheckSummary::of(report, extras);
     let status = status.unwrap_or(if reported.is_empty() { Sign::Works } else { Sign::Risk });
-    let mut comment = Comment::default();
+    let mut comment = MarkdownComment::default();
     comment.close(&format!("### {} {}\n", status.emoji(), with_code(&verdict)));
     for sentence in details {
         comment.add(&format!("\n{}\n", with_code(&sentence)));
@@ -45,7 +45,7 @@ pub(super) fn write(
         table(&by_cause(report, extras), &mut comment);
         fold("All errors and warnings", &rows(report, &reported), &mut comment);
     } else if !reported.is_empty() {
-        table(&rows_with(report, &reported, true, Links::default()), &mut comment);
+        table(&rows_with(report, &reported, true, WebLinks::default()), &mut comment);
     }
     if !reported.is_empty() {
         add_details(report, extras, &mut comment)?;
@@ -61,7 +61,7 @@ pub(super) fn write(
 fn add_details(
     report: CheckView,
     extras: Option<CheckExtras>,
-    comment: &mut Comment,
+    comment: &mut MarkdownComment,
 ) -> io::Result<()> {
     let mut page = NoColor::new(Vec::new());
     findings(CheckView { show: Show::default(), width: WIDTH, ..report }, extras, &mut page)?;
@@ -78,8 +78,8 @@ pub(super) fn add_findings(
     report: CheckView,
     title: &str,
     is_folded: bool,
-    links: Links,
-    comment: &mut Comment,
+    links: WebLinks,
+    comment: &mut MarkdownComment,
 ) {
     let found = by_severity(report, None);
     if is_folded {
@@ -93,13 +93,13 @@ pub(super) fn add_findings(
 /// The header rows of every table.
 const HEAD: &str = "| Severity | Problem | Location |\n|---|---|---|\n";
 
-fn table(rows: &[String], comment: &mut Comment) {
+fn table(rows: &[String], comment: &mut MarkdownComment) {
     comment.add(&format!("\n{HEAD}"));
     comment.add_all(rows, |count| format!("| | and {count} more | |\n"));
 }
 
 /// Adds a collapsed table, halving the number of rows until it fits in the comment.
-fn fold(title: &str, lines: &[String], comment: &mut Comment) {
+fn fold(title: &str, lines: &[String], comment: &mut MarkdownComment) {
     let mut shown = lines.len();
     while shown > 0 {
         let rest = lines.len() - shown;
@@ -112,14 +112,19 @@ fn fold(title: &str, lines: &[String], comment: &mut Comment) {
 }
 
 /// A row for each finding.
-fn rows(report: CheckView, found: &[Ranked]) -> Vec<String> {
-    rows_with(report, found, false, Links::default())
+fn rows(report: CheckView, found: &[RankedFinding]) -> Vec<String> {
+    rows_with(report, found, false, WebLinks::default())
 }
 
 /// Like [`rows`]. If they `have_help`, it follows the message.
-fn rows_with(report: CheckView, found: &[Ranked], have_help: bool, links: Links) -> Vec<String> {
-    let row = |ranked: &Ranked| {
-        let Ranked { stack, finding, .. } = ranked;
+fn rows_with(
+    report: CheckView,
+    found: &[RankedFinding],
+    have_help: bool,
+    links: WebLinks,
+) -> Vec<String> {
+    let row = |ranked: &RankedFinding| {
+        let RankedFinding { stack, finding, .. } = ranked;
         let mut parts = vec![with_code(finding.message())];
         if have_help {
             parts.extend(ranked.compact_block().remarks().iter().map(RemarkLine::markdown));

@@ -6,14 +6,14 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::Page;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::TerminalPage;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::unused::{Unused, Users};
+use swarm_plan_core::unused::{ObjectUsers, Unused};
 
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
@@ -83,8 +83,8 @@ struct Volumes<'a> {
 
 impl UnusedReport<'_> {
     /// Keeps the objects whose removal costs nothing.
-    pub(crate) fn keep_harmless(objects: &mut Vec<Unused>, users: &Users) {
-        objects.retain(|it| Action::RemoveObject(it, users).losses().is_empty());
+    pub(crate) fn keep_harmless(objects: &mut Vec<Unused>, users: &ObjectUsers) {
+        objects.retain(|it| SuggestedAction::RemoveObject(it, users).losses().is_empty());
     }
 
     pub fn json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -130,7 +130,7 @@ impl UnusedReport<'_> {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let page = &mut Page { out, width };
+        let page = &mut TerminalPage { out, width };
         let seen = KINDS.iter().filter(|it| !self.unknown.contains(&list(**it)));
         if self.unused.is_empty() {
             let seen: Vec<_> = seen.map(|it| list(*it)).collect();
@@ -175,9 +175,9 @@ impl UnusedReport<'_> {
             self.of(*kind).next()?;
             let names = self.of(*kind).map(|it| if it.is_ambiguous { &it.id } else { &it.name });
             let removal = match kind {
-                Object::Config => Command::docker(swarm, "config rm"),
-                Object::Secret => Command::docker(swarm, "secret rm"),
-                Object::Network => Command::docker(swarm, "network rm"),
+                Object::Config => SuggestedCommand::docker(swarm, "config rm"),
+                Object::Secret => SuggestedCommand::docker(swarm, "secret rm"),
+                Object::Network => SuggestedCommand::docker(swarm, "network rm"),
                 Object::Volume => return None,
             };
             Some(removal.arguments(names).into())

@@ -10,13 +10,13 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
-use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog};
+use crate::output::diagnosis::{self, Diagnosis, TaskLog, WatchEvidence};
 use crate::output::escaped;
-use crate::output::plan::{NodeRefusal, Page};
+use crate::output::plan::{NodeRefusal, TerminalPage};
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plural::count;
-use swarm_plan_core::watch::{Cause, Details, Progress, Stall, State};
+use swarm_plan_core::watch::{Cause, Progress, ProgressDetails, Stall, State};
 
 use crate::output::watch_note::WatchNote;
 use crate::output::watch_release::LastState;
@@ -211,7 +211,11 @@ impl WatchView {
     }
 
     /// Like `words`, and adds which tasks still run and what a stalled service is waiting for.
-    pub(crate) fn describe(&self, progress: &Progress, details: Option<&Details>) -> String {
+    pub(crate) fn describe(
+        &self,
+        progress: &Progress,
+        details: Option<&ProgressDetails>,
+    ) -> String {
         let mut parts = vec![self.state(progress, details)];
         if let Some(details) = details {
             if details.may_be_unhealthy
@@ -255,10 +259,10 @@ impl WatchView {
     }
 
     /// Describes the state of a service, such as `2/3 tasks replaced`, with the cause of a failure.
-    fn state(&self, progress: &Progress, details: Option<&Details>) -> String {
+    fn state(&self, progress: &Progress, details: Option<&ProgressDetails>) -> String {
         let run = doing(progress, details);
         let is_manual =
-            progress.cause.is_none() && details.is_some_and(Details::is_manual_rollback);
+            progress.cause.is_none() && details.is_some_and(ProgressDetails::is_manual_rollback);
         let tasks = format!("{}/{} tasks", progress.done, progress.tasks);
         let cause = progress.cause.as_ref().map(|it| self.cause(it));
         let because = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
@@ -309,7 +313,7 @@ impl WatchView {
         &self,
         now: u64,
         progress: &Progress,
-        details: Option<&Details>,
+        details: Option<&ProgressDetails>,
     ) -> String {
         let words = self.describe(progress, details);
         let is_stalled = details.is_some_and(|it| it.stall.is_some());
@@ -349,7 +353,7 @@ impl WatchView {
         &self,
         now: u64,
         progress: &Progress,
-        details: Option<&Details>,
+        details: Option<&ProgressDetails>,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let cause = progress.cause.as_ref().map(|cause| FailedTask {
@@ -379,7 +383,7 @@ impl WatchView {
 
     /// Writes the verdict as one line of JSON.
     pub fn end_event(&self, now: u64, end: &WatchEnd, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.end_event_with(now, end, &Evidence::default(), &[], out)
+        self.end_event_with(now, end, &WatchEvidence::default(), &[], out)
     }
 
     /// Writes the result of the deploy as the last line of JSON, with the evidence and notes.
@@ -387,7 +391,7 @@ impl WatchView {
         &self,
         now: u64,
         end: &WatchEnd,
-        evidence: &Evidence,
+        evidence: &WatchEvidence,
         notes: &[WatchNote],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
@@ -425,7 +429,7 @@ impl WatchView {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.detailed_end(now, end, &Evidence::default(), &[], width, out)
+        self.detailed_end(now, end, &WatchEvidence::default(), &[], width, out)
     }
 
     /// Like `end`, with the evidence.
@@ -433,24 +437,28 @@ impl WatchView {
         &self,
         now: u64,
         end: &WatchEnd,
-        evidence: &Evidence,
+        evidence: &WatchEvidence,
         notes: &[WatchNote],
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        WatchVerdict { view: self, end, evidence, notes, now }.write(&mut Page { out, width })
+        WatchVerdict { view: self, end, evidence, notes, now }
+            .write(&mut TerminalPage { out, width })
     }
 }
 
 /// Returns the services that did not converge, except those whose error may be stale.
-pub(super) fn with_current_error<'a>(end: &'a WatchEnd, evidence: &Evidence) -> Vec<&'a Progress> {
+pub(super) fn with_current_error<'a>(
+    end: &'a WatchEnd,
+    evidence: &WatchEvidence,
+) -> Vec<&'a Progress> {
     let mut failed = end.unconverged();
     failed.retain(|it| !evidence.details.get(&it.service).is_some_and(|it| it.may_be_forgotten));
     failed
 }
 
 /// Describes the state of the tasks that count as done.
-fn doing(progress: &Progress, details: Option<&Details>) -> &'static str {
+fn doing(progress: &Progress, details: Option<&ProgressDetails>) -> &'static str {
     match details.map_or(0, |it| it.completed) {
         0 => "running",
         completed if completed < progress.done => "running or completed",
@@ -459,7 +467,7 @@ fn doing(progress: &Progress, details: Option<&Details>) -> &'static str {
 }
 
 /// Describes which tasks of a failing service still serve requests.
-fn still_running(progress: &Progress, details: &Details) -> Option<String> {
+fn still_running(progress: &Progress, details: &ProgressDetails) -> Option<String> {
     let old_tasks = details.old_tasks;
     let Progress { state, done, tasks, .. } = *progress;
     let is_rollback = matches!(state, State::RolledBack | State::RollbackPaused);

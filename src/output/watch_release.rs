@@ -7,17 +7,17 @@ use serde::Serialize;
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plural::count;
 
-use swarm_plan_core::watch::{Details, Earlier, Progress, State};
+use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State};
 
-use crate::output::diagnosis::Evidence;
-use crate::output::plan::Page;
+use crate::output::diagnosis::WatchEvidence;
+use crate::output::plan::TerminalPage;
 use crate::output::text::listed;
 use crate::output::watch_undo::Undo;
 use crate::rules::advice::try_again;
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]
-pub(crate) struct Release {
+pub(crate) struct WatchedRelease {
     /// The services that it created, and those that it did not update. Both are empty if it ran earlier.
     pub(crate) created: BTreeSet<String>,
     pub(crate) untouched: BTreeSet<String>,
@@ -45,7 +45,7 @@ pub(super) struct LastState<'a> {
     undo: Option<String>,
 }
 
-impl Evidence {
+impl WatchEvidence {
     /// Returns the services that converged after a change.
     pub(super) fn done(&self) -> Vec<&Progress> {
         self.progress
@@ -57,7 +57,7 @@ impl Evidence {
     pub(super) fn is_changed(&self, progress: &Progress) -> bool {
         let details = self.details.get(&progress.service);
         !self.release.untouched.contains(&progress.service)
-            && details.is_some_and(|it| it.earlier != Earlier::Same)
+            && details.is_some_and(|it| it.earlier != PreviousSpecState::Same)
     }
 
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
@@ -105,7 +105,7 @@ impl Evidence {
     }
 
     /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
-    pub(super) fn write_ways_out(&self, page: &mut Page) -> io::Result<()> {
+    pub(super) fn write_ways_out(&self, page: &mut TerminalPage) -> io::Result<()> {
         let warnings = self.warnings_for_retry();
         if !warnings.is_empty() {
             page.blank()?;
@@ -143,7 +143,7 @@ impl Evidence {
 }
 
 /// Names the images that run: `using api:2`, or `using api:1 (2 tasks) and api:2 (1 task)`.
-pub(super) fn versions(details: &Details) -> Option<String> {
+pub(super) fn versions(details: &ProgressDetails) -> Option<String> {
     let tags: BTreeSet<&str> = details.images.keys().map(|it| without_digest(it)).collect();
     let describe = |(image, tasks): (&String, &u64)| {
         let tag = without_digest(image);

@@ -7,9 +7,9 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::watch::{Progress, State};
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::diagnosis::{self, Evidence, has_log, long_error};
-use crate::output::plan::Page;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
+use crate::output::plan::TerminalPage;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch::{NO_NETWORKS, WatchEnd, WatchView, with_current_error};
@@ -20,7 +20,7 @@ use crate::output::watch_release::versions;
 pub(super) struct WatchVerdict<'a> {
     pub view: &'a WatchView,
     pub end: &'a WatchEnd,
-    pub evidence: &'a Evidence,
+    pub evidence: &'a WatchEvidence,
     pub notes: &'a [WatchNote],
     /// The milliseconds that have passed.
     pub now: u64,
@@ -28,7 +28,7 @@ pub(super) struct WatchVerdict<'a> {
 
 impl WatchVerdict<'_> {
     /// Writes how the deploy has ended, and the differences or failures if there are any.
-    pub(super) fn write(&self, page: &mut Page) -> io::Result<()> {
+    pub(super) fn write(&self, page: &mut TerminalPage) -> io::Result<()> {
         let all_run = self.all_run();
         let took = self.took();
         let good = WatchNote::sign(self.notes);
@@ -88,19 +88,23 @@ impl WatchVerdict<'_> {
     }
 
     /// Writes the first line, and the notes below it.
-    fn headline(&self, sign: Sign, text: &str, page: &mut Page) -> io::Result<()> {
+    fn headline(&self, sign: Sign, text: &str, page: &mut TerminalPage) -> io::Result<()> {
         page.verdict(sign, &format!("{}: {text}", self.view.name))?;
         self.notes.iter().try_for_each(|it| page.line(2, &it.text(&self.view.nodes)))
     }
 
     /// Writes the headline of a deploy that has converged, and what its services run.
-    fn running(&self, sign: Sign, text: &str, page: &mut Page) -> io::Result<()> {
+    fn running(&self, sign: Sign, text: &str, page: &mut TerminalPage) -> io::Result<()> {
         self.headline(sign, text, page)?;
         page.items(2, &self.rows(&[]), usize::MAX)
     }
 
     /// Lists the keys that differ for each service, and suggests a comparison.
-    fn differences(&self, keys: &BTreeMap<String, Vec<String>>, page: &mut Page) -> io::Result<()> {
+    fn differences(
+        &self,
+        keys: &BTreeMap<String, Vec<String>>,
+        page: &mut TerminalPage,
+    ) -> io::Result<()> {
         let lines = keys.iter().map(|(service, keys)| {
             let text = if keys.is_empty() { "does not exist".to_owned() } else { few(keys) };
             (service.clone(), text)
@@ -109,8 +113,8 @@ impl WatchVerdict<'_> {
         page.items(0, &lines.collect::<Vec<_>>(), usize::MAX)?;
 
         let evidence = self.evidence;
-        let mut diff =
-            Command::reading_swarm(&evidence.swarm, "diff --live").words(&evidence.file_options);
+        let mut diff = SuggestedCommand::reading_swarm(&evidence.swarm, "diff --live")
+            .words(&evidence.file_options);
         // Without a name, `diff` compares all stacks of the repository.
         if !self.view.name.contains(", ") {
             diff = diff.option("-s", &self.view.name);
@@ -120,7 +124,7 @@ impl WatchVerdict<'_> {
     }
 
     /// Writes which services did not converge, why, and what to do. `followed` is the number of all services.
-    fn failure(&self, followed: usize, page: &mut Page) -> io::Result<()> {
+    fn failure(&self, followed: usize, page: &mut TerminalPage) -> io::Result<()> {
         let Self { end, evidence, .. } = *self;
         let unconverged = end.unconverged();
         let which = match unconverged.as_slice() {
@@ -177,11 +181,11 @@ impl WatchVerdict<'_> {
 }
 
 /// Returns the Docker command that shows details of a failure.
-fn next(swarm: &SwarmSelection, progress: &Progress) -> Command {
+fn next(swarm: &SwarmSelection, progress: &Progress) -> SuggestedCommand {
     let command = if progress.cause.as_ref().is_some_and(has_log) {
-        Command::docker(swarm, "service logs --tail 20")
+        SuggestedCommand::docker(swarm, "service logs --tail 20")
     } else {
-        Command::docker(swarm, "service ps --no-trunc")
+        SuggestedCommand::docker(swarm, "service ps --no-trunc")
     };
     command.argument(&progress.service)
 }

@@ -16,13 +16,13 @@ const TICK: Duration = Duration::from_millis(200);
 const WIDTH: u64 = 24;
 
 /// A progress bar that is erased when it is dropped. Threads can share it.
-pub(crate) struct Bar {
+pub(crate) struct TransientProgressBar {
     bar: ProgressBar,
     /// What is being done. The thread that draws reads it.
     label: Arc<Mutex<&'static str>>,
 }
 
-impl Bar {
+impl TransientProgressBar {
     /// Starts a bar for `total` steps; 0 if their number is not known yet.
     pub(crate) fn new(label: &'static str, total: usize, is_hidden: bool) -> Self {
         // This target draws nothing if standard error is not a terminal.

@@ -9,11 +9,11 @@ use crate::rules::framework::rule::{Rule, Traits};
 pub struct Entry {
     pub rule: &'static Rule,
     pub(crate) traits: Traits,
-    pub(super) page: Page,
+    pub(super) page: RulePageSource,
 }
 
 #[derive(Debug)]
-pub(super) enum Page {
+pub(super) enum RulePageSource {
     /// The `//!` header of the file that defines the rule.
     Header(&'static str),
     /// The section that begins with `# ID` in a Markdown file that documents several rules.
@@ -24,8 +24,8 @@ impl Entry {
     /// The rule's documentation in Markdown.
     pub fn documentation(&self) -> String {
         let file = match self.page {
-            Page::Header(file) => file,
-            Page::Section(file) => return section(file, self.rule.id),
+            RulePageSource::Header(file) => file,
+            RulePageSource::Section(file) => return section(file, self.rule.id),
         };
         let header = file.lines().map_while(|line| line.strip_prefix("//!"));
         let lines: Vec<_> = header.map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();

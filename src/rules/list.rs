@@ -1,6 +1,6 @@
 //! Every rule, by id. The tests write the list: `UPDATE=1 cargo test conventions::`.
 
-use crate::rules::entry::Page;
+use crate::rules::entry::RulePageSource;
 use crate::rules::{Entry, refusals};
 
 /// The entry of a rule whose page is the header of the file `GROUP/NAME.rs`.
@@ -12,7 +12,7 @@ macro_rules! entry {
         Entry {
             rule: &crate::rules::$group::$name::RULE,
             traits: crate::rules::$group::$name::TRAITS,
-            page: Page::Header(include_str!(concat!(
+            page: RulePageSource::Header(include_str!(concat!(
                 stringify!($group),
                 "/",
                 stringify!($name),
@@ -35,7 +35,7 @@ macro_rules! refusal {
         Entry {
             rule: &refusals::$name.rule,
             traits: refusals::$name.traits,
-            page: Page::Section(refusals::pages(refusals::$name.rule.group)),
+            page: RulePageSource::Section(refusals::pages(refusals::$name.rule.group)),
         }
     };
 }

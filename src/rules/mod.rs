@@ -84,7 +84,7 @@ pub(crate) use rollout::change_effect_unknown::{is_doubt, join_doubts, of_file a
 pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
-pub(crate) use storage::mounted_config_changed::{MountedFile, Uptake};
+pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {

@@ -77,7 +77,7 @@ fn is_distinctive(value: &str) -> bool {
 }
 
 /// The confidential values of one stack.
-pub(crate) struct Confidential<'a> {
+pub(crate) struct ConfidentialValues<'a> {
     sources: &'a Sources,
     environment: &'a Environment,
     /// The stack files and env files that are outside the repository.
@@ -88,7 +88,7 @@ pub(crate) struct Confidential<'a> {
     values: Vec<String>,
 }
 
-impl<'a> Confidential<'a> {
+impl<'a> ConfidentialValues<'a> {
     /// Finds the confidential values of a stack that was loaded from `sources` with `environment`.
     pub(crate) fn new(stack: &Stack, sources: &'a Sources, environment: &'a Environment) -> Self {
         let outside = sources.all().filter(|(_, it)| is_outside(&it.text)).map(|(id, _)| id);

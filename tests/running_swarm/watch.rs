@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use swarm_plan::value::sha256::sha256;
-use swarm_plan::watch::{self, Answers, Context, Details, Progress, State, Watch};
+use swarm_plan::watch::{self, Answers, Progress, ProgressDetails, State, Watch, WatchContext};
 
 use crate::running_swarm::manager::{Manager, expect};
 
@@ -11,7 +11,11 @@ fn stack(deploy: &str) -> String {
 }
 
 /// Feeds the manager's current state to `watch` at the simulated time `seconds`.
-fn observe(watch: &mut Option<Watch>, manager: &Manager, seconds: u64) -> (Progress, Details) {
+fn observe(
+    watch: &mut Option<Watch>,
+    manager: &Manager,
+    seconds: u64,
+) -> (Progress, ProgressDetails) {
     let state = manager.state();
     let tasks: Vec<watch::Task> = state.tasks.iter().filter_map(watch::Task::read).collect();
     let answers = Answers {
@@ -19,7 +23,7 @@ fn observe(watch: &mut Option<Watch>, manager: &Manager, seconds: u64) -> (Progr
         current: tasks.iter().map(|it| it.id.clone()).collect(),
         tasks,
     };
-    let mut context = Context::default();
+    let mut context = WatchContext::default();
     context.set_nodes(&state.nodes);
     context.set_services(&state.services);
     let watch = watch.get_or_insert_with(|| Watch::new(&answers.services));

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use swarm_plan::diagnostic::{Diagnostic, Safety, Severity};
 use swarm_plan::rules;
 use swarm_plan::source::{SourceId, Span};
-use swarm_plan::stack::unknown::{Elsewhere, Partial, Unknown};
+use swarm_plan::stack::unknown::{Elsewhere, PartialStack, Unknown};
 use swarm_plan::stack::{Stack, config_verdict};
 use swarm_plan::yaml::{self, Node, Value};
 
@@ -60,7 +60,7 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
         let before = certain(&case);
         let open = Unknown { variables: true, ..Unknown::default() };
         let files = Elsewhere { repository: None, created: vec!["/".into()] };
-        let partial = Some(Partial::MissingFile("base.yml".to_owned()));
+        let partial = Some(PartialStack::MissingFile("base.yml".to_owned()));
         let mut without_files = with_unknown(&case, Unknown { files, ..open.clone() });
         without_files.beside.clear();
         let mut variants = vec![

@@ -11,10 +11,10 @@ use swarm_plan_core::stack::{
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::Analysis;
-use crate::analysis::fix::select::Candidate;
-use crate::analysis::fix::tree::{Difference, Kind, Step, differences};
+use crate::analysis::fix::select::FixCandidate;
+use crate::analysis::fix::tree::{TreeDifference, TreeDifferenceKind, TreePathStep, differences};
 use crate::rules::framework::diagnostic::{Change, Effect};
-use crate::rules::framework::paths::Paths;
+use crate::rules::framework::paths::SpanPaths;
 
 /// Compares the analyses from before and after applying `fixes`.
 ///
@@ -24,7 +24,7 @@ use crate::rules::framework::paths::Paths;
 pub(super) fn check(
     before: &Analysis,
     after: &Analysis,
-    fixes: &[Candidate],
+    fixes: &[FixCandidate],
 ) -> Result<(), String> {
     check_syntax(before, after)?;
     let edited = check_trees(before, after, fixes)?;
@@ -47,7 +47,7 @@ struct Edited<'a> {
 fn check_trees<'a>(
     before: &'a Analysis,
     after: &'a Analysis,
-    fixes: &[Candidate],
+    fixes: &[FixCandidate],
 ) -> Result<Edited<'a>, String> {
     let mut edited = Edited::default();
     for (old, new) in before.stack.files.iter().zip(&after.stack.files) {
@@ -66,8 +66,8 @@ fn check_trees<'a>(
             }
 
             match difference.path[..] {
-                [Step::Key(section), ..] if section.starts_with("x-") => {}
-                [Step::Key("services"), Step::Key(name), ..] => {
+                [TreePathStep::Key(section), ..] if section.starts_with("x-") => {}
+                [TreePathStep::Key("services"), TreePathStep::Key(name), ..] => {
                     edited.services.insert(name);
                 }
                 _ => edited.has_others = true,
@@ -136,13 +136,13 @@ fn check_syntax(before: &Analysis, after: &Analysis) -> Result<(), String> {
     if is_valid { Ok(()) } else { Err("the file could not be read afterwards".to_owned()) }
 }
 
-impl Candidate {
+impl FixCandidate {
     /// Returns whether this fix declares the difference as one of its changes.
-    fn intends(&self, it: &Difference) -> bool {
+    fn intends(&self, it: &TreeDifference) -> bool {
         // Only `services` is restricted. An `x-` section has no effect until a service refers to
         // it.
         let elsewhere = match it.path.as_slice() {
-            [Step::Key("services"), Step::Key(service), ..] => {
+            [TreePathStep::Key("services"), TreePathStep::Key(service), ..] => {
                 !self.services.is_empty() && !self.services.contains(*service)
             }
             _ => false,
@@ -151,11 +151,13 @@ impl Candidate {
     }
 }
 
-fn covers(change: &Change, kind: Kind) -> bool {
+fn covers(change: &Change, kind: TreeDifferenceKind) -> bool {
     match kind {
-        Kind::Removed(key) => change.adds.is_none() && change.span == key,
-        Kind::Added(mapping, key) => change.span == mapping && change.adds.as_deref() == Some(key),
-        Kind::Changed(value) => {
+        TreeDifferenceKind::Removed(key) => change.adds.is_none() && change.span == key,
+        TreeDifferenceKind::Added(mapping, key) => {
+            change.span == mapping && change.adds.as_deref() == Some(key)
+        }
+        TreeDifferenceKind::Changed(value) => {
             let part = change.span;
             let whole = value;
             change.adds.is_none()
@@ -171,7 +173,7 @@ fn check_specs(
     before: &Specs,
     after: &Specs,
     edited: &Edited,
-    fixes: &[Candidate],
+    fixes: &[FixCandidate],
 ) -> Result<(), String> {
     if fixes.iter().all(|it| it.effect == Effect::None) {
         let same = before == after;
@@ -195,21 +197,25 @@ fn check_specs(
 }
 
 /// Checks that the findings that the fixes should resolve have disappeared.
-fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), String> {
+fn check_resolved(
+    before: &Analysis,
+    after: &Analysis,
+    fixes: &[FixCandidate],
+) -> Result<(), String> {
     let resolved = fixes.iter().flat_map(|it| &it.findings).copied();
     let rules: BTreeSet<_> = resolved.clone().map(|(rule, _)| rule).collect();
-    let count = |analysis: &Analysis, paths: &mut Paths| {
+    let count = |analysis: &Analysis, paths: &mut SpanPaths| {
         let listed = analysis.diagnostics.iter().map(|it| (it.rule, it.span));
         let all = listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span)));
         count_by_key(all.filter(|(rule, _)| rules.contains(rule)), paths)
     };
 
-    let counts_after = count(after, &mut Paths::without_texts(&after.stack.files));
+    let counts_after = count(after, &mut SpanPaths::without_texts(&after.stack.files));
     if counts_after.is_empty() {
         return Ok(());
     }
 
-    let mut paths = Paths::without_texts(&before.stack.files);
+    let mut paths = SpanPaths::without_texts(&before.stack.files);
     let counts_resolved = count_by_key(resolved, &mut paths);
     let counts_before = count(before, &mut paths);
 
@@ -226,7 +232,7 @@ fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> R
 /// Counts findings, each given as its rule and span, by their rule and the path of their key.
 fn count_by_key(
     findings: impl Iterator<Item = (&'static str, Span)>,
-    paths: &mut Paths,
+    paths: &mut SpanPaths,
 ) -> BTreeMap<(&'static str, Option<u64>), usize> {
     let mut counts = BTreeMap::new();
     for (rule, span) in findings {
@@ -235,17 +241,17 @@ fn count_by_key(
     counts
 }
 
-fn format_path(path: &[Step]) -> String {
+fn format_path(path: &[TreePathStep]) -> String {
     let mut text = String::new();
     for step in path {
         match step {
-            Step::Key(key) => {
+            TreePathStep::Key(key) => {
                 if !text.is_empty() {
                     text.push('.');
                 }
                 text.push_str(key);
             }
-            Step::Index(at) => {
+            TreePathStep::Index(at) => {
                 // Writing to a `String` cannot fail.
                 let _ = write!(text, "[{at}]");
             }

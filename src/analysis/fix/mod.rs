@@ -13,7 +13,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
-use crate::analysis::fix::select::Candidate;
+use crate::analysis::fix::select::FixCandidate;
 use crate::rules::framework::diagnostic::{Diagnostic, Edit, Effect, Safety};
 
 /// The result of fixing a stack.
@@ -83,7 +83,7 @@ pub fn fix(
             break;
         };
 
-        applied.extend(accepted.into_iter().map(Candidate::into_applied));
+        applied.extend(accepted.into_iter().map(FixCandidate::into_applied));
         now = state;
     }
 
@@ -157,7 +157,7 @@ fn batches(
     findings: &[Diagnostic],
     files: &[SourceId],
     most: Safety,
-) -> impl Iterator<Item = Vec<Candidate>> + use<> {
+) -> impl Iterator<Item = Vec<FixCandidate>> + use<> {
     let (harmless, others): (Vec<_>, Vec<_>) =
         select::select(findings, files, most).into_iter().partition(|it| it.effect == Effect::None);
     [harmless, others].into_iter().filter(|it| !it.is_empty())
@@ -175,7 +175,7 @@ struct AnalyzedSources {
 /// One round of fixing: the state it starts from, the fixes accepted so far, and their result.
 struct Round<'a> {
     base: &'a AnalyzedSources,
-    accepted: Vec<Candidate>,
+    accepted: Vec<FixCandidate>,
     next: Option<AnalyzedSources>,
 }
 
@@ -198,7 +198,7 @@ impl Fixer<'_> {
         base: &AnalyzedSources,
         most: Safety,
         rejected: &mut Vec<(usize, String)>,
-    ) -> Option<(AnalyzedSources, Vec<Candidate>)> {
+    ) -> Option<(AnalyzedSources, Vec<FixCandidate>)> {
         for batch in batches(&base.analysis.diagnostics, self.files, most) {
             let mut round = Round { base, accepted: Vec::new(), next: None };
             self.accept_valid(&mut round, &batch, rejected);
@@ -213,7 +213,7 @@ impl Fixer<'_> {
     fn accept_valid(
         &mut self,
         round: &mut Round,
-        batch: &[Candidate],
+        batch: &[FixCandidate],
         refused: &mut Vec<(usize, String)>,
     ) {
         if self.tries == 0 {

@@ -11,7 +11,7 @@ use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Fix,
 
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]
-pub(super) struct Candidate {
+pub(super) struct FixCandidate {
     /// The index of its first finding.
     pub at: usize,
     /// The rule and the span of each finding that it resolves.
@@ -26,7 +26,7 @@ pub(super) struct Candidate {
     pub services: BTreeSet<String>,
 }
 
-impl Candidate {
+impl FixCandidate {
     /// Returns the place of the edit, the mapping and the key, if the fix only inserts an entry that
     /// other entries can directly follow.
     fn new_entry(&self) -> Option<(Span, Span, &str)> {
@@ -69,8 +69,8 @@ pub(super) fn select(
     diagnostics: &[Diagnostic],
     files: &[SourceId],
     most: Safety,
-) -> Vec<Candidate> {
-    let mut chosen: BTreeMap<Vec<Edit>, Candidate> = BTreeMap::new();
+) -> Vec<FixCandidate> {
+    let mut chosen: BTreeMap<Vec<Edit>, FixCandidate> = BTreeMap::new();
     for (at, finding) in diagnostics.iter().enumerate() {
         let Some(fix) = &finding.fix else { continue };
         let is_safe_enough = fix.safety == Safety::Safe || most == Safety::Unsafe;
@@ -87,7 +87,7 @@ pub(super) fn select(
             continue;
         }
 
-        let candidate = Candidate {
+        let candidate = FixCandidate {
             at,
             findings: vec![(finding.rule, finding.span)],
             title: fix.title().clone(),
@@ -104,12 +104,12 @@ pub(super) fn select(
 }
 
 /// Keeps each candidate that overlaps none of those kept before it.
-fn without_overlaps(candidates: impl Iterator<Item = Candidate>) -> Vec<Candidate> {
+fn without_overlaps(candidates: impl Iterator<Item = FixCandidate>) -> Vec<FixCandidate> {
     let mut claimed = ClaimedRanges::default();
     // The mapping and its new keys for each place at which entries are inserted.
     let mut inserted: BTreeMap<Span, (Span, BTreeSet<String>)> = BTreeMap::new();
 
-    let fits = |fix: &Candidate| {
+    let fits = |fix: &FixCandidate| {
         let Some((at, mapping, key)) = fix.new_entry() else { return claimed.claim(&fix.edits) };
         if let Some((other, keys)) = inserted.get_mut(&at) {
             return *other == mapping && keys.insert(key.to_owned());
@@ -159,7 +159,7 @@ impl ClaimedRanges {
 }
 
 /// Returns a copy of `texts` with the non-overlapping fixes in `chosen` applied.
-pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[Candidate]) -> Sources {
+pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[FixCandidate]) -> Sources {
     let mut edits: Vec<&Edit> = chosen.iter().flat_map(|it| &it.edits).collect();
     edits.sort();
 

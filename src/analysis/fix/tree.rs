@@ -6,20 +6,20 @@ use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 /// One difference between two trees.
 #[derive(Debug)]
-pub(super) struct Difference<'a> {
+pub(super) struct TreeDifference<'a> {
     /// The keys and list indexes from the root to the difference.
-    pub path: Vec<Step<'a>>,
-    pub kind: Kind<'a>,
+    pub path: Vec<TreePathStep<'a>>,
+    pub kind: TreeDifferenceKind<'a>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Step<'a> {
+pub(super) enum TreePathStep<'a> {
     Key(&'a str),
     Index(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind<'a> {
+pub(super) enum TreeDifferenceKind<'a> {
     /// The entry with this key was removed.
     Removed(Span),
     /// A key was added to this mapping.
@@ -30,15 +30,15 @@ pub(super) enum Kind<'a> {
 
 /// Returns the differences between two trees. A list whose length has changed counts as one changed
 /// value.
-pub(super) fn differences<'a>(old: &'a Node, new: &'a Node) -> Vec<Difference<'a>> {
+pub(super) fn differences<'a>(old: &'a Node, new: &'a Node) -> Vec<TreeDifference<'a>> {
     let mut walk = Walk { path: Vec::new(), found: Vec::new() };
     walk.node(old, new);
     walk.found
 }
 
 struct Walk<'a> {
-    path: Vec<Step<'a>>,
-    found: Vec<Difference<'a>>,
+    path: Vec<TreePathStep<'a>>,
+    found: Vec<TreeDifference<'a>>,
 }
 
 impl<'a> Walk<'a> {
@@ -47,37 +47,41 @@ impl<'a> Walk<'a> {
             (Value::Map(one), Value::Map(other)) => self.map(old, one, other),
             (Value::List(one), Value::List(other)) if one.len() == other.len() => {
                 for (at, (one, other)) in one.iter().zip(other).enumerate() {
-                    self.inside(Step::Index(at), |it| it.node(one, other));
+                    self.inside(TreePathStep::Index(at), |it| it.node(one, other));
                 }
             }
             (one, other) if one == other => {}
-            _ => self.note(Kind::Changed(old.span())),
+            _ => self.note(TreeDifferenceKind::Changed(old.span())),
         }
     }
 
     fn map(&mut self, node: &'a Node, old: &'a Map, new: &'a Map) {
         for (entry, other) in matched(old, new) {
-            let step = Step::Key(&entry.key.text);
+            let step = TreePathStep::Key(&entry.key.text);
             match other {
                 Some(other) => self.inside(step, |it| it.node(&entry.node, &other.node)),
-                None => self.inside(step, |it| it.note(Kind::Removed(entry.key.span))),
+                None => {
+                    self.inside(step, |it| it.note(TreeDifferenceKind::Removed(entry.key.span)))
+                }
             }
         }
 
         for (entry, _) in matched(new, old).into_iter().filter(|(_, other)| other.is_none()) {
             let key = entry.key.text.as_str();
-            self.inside(Step::Key(key), |it| it.note(Kind::Added(node.span(), key)));
+            self.inside(TreePathStep::Key(key), |it| {
+                it.note(TreeDifferenceKind::Added(node.span(), key))
+            });
         }
     }
 
-    fn inside(&mut self, step: Step<'a>, work: impl FnOnce(&mut Self)) {
+    fn inside(&mut self, step: TreePathStep<'a>, work: impl FnOnce(&mut Self)) {
         self.path.push(step);
         work(self);
         self.path.pop();
     }
 
-    fn note(&mut self, kind: Kind<'a>) {
-        self.found.push(Difference { path: self.path.clone(), kind });
+    fn note(&mut self, kind: TreeDifferenceKind<'a>) {
+        self.found.push(TreeDifference { path: self.path.clone(), kind });
     }
 }
 

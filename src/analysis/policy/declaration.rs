@@ -12,7 +12,7 @@ use crate::rules::framework::diagnostic::Severity;
 
 /// A policy as the settings declare it.
 #[derive(Clone, Debug)]
-pub(crate) struct Declaration {
+pub(crate) struct PolicyDeclaration {
     /// The rule id of its findings.
     pub id: &'static str,
     /// The path of the schema, relative to the settings file.
@@ -24,7 +24,7 @@ pub(crate) struct Declaration {
     pub level: Option<Severity>,
 }
 
-impl Declaration {
+impl PolicyDeclaration {
     /// An error about the schema. `reason` completes "the schema `PATH` …".
     pub(super) fn error(&self, reason: &str, help: Option<&str>) -> PolicyError {
         let message = format!("the schema `{}` {reason}", self.schema);
@@ -61,14 +61,14 @@ struct PolicyTable {
 /// # Errors
 ///
 /// The first key that is missing, unknown or invalid.
-pub(crate) fn declarations(text: &str) -> Result<Vec<Declaration>, PolicyError> {
+pub(crate) fn declarations(text: &str) -> Result<Vec<PolicyDeclaration>, PolicyError> {
     let file: SettingsFile = toml::from_str(text).map_err(|error| PolicyError {
         range: error.span().unwrap_or_default(),
         message: error.message().replace(" field ", " key "),
         help: None,
     })?;
 
-    let mut found: Vec<Declaration> = Vec::new();
+    let mut found: Vec<PolicyDeclaration> = Vec::new();
     for table in file.policies {
         let id = table.id.get_ref().as_str();
         if !is_valid_id(id) {
@@ -82,7 +82,7 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<Declaration>, PolicyError> 
         }
 
         let message = table.message.map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
-        found.push(Declaration {
+        found.push(PolicyDeclaration {
             id: intern(id),
             schema_range: table.schema.span(),
             schema: table.schema.into_inner(),

@@ -5,7 +5,7 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::analysis::policy::view::View;
+use crate::analysis::policy::view::PolicyView;
 
 /// Where a value is written.
 #[derive(Clone, Copy)]
@@ -22,7 +22,7 @@ pub(super) struct Located {
 pub(super) fn locate(
     service: &Named<Service>,
     path: &[String],
-    view: &View,
+    view: &PolicyView,
     stack: &Stack,
 ) -> Located {
     let item = item_place(service, view, path);
@@ -54,7 +54,7 @@ pub(super) fn locate(
 fn descend(
     mut node: &Node,
     path: &[String],
-    view: &View,
+    view: &PolicyView,
     item: Option<Place>,
 ) -> Option<(usize, Located)> {
     let mut deepest = None;
@@ -78,7 +78,7 @@ fn member<'a>(parent: &'a Json, segment: &str) -> Option<&'a Json> {
 
 /// The place of the variable, port, mount, secret or config that a path leads into. The merge
 /// reorders these, and one range of ports becomes several items.
-fn item_place(service: &Service, view: &View, path: &[String]) -> Option<Place> {
+fn item_place(service: &Service, view: &PolicyView, path: &[String]) -> Option<Place> {
     let [key, item, ..] = path else { return None };
     let index = item.parse::<usize>().ok();
     match key.as_str() {

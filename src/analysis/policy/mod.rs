@@ -18,16 +18,16 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Service, Stack};
 use swarm_plan_core::yaml::{self, Node, Value};
 
-use crate::rules::framework::collected::Collected;
+use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::secrecy::confidential::Confidential;
+use crate::secrecy::confidential::ConfidentialValues;
 
-use declaration::Declaration;
+use declaration::PolicyDeclaration;
 pub(crate) use declaration::{PolicyError, declarations};
-use schema::{Schema, Unusable};
-use survey::{Budget, TooMuchWork};
-use view::{Knowledge, View};
+use schema::{PolicySchema, UnusableSchema};
+use survey::{PolicyBudget, TooMuchWork};
+use view::{PolicyView, PolicyVisibility};
 
 /// The maximum number of times that a pattern may backtrack in one value.
 const MAX_BACKTRACKS: usize = 20_000;
@@ -43,9 +43,9 @@ const MAX_NOTES: usize = 20;
 
 /// A rule of the settings, with its compiled schema.
 #[derive(Clone, Debug)]
-pub(crate) struct Policy {
-    pub declaration: Declaration,
-    schema: Arc<Schema>,
+pub(crate) struct CompiledPolicy {
+    pub declaration: PolicyDeclaration,
+    schema: Arc<PolicySchema>,
     validator: Arc<Validator>,
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn read_schemas(
     for declaration in declared_in(sources) {
         match read_schema(&declaration, directory, disk) {
             Ok(text) => {
-                errors.extend(Policy::compile(&declaration, &text).err());
+                errors.extend(CompiledPolicy::compile(&declaration, &text).err());
                 sources.add(declaration.schema, text);
             }
             Err(error) => errors.push(error),
@@ -70,7 +70,7 @@ pub(crate) fn read_schemas(
 }
 
 fn read_schema(
-    declaration: &Declaration,
+    declaration: &PolicyDeclaration,
     directory: &Path,
     disk: &dyn Files,
 ) -> Result<String, PolicyError> {
@@ -82,34 +82,34 @@ fn read_schema(
 }
 
 /// Returns the usable policies of a settings file whose schemas [`read_schemas`] has added.
-pub(crate) fn compile_all(sources: &Sources) -> Vec<Policy> {
+pub(crate) fn compile_all(sources: &Sources) -> Vec<CompiledPolicy> {
     if sources.all().nth(1).is_none() {
         return Vec::new();
     }
 
-    let compile = |declaration: &Declaration| {
+    let compile = |declaration: &PolicyDeclaration| {
         let (_, schema) = sources.all().skip(1).find(|(_, it)| it.name == declaration.schema)?;
-        Policy::compile(declaration, &schema.text).ok()
+        CompiledPolicy::compile(declaration, &schema.text).ok()
     };
     declared_in(sources).iter().filter_map(compile).collect()
 }
 
-fn declared_in(sources: &Sources) -> Vec<Declaration> {
+fn declared_in(sources: &Sources) -> Vec<PolicyDeclaration> {
     declarations(&sources.get(SourceId::default()).text).unwrap_or_default()
 }
 
-impl Policy {
+impl CompiledPolicy {
     /// Compiles a schema. References to other files and to URLs are errors, and are never followed.
-    fn compile(declaration: &Declaration, text: &str) -> Result<Self, PolicyError> {
+    fn compile(declaration: &PolicyDeclaration, text: &str) -> Result<Self, PolicyError> {
         let error = |reason: String, help: Option<&str>| declaration.error(&reason, help);
-        let unusable = |it: Unusable| error(it.reason, Some(&it.help));
+        let unusable = |it: UnusableSchema| error(it.reason, Some(&it.help));
         if text.len() > MAX_SCHEMA_SIZE {
             return Err(error(format!("is larger than {} MiB", MAX_SCHEMA_SIZE >> 20), None));
         }
 
         let root: Json = serde_json::from_str(text.trim_start_matches('\u{feff}'))
             .map_err(|it| error(format!("is not valid JSON: {it}"), None))?;
-        let schema = Schema::new(root).map_err(unusable)?;
+        let schema = PolicySchema::new(root).map_err(unusable)?;
 
         let patterns = PatternOptions::fancy_regex()
             .backtrack_limit(MAX_BACKTRACKS)
@@ -117,7 +117,7 @@ impl Policy {
         let options = jsonschema::options().with_pattern_options(patterns);
         let validator = options.build(&schema.root).map_err(|fault| {
             if matches!(fault.kind(), ValidationErrorKind::Referencing(_)) {
-                return unusable(Unusable::unresolved());
+                return unusable(UnusableSchema::unresolved());
             }
 
             let path = fault.instance_path().as_str();
@@ -137,9 +137,9 @@ impl Policy {
     fn check(
         &self,
         service: &Named<Service>,
-        view: &View,
+        view: &PolicyView,
         stack: &Stack,
-        budget: &mut Budget,
+        budget: &mut PolicyBudget,
     ) -> Result<Vec<Diagnostic>, TooMuchWork> {
         let doubts = survey::survey(&self.schema, view, budget)?;
 
@@ -167,7 +167,7 @@ impl Policy {
 
     /// The finding for the first violation at a place, without its notes.
     fn violation(&self, service: &str, place: Place, error: &ValidationError) -> Diagnostic {
-        let Declaration { id, schema, message, level, .. } = &self.declaration;
+        let PolicyDeclaration { id, schema, message, level, .. } = &self.declaration;
         let message = message.clone().unwrap_or_else(|| default_message(service, error));
 
         let mut finding =
@@ -182,7 +182,7 @@ impl Policy {
 
     /// The finding for the service at which the policy ran out of steps.
     fn too_much_work(&self, service: &Named<Service>) -> Diagnostic {
-        let Declaration { id, schema, level, .. } = &self.declaration;
+        let PolicyDeclaration { id, schema, level, .. } = &self.declaration;
         let name = &service.name.value;
         let message = format!("the policy takes too many steps to check `{name}`");
 
@@ -199,7 +199,7 @@ impl Policy {
 /// Checks every service of the stack against the policies. Skips services that Docker refuses, since
 /// their refused values would count as missing.
 pub(crate) fn check(
-    policies: &[&Policy],
+    policies: &[&CompiledPolicy],
     stack: &Stack,
     sources: &Sources,
     environment: &Environment,
@@ -209,8 +209,8 @@ pub(crate) fn check(
     }
 
     let views = accepted_views(stack, sources, environment);
-    let mut budget = Budget::default();
-    let mut found = Collected::default();
+    let mut budget = PolicyBudget::default();
+    let mut found = CollectedFindings::default();
     for policy in policies {
         let first = found.listed.len();
         for (service, view) in &views {
@@ -230,7 +230,7 @@ fn accepted_views<'a>(
     stack: &'a Stack,
     sources: &Sources,
     environment: &Environment,
-) -> Vec<(&'a Named<Service>, View)> {
+) -> Vec<(&'a Named<Service>, PolicyView)> {
     let document = yaml::parse(SourceId::default(), &stack::show(stack));
     let mut configs = document.root.get("services").map(to_json).unwrap_or_default();
 
@@ -239,8 +239,8 @@ fn accepted_views<'a>(
     let refused: rustc_hash::FxHashSet<_> =
         refusals.filter_map(|it| it.service.as_deref()).collect();
 
-    let confidential = Confidential::new(stack, sources, environment);
-    let knowledge = Knowledge { stack, sources, confidential };
+    let confidential = ConfidentialValues::new(stack, sources, environment);
+    let knowledge = PolicyVisibility { stack, sources, confidential };
     let services = stack.services.iter().filter(|it| !refused.contains(it.name.value.as_str()));
     let views = services.filter_map(|service| {
         let config = configs.get_mut(&service.name.value)?.take();

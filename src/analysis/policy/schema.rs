@@ -94,12 +94,12 @@ const ANNOTATIONS: &[&str] = &[
 ];
 
 /// The reason why a schema cannot be used. `reason` completes "the schema `PATH` …".
-pub(super) struct Unusable {
+pub(super) struct UnusableSchema {
     pub reason: String,
     pub help: String,
 }
 
-impl Unusable {
+impl UnusableSchema {
     fn too_large(reason: String) -> Self {
         Self { reason, help: "simplify it, or split it into several policies".to_owned() }
     }
@@ -112,15 +112,15 @@ pub(super) fn is_test(keyword: &str) -> bool {
 
 /// A schema whose keywords are all known, and whose size is within the limits.
 #[derive(Debug)]
-pub(super) struct Schema {
+pub(super) struct PolicySchema {
     pub root: Json,
     /// The JSON pointers of the parts that each reference can stand for.
     targets: FxHashMap<String, Vec<String>>,
 }
 
-impl Schema {
+impl PolicySchema {
     /// Checks the keywords and the size of a schema. The validator checks the values of the keywords.
-    pub(super) fn new(root: Json) -> Result<Self, Unusable> {
+    pub(super) fn new(root: Json) -> Result<Self, UnusableSchema> {
         let mut parts = Vec::new();
         collect(&root, String::new(), &mut parts)?;
 
@@ -129,7 +129,9 @@ impl Schema {
                 + part["patternProperties"].as_object().map_or(0, serde_json::Map::len)
         };
         if parts.iter().map(count).sum::<usize>() > MAX_PATTERNS {
-            return Err(Unusable::too_large(format!("has more than {MAX_PATTERNS} patterns")));
+            return Err(UnusableSchema::too_large(format!(
+                "has more than {MAX_PATTERNS} patterns"
+            )));
         }
 
         let draft = Draft::default().detect(&root);
@@ -153,11 +155,11 @@ impl Schema {
         part: &'s Json,
         open: &mut Vec<&'s Json>,
         count: &mut usize,
-    ) -> Result<(), Unusable> {
+    ) -> Result<(), UnusableSchema> {
         *count += 1;
         if *count > MAX_PARTS || open.len() > MAX_DEPTH {
             let reason = "is too large once its references are replaced by their targets";
-            return Err(Unusable::too_large(reason.to_owned()));
+            return Err(UnusableSchema::too_large(reason.to_owned()));
         }
 
         let is_cycle = open.iter().any(|it| std::ptr::eq(*it, part));
@@ -169,7 +171,7 @@ impl Schema {
         for (keyword, value) in part.as_object().into_iter().flatten() {
             if REFERENCES.contains(&keyword.as_str()) {
                 if self.is_dangling(value) {
-                    return Err(Unusable::unresolved());
+                    return Err(UnusableSchema::unresolved());
                 }
                 self.resolve(value).try_for_each(|it| self.expand(it, open, count))?;
             } else if !DEFINITIONS.contains(&keyword.as_str()) {
@@ -188,7 +190,7 @@ impl Schema {
     }
 }
 
-impl Unusable {
+impl UnusableSchema {
     /// The reason for a reference to something that is not a part of the schema.
     pub(super) fn unresolved() -> Self {
         Self {
@@ -222,9 +224,9 @@ fn collect<'s>(
     part: &'s Json,
     pointer: String,
     parts: &mut Vec<(String, &'s Json)>,
-) -> Result<(), Unusable> {
+) -> Result<(), UnusableSchema> {
     if parts.len() >= MAX_PARTS {
-        return Err(Unusable::too_large(format!("has more than {MAX_PARTS} parts")));
+        return Err(UnusableSchema::too_large(format!("has more than {MAX_PARTS} parts")));
     }
 
     for (keyword, value) in part.as_object().into_iter().flatten() {
@@ -236,7 +238,7 @@ fn collect<'s>(
     Ok(())
 }
 
-fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusable> {
+fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), UnusableSchema> {
     let mut keywords = part.as_object().into_iter().flatten().map(|(it, _)| it.as_str());
     let Some(keyword) = keywords.find(|it| is_test(it) && !draft.is_known_keyword(it)) else {
         return Ok(());
@@ -253,7 +255,7 @@ fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusab
 
     let at = if pointer.is_empty() { String::new() } else { format!(" at `{pointer}`") };
     let reason = format!("has the unknown keyword `{keyword}`{at}, which would check nothing");
-    Err(Unusable { reason, help })
+    Err(UnusableSchema { reason, help })
 }
 
 /// Resolves the references in `parts`. If several parts have an `$id`, the result can have too many

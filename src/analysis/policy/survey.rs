@@ -7,8 +7,10 @@ use jsonschema::ValidationError;
 use rustc_hash::FxHashSet;
 use serde_json::Value as Json;
 
-use crate::analysis::policy::schema::{MAX_DEPTH, REFERENCES, Schema, children, is_test, segment};
-use crate::analysis::policy::view::{Gap, View};
+use crate::analysis::policy::schema::{
+    MAX_DEPTH, PolicySchema, REFERENCES, children, is_test, segment,
+};
+use crate::analysis::policy::view::{PolicyView, UnknownValuePart};
 
 /// The steps that the policies may take for any stack.
 const STEPS: usize = 100_000;
@@ -23,20 +25,20 @@ const STEPS_PER_LOOKAROUND: usize = 20;
 const UNEVALUATED: &[&str] = &["unevaluatedItems", "unevaluatedProperties"];
 
 /// The number of steps that are left for one stack. A step applies a keyword to a value.
-pub(super) struct Budget {
+pub(super) struct PolicyBudget {
     left: usize,
 }
 
 /// The budget is used up.
 pub(super) struct TooMuchWork;
 
-impl Default for Budget {
+impl Default for PolicyBudget {
     fn default() -> Self {
         Self { left: STEPS }
     }
 }
 
-impl Budget {
+impl PolicyBudget {
     fn spend(&mut self, steps: usize) -> Result<(), TooMuchWork> {
         let left = self.left.checked_sub(steps);
         self.left = left.unwrap_or(0);
@@ -75,9 +77,9 @@ impl Doubts {
 ///
 /// If the validator could need more steps than `budget` has.
 pub(super) fn survey(
-    schema: &Schema,
-    view: &View,
-    budget: &mut Budget,
+    schema: &PolicySchema,
+    view: &PolicyView,
+    budget: &mut PolicyBudget,
 ) -> Result<Doubts, TooMuchWork> {
     // What a service leaves unused is not saved, so that memory stays bounded.
     let before = budget.left;
@@ -90,9 +92,9 @@ pub(super) fn survey(
 }
 
 struct Survey<'a> {
-    schema: &'a Schema,
-    view: &'a View,
-    budget: &'a mut Budget,
+    schema: &'a PolicySchema,
+    view: &'a PolicyView,
+    budget: &'a mut PolicyBudget,
     doubts: Doubts,
     depth: usize,
 }
@@ -164,14 +166,16 @@ impl Survey<'_> {
 
         match (self.view.gap(at), keyword) {
             _ if is_in_place => false,
-            (Some(Gap::Tag), "pattern") => !argument.as_str().is_some_and(ends_before_tag),
-            (Some(Gap::Tag | Gap::Members), "type") => false,
-            (Some(Gap::Members), "required") => {
+            (Some(UnknownValuePart::Tag), "pattern") => {
+                !argument.as_str().is_some_and(ends_before_tag)
+            }
+            (Some(UnknownValuePart::Tag | UnknownValuePart::Members), "type") => false,
+            (Some(UnknownValuePart::Members), "required") => {
                 let mut names = argument.as_array().into_iter().flatten().filter_map(Json::as_str);
                 names.any(|it| value.get(it).is_none())
             }
             // The known members can violate these whatever the others are.
-            (Some(Gap::Members), _) if is_for_members(keyword) => false,
+            (Some(UnknownValuePart::Members), _) if is_for_members(keyword) => false,
             (Some(_), _) => true,
             (None, _) => {
                 matches!(keyword, "const" | "enum" | "uniqueItems") && self.view.has_gap_below(at)
@@ -190,7 +194,7 @@ impl Survey<'_> {
         pointer: &str,
     ) -> Result<bool, TooMuchWork> {
         let argument = &part[keyword];
-        let has_unknown_members = self.view.gap(pointer) == Some(Gap::Members);
+        let has_unknown_members = self.view.gap(pointer) == Some(UnknownValuePart::Members);
         let mut depends_on_gap = has_unknown_members && is_for_members(keyword);
 
         if REFERENCES.contains(&keyword) {

@@ -13,11 +13,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::policy::schema::segment;
-use crate::secrecy::confidential::Confidential;
+use crate::secrecy::confidential::ConfidentialValues;
 
 /// The part of a value that is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Gap {
+pub(super) enum UnknownValuePart {
     /// All of it. The view has `null` in its place.
     Value,
     /// The tag of an image.
@@ -27,29 +27,29 @@ pub(super) enum Gap {
 }
 
 /// The known part of a service.
-pub(super) struct View {
+pub(super) struct PolicyView {
     /// The service as `swarm-plan config` prints it, without what is unknown.
     pub config: Json,
     /// What is unknown, by JSON pointer.
-    gaps: BTreeMap<String, Gap>,
+    gaps: BTreeMap<String, UnknownValuePart>,
     /// The places of the items that remain in `ports`, `volumes`, `secrets` and `configs`.
     pub items: BTreeMap<&'static str, Vec<Place>>,
 }
 
 /// Decides which values of a stack are unknown to policies.
-pub(super) struct Knowledge<'a> {
+pub(super) struct PolicyVisibility<'a> {
     pub stack: &'a Stack,
     pub sources: &'a Sources,
-    pub confidential: Confidential<'a>,
+    pub confidential: ConfidentialValues<'a>,
 }
 
-impl Knowledge<'_> {
+impl PolicyVisibility<'_> {
     /// Returns the part of the `value` written at `place` that a policy cannot know.
-    fn gap(&self, place: Place, value: &str) -> Option<Gap> {
+    fn gap(&self, place: Place, value: &str) -> Option<UnknownValuePart> {
         if place.is_unset() || self.confidential.has_value(place.span, value) {
-            Some(Gap::Value)
+            Some(UnknownValuePart::Value)
         } else {
-            self.stack.is_unknown(place.span).then_some(Gap::Tag)
+            self.stack.is_unknown(place.span).then_some(UnknownValuePart::Tag)
         }
     }
 
@@ -71,14 +71,14 @@ impl Knowledge<'_> {
 
     /// Returns the view of a service, given its `config`. Returns `None` if a file outside the repository
     /// defines it.
-    pub(super) fn view(&self, service: &Named<Service>, config: Json) -> Option<View> {
+    pub(super) fn view(&self, service: &Named<Service>, config: Json) -> Option<PolicyView> {
         let trees = self.stack.files.iter().map(|it| it.tree().get("services"));
         let written: Vec<&Node> = trees.filter_map(|it| it?.get(&service.name.value)).collect();
         if written.iter().any(|it| self.confidential.has_file(it.span().source)) {
             return None;
         }
 
-        let mut view = View { config, gaps: BTreeMap::new(), items: BTreeMap::new() };
+        let mut view = PolicyView { config, gaps: BTreeMap::new(), items: BTreeMap::new() };
         for (path, gap) in self.find_gaps(&written) {
             view.open(&path, gap);
         }
@@ -99,7 +99,7 @@ impl Knowledge<'_> {
 
     /// Returns the gaps in the definitions of a service, by path. Skips the keys that
     /// [`Self::hide_variables`] and [`Self::hide_items`] handle.
-    fn find_gaps(&self, written: &[&Node]) -> BTreeMap<Vec<String>, Gap> {
+    fn find_gaps(&self, written: &[&Node]) -> BTreeMap<Vec<String>, UnknownValuePart> {
         let mut finder = GapFinder {
             knowledge: self,
             is_merged: written.len() > 1,
@@ -118,7 +118,7 @@ impl Knowledge<'_> {
 
     /// Hides the unknown and confidential values in `environment`. If a name is unknown too, the variable is
     /// removed, and the mapping counts as incomplete.
-    fn hide_variables(&self, service: &Service, view: &mut View) {
+    fn hide_variables(&self, service: &Service, view: &mut PolicyView) {
         let has_unseen_file = !self.stack.files_elsewhere.is_empty()
             || self.stack.env_files.iter().any(|it| self.confidential.has_file(*it));
         let mut has_unknown_names =
@@ -129,7 +129,10 @@ impl Knowledge<'_> {
             let is_name_known =
                 self.gap(name.place, name).is_none() || self.knows_name(variable.place, name);
             if is_name_known {
-                view.open(&["environment", name.value.as_str()].map(str::to_owned), Gap::Value);
+                view.open(
+                    &["environment", name.value.as_str()].map(str::to_owned),
+                    UnknownValuePart::Value,
+                );
             } else if let Some(Json::Object(variables)) = view.config.get_mut("environment") {
                 variables.retain(|key, _| *key != name.value);
                 has_unknown_names = true;
@@ -137,7 +140,7 @@ impl Knowledge<'_> {
         }
 
         if has_unknown_names {
-            view.open(&["environment".to_owned()], Gap::Members);
+            view.open(&["environment".to_owned()], UnknownValuePart::Members);
         }
     }
 
@@ -157,7 +160,7 @@ impl Knowledge<'_> {
         key: &'static str,
         mut places: Vec<Place>,
         written: &[&Node],
-        view: &mut View,
+        view: &mut PolicyView,
     ) {
         let items = written.iter().filter_map(|it| it.get(key)?.as_list()).flatten();
         let hidden: Vec<_> = items.filter(|it| self.has_gap(it)).map(Node::span).collect();
@@ -170,7 +173,7 @@ impl Knowledge<'_> {
             let all = view.config.get(key).and_then(Json::as_array).into_iter().flatten();
             let known = all.zip(&places).filter(|(_, it)| is_known(it)).map(|(it, _)| it.clone());
             view.config[key] = known.collect();
-            view.gaps.insert(segment(key), Gap::Members);
+            view.gaps.insert(segment(key), UnknownValuePart::Members);
             places.retain(is_known);
         }
         view.items.insert(key, places);
@@ -179,12 +182,12 @@ impl Knowledge<'_> {
 
 /// Walks the definitions of one service in the order of its files, and collects what is unknown.
 struct GapFinder<'a, 'k> {
-    knowledge: &'a Knowledge<'k>,
+    knowledge: &'a PolicyVisibility<'k>,
     /// Whether several files define the service, which reorders its lists.
     is_merged: bool,
     /// The keys from the service to the current node.
     path: Vec<String>,
-    gaps: BTreeMap<Vec<String>, Gap>,
+    gaps: BTreeMap<Vec<String>, UnknownValuePart>,
 }
 
 impl GapFinder<'_, '_> {
@@ -210,7 +213,7 @@ impl GapFinder<'_, '_> {
             // These members have no reliable path, so one gap hides them all.
             Value::List(_) | Value::Map(_) => {
                 if self.knowledge.has_gap(node) {
-                    self.gaps.insert(self.path.clone(), Gap::Value);
+                    self.gaps.insert(self.path.clone(), UnknownValuePart::Value);
                 }
             }
             _ => self.visit_scalar(node),
@@ -231,7 +234,7 @@ impl GapFinder<'_, '_> {
         }
 
         if has_unknown_name {
-            self.gaps.insert(self.path.clone(), Gap::Value);
+            self.gaps.insert(self.path.clone(), UnknownValuePart::Value);
         }
     }
 
@@ -244,9 +247,9 @@ impl GapFinder<'_, '_> {
     }
 }
 
-impl View {
+impl PolicyView {
     /// Returns what is unknown about the value at a JSON pointer.
-    pub(super) fn gap(&self, pointer: &str) -> Option<Gap> {
+    pub(super) fn gap(&self, pointer: &str) -> Option<UnknownValuePart> {
         self.gaps.get(pointer).copied()
     }
 
@@ -257,11 +260,11 @@ impl View {
     }
 
     /// Records a gap at `path`. The keys are added if they are missing, since an empty value is not printed.
-    fn open(&mut self, path: &[String], mut gap: Gap) {
+    fn open(&mut self, path: &[String], mut gap: UnknownValuePart) {
         let mut value = &mut self.config;
         let mut pointer = String::new();
         for key in path {
-            let is_parent_unknown = self.gaps.get(&pointer) == Some(&Gap::Value);
+            let is_parent_unknown = self.gaps.get(&pointer) == Some(&UnknownValuePart::Value);
             if is_parent_unknown {
                 return;
             }
@@ -275,7 +278,7 @@ impl View {
                 None if value.is_object() => &mut value[key],
                 // The path cannot be followed further, so all of this value counts as unknown.
                 None => {
-                    gap = Gap::Value;
+                    gap = UnknownValuePart::Value;
                     break;
                 }
             };
@@ -283,9 +286,9 @@ impl View {
         }
 
         match gap {
-            Gap::Value => *value = Json::Null,
-            Gap::Members if value.is_null() => *value = Map::new().into(),
-            Gap::Members | Gap::Tag => {}
+            UnknownValuePart::Value => *value = Json::Null,
+            UnknownValuePart::Members if value.is_null() => *value = Map::new().into(),
+            UnknownValuePart::Members | UnknownValuePart::Tag => {}
         }
         self.gaps.insert(pointer, gap);
     }

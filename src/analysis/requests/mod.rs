@@ -4,22 +4,22 @@ mod outage;
 mod remedy;
 
 pub(crate) use outage::Outage;
-pub(crate) use remedy::{Edit, Remedy};
+pub(crate) use remedy::{OutageEdit, OutageRemedy};
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::image::{is_official, repository};
 use swarm_plan_core::plan::WITHDRAWAL;
 use swarm_plan_core::source::{Named, Sources};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
-use crate::analysis::Prepared;
-use crate::models::calls::{Answer, ServiceId};
-use crate::models::traefik::fault::Effect;
-use crate::models::traefik::{self, Labels, Proxy, View};
+use crate::analysis::PreparedDeploy;
+use crate::models::calls::{DnsAnswer, ServiceId};
+use crate::models::traefik::fault::FaultEffect;
+use crate::models::traefik::{self, ProxyView, TraefikLabels, TraefikProxy};
 use crate::rules;
 
 /// Traefik's default time between two readings of the tasks, in milliseconds.
@@ -27,7 +27,7 @@ const REFRESH: u64 = 15_000;
 
 /// How requests find the tasks of a service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Way {
+pub(crate) enum RequestPath {
     /// No way from the outside is known.
     None,
     /// The routing mesh, or a proxy that uses the virtual address. Both notice task changes immediately.
@@ -37,7 +37,7 @@ pub(crate) enum Way {
     /// that lag.
     Traefik {
         refresh: u64,
-        edit: Edit,
+        edit: OutageEdit,
     },
     /// The proxy with this name holds the addresses that the tasks had when it started.
     ResolvedOnce(String),
@@ -46,7 +46,7 @@ pub(crate) enum Way {
 /// The way to one service.
 #[derive(Clone, Debug)]
 pub(crate) struct Entrance {
-    pub way: Way,
+    pub way: RequestPath,
     /// Whether a new task gets requests only after it has passed a health check. `None` if the image decides, and is
     /// not known.
     pub has_health_check: Option<bool>,
@@ -61,7 +61,7 @@ impl Entrances {
     pub(crate) const NONE: &Self = &Self(BTreeMap::new());
 
     /// Finds the ways to the services of a deploy.
-    pub(crate) fn new(prepared: &Prepared, sources: &Sources) -> Self {
+    pub(crate) fn new(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let stack = &prepared.stack;
         let mut holders = address_holders(prepared, sources);
         let unreachable = unreachable_for_traefik(stack);
@@ -70,7 +70,7 @@ impl Entrances {
         for service in &stack.services {
             let Some(spec) = prepared.specs.services.get(&service.name.value) else { continue };
             let way = match holders.remove(&spec.name) {
-                Some(proxy) => Way::ResolvedOnce(proxy),
+                Some(proxy) => RequestPath::ResolvedOnce(proxy),
                 None if unreachable.contains(service.name.value.as_str()) => through_ports(spec),
                 None => through_routing_table(service, spec, stack)
                     .unwrap_or_else(|| through_ports(spec)),
@@ -89,7 +89,7 @@ impl Entrances {
     /// Returns the entrance of a service. If its stack is not known, Traefik is assumed to have its defaults.
     pub(crate) fn of(&self, spec: &ServiceSpec) -> Entrance {
         self.0.get(&spec.name).cloned().unwrap_or_else(|| Entrance {
-            way: through_traefik(&Labels::of_spec(&spec.labels), spec, None)
+            way: through_traefik(&TraefikLabels::of_spec(&spec.labels), spec, None)
                 .unwrap_or_else(|| through_ports(spec)),
             has_health_check: has_health_check(spec).then_some(true),
         })
@@ -99,17 +99,17 @@ impl Entrances {
 impl Entrance {
     /// Returns the longest time, in milliseconds, that Traefik keeps using a task that has been told to stop.
     pub(crate) fn lag(&self) -> Option<u64> {
-        let Way::Traefik { refresh, .. } = self.way else { return None };
+        let RequestPath::Traefik { refresh, .. } = self.way else { return None };
         refresh.checked_sub(WITHDRAWAL).filter(|it| *it > 0)
     }
 }
 
 /// Returns, by the full name of a service, the proxy that resolves the addresses of its tasks only when it starts.
-fn address_holders(prepared: &Prepared, sources: &Sources) -> BTreeMap<String, String> {
+fn address_holders(prepared: &PreparedDeploy, sources: &Sources) -> BTreeMap<String, String> {
     let mut holders = BTreeMap::new();
     for call in prepared.calls(sources).connections().filter(|it| it.stops_nginx()) {
         if let Some(target) = call.target()
-            && target.answer == Answer::Tasks
+            && target.answer == DnsAnswer::Tasks
             && target.service != call.caller
         {
             holders.insert(target.service.full_name(), call.caller.full_name());
@@ -121,7 +121,7 @@ fn address_holders(prepared: &Prepared, sources: &Sources) -> BTreeMap<String, S
 /// Returns the keys of the services that get no requests from Traefik despite their labels.
 fn unreachable_for_traefik(stack: &Stack) -> BTreeSet<&str> {
     let faults = traefik::tables::faults(stack).iter();
-    let dropped = faults.filter(|it| it.is_outage() && it.effect == Effect::DropsService);
+    let dropped = faults.filter(|it| it.is_outage() && it.effect == FaultEffect::DropsService);
     dropped.map(|it| it.service.as_str()).chain(rules::cut_off_from_traefik(stack)).collect()
 }
 
@@ -130,7 +130,7 @@ fn through_routing_table(
     service: &Named<Service>,
     spec: &ServiceSpec,
     stack: &Stack,
-) -> Option<Way> {
+) -> Option<RequestPath> {
     let view = traefik::table(stack).view_of(&service.name)?;
     if traefik::is_traefik(service) {
         return None;
@@ -155,35 +155,35 @@ fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
         || match stack.images.config(service) {
             Some(config) => config.is_complete(),
             // Docker's official images have no health check.
-            None => Field::of(&service.image).is(|it| is_official(repository(it))),
+            None => FieldValue::of(&service.image).is(|it| is_official(repository(it))),
         };
     has_none.then_some(false)
 }
 
-fn through_ports(spec: &ServiceSpec) -> Way {
+fn through_ports(spec: &ServiceSpec) -> RequestPath {
     let ports = || spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     if ports().any(|it| !it.is_ingress() && it.published_port > 0) {
-        Way::HostPort
+        RequestPath::HostPort
     } else if ports().any(PortConfig::is_ingress) {
-        Way::VirtualAddress
+        RequestPath::VirtualAddress
     } else {
-        Way::None
+        RequestPath::None
     }
 }
 
 /// Returns how requests reach a service through Traefik, if its labels route any, with the edit that makes Traefik
 /// follow an update sooner. `reader` is the routing table that has the service, and the name of its stack.
 fn through_traefik(
-    labels: &Labels,
+    labels: &TraefikLabels,
     spec: &ServiceSpec,
-    reader: Option<(&View, &str)>,
-) -> Option<Way> {
+    reader: Option<(&ProxyView, &str)>,
+) -> Option<RequestPath> {
     let has_backend = || labels.leads_to_tasks() || labels.balancers().next().is_some();
     if labels.is_off() || !has_backend() {
         return None;
     }
     if labels.virtual_address().is_some() {
-        return Some(Way::VirtualAddress);
+        return Some(RequestPath::VirtualAddress);
     }
 
     let proxy = reader.and_then(|(view, _)| view.proxy());
@@ -192,25 +192,28 @@ fn through_traefik(
     let needs_task_addresses = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
         || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
     let edit = if name.is_some() || needs_task_addresses {
-        Edit::Refresh { proxy: name, option: fast_refresh_option(proxy) }
+        OutageEdit::Refresh { proxy: name, option: fast_refresh_option(proxy) }
     } else {
         // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
         let provider = if labels.tree.has("swarm") { "swarm" } else { "docker" };
-        Edit::VirtualAddress { provider }
+        OutageEdit::VirtualAddress { provider }
     };
 
-    Some(Way::Traefik { refresh: proxy.and_then(Proxy::refresh).unwrap_or(REFRESH), edit })
+    Some(RequestPath::Traefik {
+        refresh: proxy.and_then(TraefikProxy::refresh).unwrap_or(REFRESH),
+        edit,
+    })
 }
 
 /// Returns the full name of the Traefik service that the stack `stack_name` sees in `view`.
-fn proxy_name(view: &View, stack_name: &str) -> Option<String> {
+fn proxy_name(view: &ProxyView, stack_name: &str) -> Option<String> {
     let seen = view.seen.as_ref()?;
     let stack = seen.stack.as_deref().unwrap_or(stack_name).to_owned();
     Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
 }
 
 /// Returns the option that makes Traefik poll the swarm every second, in the form that `proxy` uses.
-fn fast_refresh_option(proxy: Option<&Proxy>) -> String {
+fn fast_refresh_option(proxy: Option<&TraefikProxy>) -> String {
     let path = match proxy.and_then(|it| it.version.major()) {
         Some(2) => "providers.docker.swarmModeRefreshSeconds",
         _ => "providers.swarm.refreshSeconds",

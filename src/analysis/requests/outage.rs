@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use swarm_plan_core::plan::{Assumptions, Happens, Update};
 
-use crate::analysis::requests::{Entrance, Way};
+use crate::analysis::requests::{Entrance, RequestPath};
 
 /// The end of an interval that outlasts the update.
 const NEVER: u64 = u64::MAX;
@@ -38,13 +38,13 @@ impl Entrance {
     pub(crate) fn outage(&self, update: &Update, assumptions: Assumptions) -> Option<Outage> {
         let unready = if self.has_health_check == Some(false) { assumptions.start } else { 0 };
         match self.way {
-            Way::None => Some(Outage::default()),
-            Way::ResolvedOnce(_) => None,
+            RequestPath::None => Some(Outage::default()),
+            RequestPath::ResolvedOnce(_) => None,
             // The new task needs another node.
-            Way::HostPort if update.start_first => None,
-            Way::HostPort => Some(of_host_ports(update)),
-            Way::VirtualAddress => Some(sweep(&lives(update, unready, 0), |at| at)),
-            Way::Traefik { refresh, .. } => {
+            RequestPath::HostPort if update.start_first => None,
+            RequestPath::HostPort => Some(of_host_ports(update)),
+            RequestPath::VirtualAddress => Some(sweep(&lives(update, unready, 0), |at| at)),
+            RequestPath::Traefik { refresh, .. } => {
                 let lives = lives(update, unready, CLOSING.min(assumptions.stop));
                 Some(with_polling(&lives, refresh.max(1)))
             }

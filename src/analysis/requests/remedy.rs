@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use swarm_plan_core::image;
 use swarm_plan_core::swarm::spec::{Mode, PortConfig, ServiceSpec};
 
-use crate::analysis::requests::{Entrances, Way};
+use crate::analysis::requests::{Entrances, RequestPath};
 
 /// One change to a stack.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Edit {
+pub(crate) enum OutageEdit {
     /// Makes Traefik read the tasks every second. `proxy` is the name of its service, if that is known.
     Refresh {
         proxy: Option<String>,
@@ -26,9 +26,9 @@ pub(crate) enum Edit {
 
 /// The edits for the services of one report.
 #[derive(Debug, Default)]
-pub(crate) struct Remedy<'a> {
+pub(crate) struct OutageRemedy<'a> {
     /// Each edit, with the services that need it.
-    pub edits: BTreeMap<Edit, Vec<&'a str>>,
+    pub edits: BTreeMap<OutageEdit, Vec<&'a str>>,
     /// Whether an outage remains, because two tasks of a service cannot run side by side.
     pub is_partial: bool,
 }
@@ -38,15 +38,19 @@ impl Entrances {
     pub(crate) fn remedy<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
-    ) -> Remedy<'a> {
-        let mut remedy = Remedy::default();
+    ) -> OutageRemedy<'a> {
+        let mut remedy = OutageRemedy::default();
         for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
             let entrance = self.of(spec);
             let has_gap = stops_all_tasks(spec);
             let lacks_only_health_check = entrance.has_health_check == Some(false) && !has_gap;
             let mut edits = match &entrance.way {
-                Way::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
-                Way::Traefik { .. } | Way::VirtualAddress if lacks_only_health_check => Vec::new(),
+                RequestPath::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
+                RequestPath::Traefik { .. } | RequestPath::VirtualAddress
+                    if lacks_only_health_check =>
+                {
+                    Vec::new()
+                }
                 _ => continue,
             };
 
@@ -55,10 +59,10 @@ impl Entrances {
                 remedy.is_partial = true;
             } else {
                 if entrance.has_health_check != Some(true) {
-                    edits.push(Edit::HealthCheck);
+                    edits.push(OutageEdit::HealthCheck);
                 }
                 if has_gap {
-                    edits.push(Edit::StartFirst);
+                    edits.push(OutageEdit::StartFirst);
                 }
             }
 

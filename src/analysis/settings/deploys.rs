@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::settings::Placeholder;
-use crate::deployers::{Flags, Tool};
+use crate::analysis::settings::PlaceholderPattern;
+use crate::deployers::{DeployFlags, Tool};
 
 /// In the name and the paths of an entry, stands for a part of each file that matches.
 pub(crate) const WILDCARD: char = '*';
@@ -14,7 +14,7 @@ pub(crate) struct DeploySettings {
     /// Whether the file has `discover = false`.
     pub lists_all_stacks: bool,
     /// The text in stack files that is replaced before the deploy.
-    pub placeholders: Vec<Placeholder>,
+    pub placeholders: Vec<PlaceholderPattern>,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
     /// Whether images are looked up in their registries; `None` leaves that to the command.
@@ -24,18 +24,18 @@ pub(crate) struct DeploySettings {
     /// The tool that deploys all stacks.
     pub tool: Option<Tool>,
     /// The entries of `[[stacks]]`, in the order of the file.
-    pub stacks: Vec<StackDeploy>,
+    pub stacks: Vec<StackDeploySettings>,
 }
 
 /// How the stack of an entry of `[[stacks]]` is deployed.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct StackDeploy {
+pub(crate) struct StackDeploySettings {
     pub tool: Option<Tool>,
     /// The inventory, relative to the directory of the settings file. Empty for none.
     pub nodes: Option<String>,
     /// The values that the deploy exports.
     pub variables: BTreeMap<String, String>,
-    pub flags: Flags,
+    pub flags: DeployFlags,
     /// The program that changes the files before Docker reads them.
     pub rewritten_by: Option<String>,
 }

@@ -22,10 +22,10 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Group, Options, Preset, Rule};
 
 pub use declare::declare_given;
-pub(crate) use deploys::{DeploySettings, StackDeploy, WILDCARD};
+pub(crate) use deploys::{DeploySettings, StackDeploySettings, WILDCARD};
 pub use read::parse;
 pub(crate) use read::{parse_all, spelling_fixes};
-pub(crate) use rendering::{Placeholder, Rendering};
+pub(crate) use rendering::{PlaceholderPattern, RenderingSettings};
 
 /// The content of a settings file.
 #[derive(Clone, Debug, Default)]
@@ -125,7 +125,7 @@ pub struct Levels {
     options: BTreeMap<&'static str, Options>,
     default_options: Options,
     /// The team's own rules.
-    policies: Vec<policy::Policy>,
+    policies: Vec<policy::CompiledPolicy>,
     policy: Policy,
     docker: Option<Release>,
     /// The version of `--engine`, which all nodes are taken to run.
@@ -225,7 +225,7 @@ impl Levels {
     }
 
     /// Returns these levels with the team's own rules.
-    pub(crate) fn with_policies(self, policies: Vec<policy::Policy>) -> Self {
+    pub(crate) fn with_policies(self, policies: Vec<policy::CompiledPolicy>) -> Self {
         Self { policies, ..self }
     }
 
@@ -235,8 +235,8 @@ impl Levels {
     }
 
     /// The team's own rules that run.
-    pub(crate) fn active_policies(&self) -> Vec<&policy::Policy> {
-        let runs = |policy: &&policy::Policy| {
+    pub(crate) fn active_policies(&self) -> Vec<&policy::CompiledPolicy> {
+        let runs = |policy: &&policy::CompiledPolicy| {
             let id = policy.declaration.id;
             match (self.by_rule.get(id), &self.selected) {
                 (Some(Level::Off), _) => false,

@@ -9,12 +9,12 @@ use toml::Spanned as Toml;
 use toml::de::{DeTable, DeValue};
 
 use crate::analysis::policy;
-use crate::analysis::settings::deploys::StackDeploy;
+use crate::analysis::settings::deploys::StackDeploySettings;
 use crate::analysis::settings::{
-    DeploySettings, Level, Mistake, Override, Placeholder, Policy, RuleSetting, Settings,
+    DeploySettings, Level, Mistake, Override, PlaceholderPattern, Policy, RuleSetting, Settings,
     StackSetting, WILDCARD,
 };
-use crate::deployers::{Flags, ResolveImage, Tool};
+use crate::deployers::{DeployFlags, ResolveImage, Tool};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::rule::Preset;
@@ -136,10 +136,10 @@ impl Reader {
         }
     }
 
-    fn placeholders(&mut self, value: &Value) -> Vec<Placeholder> {
+    fn placeholders(&mut self, value: &Value) -> Vec<PlaceholderPattern> {
         let mut placeholders = Vec::new();
         for text in self.texts(value) {
-            match Placeholder::parse(&text) {
+            match PlaceholderPattern::parse(&text) {
                 Ok(placeholder) => placeholders.push(placeholder),
                 Err(message) => {
                     let help = "write the text that is replaced, such as `__TAG__` or `{{ ... }}`";
@@ -307,7 +307,7 @@ impl Reader {
         choice
     }
 
-    fn stack_deploy(&mut self, table: &DeTable) -> StackDeploy {
+    fn stack_deploy(&mut self, table: &DeTable) -> StackDeploySettings {
         let mut variables = std::collections::BTreeMap::new();
         let written = table.get("variables").and_then(|it| self.table(it));
         for (name, value) in written.into_iter().flatten() {
@@ -315,12 +315,12 @@ impl Reader {
         }
         let resolve_image = table.get("resolve-image").and_then(|it| self.resolve_image(it));
 
-        StackDeploy {
+        StackDeploySettings {
             tool: table.get("deployed-with").and_then(|it| self.tool(it)),
             nodes: table.get("nodes").and_then(|it| self.text(it)).map(|it| it.value),
             variables,
             rewritten_by: table.get("rewritten-by").and_then(|it| self.program(it)),
-            flags: Flags {
+            flags: DeployFlags {
                 prune: table.get("prune").and_then(|it| self.boolean(it)),
                 resolve_image,
                 with_registry_auth: table.get("with-registry-auth").and_then(|it| self.boolean(it)),

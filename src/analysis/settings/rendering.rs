@@ -8,13 +8,13 @@ const ANY_TEXT: &str = "...";
 
 /// The keys `placeholders` and `rewritten-by`, for one stack.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Rendering {
-    pub placeholders: BTreeSet<Placeholder>,
+pub(crate) struct RenderingSettings {
+    pub placeholders: BTreeSet<PlaceholderPattern>,
     /// The program that changes the files. It is only named, and never run.
     pub rewritten_by: Option<String>,
 }
 
-impl Rendering {
+impl RenderingSettings {
     /// Returns the strings of a stack file that the placeholders match.
     pub(crate) fn marks_in<'t>(&self, text: &'t str) -> BTreeSet<&'t str> {
         let mut marks = BTreeSet::new();
@@ -33,12 +33,12 @@ impl Rendering {
 
 /// A pattern for text that is replaced before the deploy, such as `{{ vault:... }}`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Placeholder {
+pub(crate) struct PlaceholderPattern {
     /// The literal text around each `...`. No part is empty.
     parts: Vec<String>,
 }
 
-impl Placeholder {
+impl PlaceholderPattern {
     /// Parses an item of `placeholders`.
     ///
     /// # Errors

@@ -23,7 +23,7 @@ const POLICY_ID: &str = "^[a-z][a-z0-9-]*$";
 /// The settings of swarm-plan.
 #[derive(JsonSchema)]
 #[schemars(rename_all = "kebab-case", deny_unknown_fields, transform = restrict_rule_ids)]
-pub(crate) struct SettingsFile {
+pub(crate) struct SettingsSchema {
     /// The lowest severity that makes the command fail (default: `error`).
     #[schemars(extend("enum" = Severity::ALL.map(Severity::word)))]
     fail_on: Option<String>,
@@ -221,7 +221,7 @@ fn restrict_rule_ids(file: &mut Schema) {
 #[test]
 fn the_schema_has_the_keys_that_the_reader_accepts() {
     for (header, schema) in [
-        ("", schema_for!(SettingsFile)),
+        ("", schema_for!(SettingsSchema)),
         ("[rules.unknown-key]", schema_for!(RuleTable)),
         ("[[stacks]]", schema_for!(StackTable)),
         ("[plan]", schema_for!(PlanTable)),

@@ -10,20 +10,20 @@ use swarm_plan_core::plan::{self, Assumptions, Plan};
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 
-use crate::analysis::clearance::Clearance;
+use crate::analysis::clearance::ServiceRemoval;
 use crate::analysis::inventory::assume;
-use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
-use crate::analysis::{Context, Depth, Prepared, prepare};
+use crate::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
+use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 
 /// What is known about a swarm before a change.
 #[derive(Debug)]
-pub(super) struct Past {
+pub(super) struct SwarmBeforeChange {
     /// The earlier version of each stack that the change touches.
-    members: Vec<OnceLock<Arc<Member>>>,
+    members: Vec<OnceLock<Arc<SwarmMember>>>,
     transition: OnceLock<Transition>,
 }
 
-impl Past {
+impl SwarmBeforeChange {
     pub(super) fn of_size(stacks: usize) -> Self {
         Self { members: vec![OnceLock::new(); stacks], transition: OnceLock::new() }
     }
@@ -33,13 +33,13 @@ impl Past {
 #[derive(Debug)]
 struct Transition {
     /// With the updates of the stacks whose specs change.
-    changed: Arc<Swarm>,
+    changed: Arc<SwarmModel>,
     /// With the next updates of the others, which few reports show.
-    others: Arc<Swarm>,
+    others: Arc<SwarmModel>,
 }
 
-impl Swarm {
-    fn earlier(&self, index: usize) -> &Arc<Member> {
+impl SwarmModel {
+    fn earlier(&self, index: usize) -> &Arc<SwarmMember> {
         self.past.members[index].get().unwrap_or(&self.entries[index].member)
     }
 
@@ -50,16 +50,16 @@ impl Swarm {
     }
 
     /// Returns the entries with other members.
-    fn entries_with(&self, member: impl Fn(usize) -> Arc<Member>) -> Vec<Entry> {
+    fn entries_with(&self, member: impl Fn(usize) -> Arc<SwarmMember>) -> Vec<SwarmEntry> {
         self.entries
             .iter()
             .enumerate()
-            .map(|(at, it)| Entry { member: member(at), ..it.clone() })
+            .map(|(at, it)| SwarmEntry { member: member(at), ..it.clone() })
             .collect()
     }
 
     /// Returns today's version of a stack, with the services of its earlier version that its deploy removes.
-    fn over_earlier(&self, index: usize) -> Arc<Member> {
+    fn over_earlier(&self, index: usize) -> Arc<SwarmMember> {
         let mut member = Arc::clone(&self.entries[index].member);
         if let Some(earlier) = self.past.members[index].get() {
             let removed = member.clearance.removed(earlier.names().collect(), &member.specs);
@@ -112,21 +112,21 @@ fn added_tasks(earlier: &Specs, today: &Specs) -> Vec<ServiceSpec> {
     today.services.iter().filter_map(added).collect()
 }
 
-impl Member {
+impl SwarmMember {
     /// Whether its deploy leaves the services of the `earlier` specs as they are.
     fn keeps(&self, earlier: &Specs) -> bool {
-        self.clearance != Clearance::All && self.specs.services == earlier.services
+        self.clearance != ServiceRemoval::All && self.specs.services == earlier.services
     }
 }
 
 impl StackInSwarm {
     /// Records what the stack was before a change. `earlier` gets the nodes.
-    pub(crate) fn set_earlier(&self, earlier: impl FnOnce(&Cluster) -> Arc<Member>) {
+    pub(crate) fn set_earlier(&self, earlier: impl FnOnce(&Cluster) -> Arc<SwarmMember>) {
         self.swarm.past.members[self.index].get_or_init(|| earlier(&self.swarm.before));
     }
 
     /// The specs and requirements of the stack.
-    pub(crate) fn shared_member(&self) -> Arc<Member> {
+    pub(crate) fn shared_member(&self) -> Arc<SwarmMember> {
         Arc::clone(&self.entry().member)
     }
 
@@ -148,13 +148,13 @@ impl EarlierSwarm {
     pub(crate) fn new(
         earlier: &Specs,
         sources: &Sources,
-        today: &Context,
+        today: &DeployContext,
         nodes: &Arc<Cluster>,
     ) -> Self {
         Self::with_room_for(earlier, today.in_swarm, nodes, || match today.in_swarm {
             Some(it) => added_tasks(earlier, &it.member().specs),
             None if earlier.services.values().any(plan::can_compete) => {
-                let context = Context { depth: Depth::Specs, ..*today };
+                let context = DeployContext { depth: PreparationDepth::Specs, ..*today };
                 added_tasks(earlier, &prepare(&mut sources.clone(), context).specs)
             }
             None => Vec::new(),
@@ -176,7 +176,7 @@ impl EarlierSwarm {
             _ => {}
         }
 
-        let member = Member { specs: earlier.clone(), ..Member::default() };
+        let member = SwarmMember { specs: earlier.clone(), ..SwarmMember::default() };
         let StackInSwarm { swarm, index, .. } = StackInSwarm::of(member, nodes, in_swarm, false);
         let simulation = if swarm.entries[index].is_weak {
             swarm.simulate([(index, true)].into_iter())
@@ -194,14 +194,14 @@ impl EarlierSwarm {
     /// Returns the place of one of today's stacks, if they are deployed to this swarm.
     pub(crate) fn place(&self, today: &StackInSwarm) -> StackInSwarm {
         let StackInSwarm { swarm, index, .. } = today;
-        let starts_here = |it: &Swarm| Arc::ptr_eq(&it.before, &self.0);
+        let starts_here = |it: &SwarmModel| Arc::ptr_eq(&it.before, &self.0);
 
         match swarm.past.transition.get().filter(|it| starts_here(&it.changed)) {
             Some(it) if swarm.is_changed(*index) => StackInSwarm::new(&it.changed, *index),
             Some(it) => StackInSwarm::new(&it.others, *index),
             None if starts_here(swarm) => today.clone(),
             None => {
-                let own = Swarm::with_focus(
+                let own = SwarmModel::with_focus(
                     swarm.entries.clone(),
                     Arc::clone(&self.0),
                     Some([*index].into()),
@@ -232,7 +232,7 @@ impl EarlierSwarm {
     }
 }
 
-impl Prepared<'_> {
+impl PreparedDeploy<'_> {
     /// Simulates the deploy on assumed nodes, and passes the plan to `work`. Returns `None` if it is too large,
     /// or if it is not known what runs.
     pub(crate) fn with_assumed_plan<T>(
@@ -253,7 +253,7 @@ impl Prepared<'_> {
             Vec::new,
         );
 
-        let alone = StackInSwarm::of(Member::of(self, sources), &before, None, false);
+        let alone = StackInSwarm::of(SwarmMember::of(self, sources), &before, None, false);
         let simulation = alone.simulation();
         simulation
             .excess()

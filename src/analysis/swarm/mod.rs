@@ -17,16 +17,16 @@ use swarm_plan_core::stack::{Problem, Stack, Step};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::clearance::Clearance;
+use crate::analysis::clearance::ServiceRemoval;
 use crate::analysis::problems::lacks_file_object;
-use crate::analysis::simulation::{Part, Simulation};
+use crate::analysis::simulation::{SimulatedStack, Simulation};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, clearance};
+use crate::analysis::{PreparedDeploy, clearance};
 use crate::rules;
 
 /// The services and requirements that a deploy adds to its swarm.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Member {
+pub(crate) struct SwarmMember {
     /// Whether Docker refuses some of its services.
     pub has_refused_services: bool,
     pub name: String,
@@ -39,7 +39,7 @@ pub(crate) struct Member {
     /// The services that are removed before any is created.
     pub(super) removed: BTreeSet<String>,
     /// Which services of an earlier version would be among them.
-    pub(super) clearance: Clearance,
+    pub(super) clearance: ServiceRemoval,
     /// The jobs that run again.
     pub(super) jobs: BTreeSet<String>,
     /// The requirements of the settings.
@@ -47,10 +47,10 @@ pub(crate) struct Member {
     pub(super) min_available: BTreeMap<String, u64>,
 }
 
-impl Member {
+impl SwarmMember {
     /// Takes a deploy that was prepared with these sources.
-    pub(crate) fn of(prepared: &Prepared, sources: &Sources) -> Self {
-        let Prepared { stack, context, .. } = prepared;
+    pub(crate) fn of(prepared: &PreparedDeploy, sources: &Sources) -> Self {
+        let PreparedDeploy { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
 
         // Omitting a service causes no false error: what does not fit without it does not fit with it.
@@ -72,7 +72,7 @@ impl Member {
             uncertain: uncertain_services(stack, &specs),
             facts: prepared.facts.clone(),
             removed: prepared.removed.clone(),
-            clearance: Clearance::of(context),
+            clearance: ServiceRemoval::of(context),
             jobs: clearance::started_jobs(&specs, context),
             survive: policy.survive.iter().map(|it| it.value.clone()).collect(),
             min_available: policy.min_available.clone(),
@@ -92,7 +92,7 @@ impl Member {
 }
 
 /// Whether the simulation takes a problem as the refusal of its service.
-fn refuses_service(problem: &Problem, prepared: &Prepared) -> bool {
+fn refuses_service(problem: &Problem, prepared: &PreparedDeploy) -> bool {
     let Some(refusal) = &problem.refusal else { return false };
     let Some(service) = &problem.service else { return false };
 
@@ -115,8 +115,8 @@ fn uncertain_services(stack: &Stack, specs: &Specs) -> BTreeSet<String> {
 
 /// A stack of a swarm, and how sure its place is.
 #[derive(Clone, Debug)]
-pub(crate) struct Entry {
-    pub member: Arc<Member>,
+pub(crate) struct SwarmEntry {
+    pub member: Arc<SwarmMember>,
     /// Whether another stack of the repository has stronger evidence.
     pub is_weak: bool,
     /// The run of a script or tool that deploys it. Only stacks of one run have a known order.
@@ -125,27 +125,27 @@ pub(crate) struct Entry {
 
 /// The stacks of one swarm on their nodes.
 #[derive(Debug)]
-pub(crate) struct Swarm {
-    entries: Vec<Entry>,
+pub(crate) struct SwarmModel {
+    entries: Vec<SwarmEntry>,
     /// The swarm before the first deploy.
     before: Arc<Cluster>,
     /// The indexes of the stacks that are judged, if the others just take room.
     focus: Option<BTreeSet<usize>>,
-    past: earlier::Past,
+    past: earlier::SwarmBeforeChange,
     /// The simulation of all stacks.
     whole: OnceLock<Simulation>,
     /// The simulation without what rests on a guess, if there is such a thing.
     certain: OnceLock<Option<Simulation>>,
 }
 
-impl Swarm {
+impl SwarmModel {
     /// Takes the stacks in the order of their deploys.
-    pub(crate) fn new(entries: Vec<Entry>, before: Arc<Cluster>) -> Arc<Self> {
+    pub(crate) fn new(entries: Vec<SwarmEntry>, before: Arc<Cluster>) -> Arc<Self> {
         Self::with_focus(entries, before, None)
     }
 
     fn with_focus(
-        mut entries: Vec<Entry>,
+        mut entries: Vec<SwarmEntry>,
         before: Arc<Cluster>,
         focus: Option<BTreeSet<usize>>,
     ) -> Arc<Self> {
@@ -153,7 +153,7 @@ impl Swarm {
             only.is_weak = false;
         }
 
-        let past = earlier::Past::of_size(entries.len());
+        let past = earlier::SwarmBeforeChange::of_size(entries.len());
         Arc::new(Self {
             entries,
             before,
@@ -164,11 +164,11 @@ impl Swarm {
         })
     }
 
-    /// Simulates the stacks with these indexes, each with its [`Part::is_whole`].
+    /// Simulates the stacks with these indexes, each with its [`SimulatedStack::is_whole`].
     fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
         // The stacks of one run share a sequence, which is numbered after the first of them.
         let mut first_of_run = BTreeMap::new();
-        let parts = parts.map(|(at, is_whole)| Part {
+        let parts = parts.map(|(at, is_whole)| SimulatedStack {
             sequence: self.entries[at]
                 .run
                 .as_ref()
@@ -224,7 +224,7 @@ impl Swarm {
 /// The place of one stack in a swarm.
 #[derive(Clone, Debug)]
 pub(crate) struct StackInSwarm {
-    swarm: Arc<Swarm>,
+    swarm: Arc<SwarmModel>,
     index: usize,
     /// The simulation of a stack that rests on a guess itself.
     own: Arc<OnceLock<Simulation>>,
@@ -232,14 +232,14 @@ pub(crate) struct StackInSwarm {
 
 impl StackInSwarm {
     /// Takes the index of the stack among the entries of the swarm.
-    pub(crate) fn new(swarm: &Arc<Swarm>, index: usize) -> Self {
+    pub(crate) fn new(swarm: &Arc<SwarmModel>, index: usize) -> Self {
         Self { swarm: Arc::clone(swarm), index, own: Arc::default() }
     }
 
     /// Returns the place of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
     /// files, such as those before a fix, or for another state of the swarm.
     pub(super) fn of(
-        member: Member,
+        member: SwarmMember,
         cluster: &Cluster,
         known: Option<&Self>,
         is_same_state: bool,
@@ -253,7 +253,7 @@ impl StackInSwarm {
 
         let (mut entries, index) = match known {
             Some(known) => (known.swarm.entries.clone(), known.index),
-            None => (vec![Entry { member: Arc::default(), is_weak: false, run: None }], 0),
+            None => (vec![SwarmEntry { member: Arc::default(), is_weak: false, run: None }], 0),
         };
         entries[index].member = Arc::new(member);
 
@@ -261,14 +261,14 @@ impl StackInSwarm {
             Some(current) => Arc::clone(&current.swarm.before),
             None => Arc::new(cluster.clone()),
         };
-        Self::new(&Swarm::with_focus(entries, before, Some([index].into())), index)
+        Self::new(&SwarmModel::with_focus(entries, before, Some([index].into())), index)
     }
 
-    fn entry(&self) -> &Entry {
+    fn entry(&self) -> &SwarmEntry {
         &self.swarm.entries[self.index]
     }
 
-    pub(super) fn member(&self) -> &Member {
+    pub(super) fn member(&self) -> &SwarmMember {
         &self.entry().member
     }
 
@@ -297,7 +297,7 @@ impl StackInSwarm {
     pub(super) fn deployed_last(&self) -> Option<(Simulation, bool)> {
         let swarm = &self.swarm;
         let entry = self.entry();
-        let needs_room = |member: &Member| member.specs.services.values().any(plan::reserves);
+        let needs_room = |member: &SwarmMember| member.specs.services.values().any(plan::reserves);
         if swarm.entries.len() < 2 || !needs_room(&entry.member) {
             return None;
         }

@@ -7,9 +7,9 @@ use crate::analysis::Judgment;
 use crate::change::age::age_in_base;
 use crate::change::age::running::SwarmEdits;
 use crate::change::old_state::{OldStack, OldState};
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::suppression::Silenced;
 
 /// Compares the findings of a deploy with the `old` state. Those below the severity `least` can stay undecided.
@@ -17,7 +17,7 @@ pub(in crate::change) fn set_ages(
     outcome: &mut Judgment,
     old: &OldState,
     sources: &Sources,
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     least: Severity,
 ) {
     let Judgment { diff: Some(diff), report, .. } = outcome else { return };
@@ -47,7 +47,8 @@ fn compare_remaining(
 ) {
     let decided: FxHashSet<_> = decided.iter().map(|it| (it.rule, it.span)).collect();
     let needs_comparison = |finding: &Finding| {
-        let is_about_update = matches!(finding.origin, Origin::Change | Origin::Restart);
+        let is_about_update =
+            matches!(finding.origin, FindingOrigin::Change | FindingOrigin::Restart);
         !is_about_update && !decided.contains(&(finding.rule, finding.span))
     };
     // Checking the old files is slow, and usually unnecessary.
@@ -67,7 +68,7 @@ fn compare_remaining(
 fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[Finding], silenced: &[Silenced]) {
     for new in decided.iter().filter(|it| it.is_new()) {
         let has_more_specific =
-            findings.iter().any(|it| it.origin == Origin::Change && new.is_covered_by(it))
+            findings.iter().any(|it| it.origin == FindingOrigin::Change && new.is_covered_by(it))
                 || silenced.iter().any(|it| new.is_covered_by(&it.diagnostic));
         if has_more_specific {
             continue;

@@ -1,11 +1,11 @@
 //! Decides whether a finding is new, and records the reason in its [`Age`]. No other module sets an age.
 //!
-//! For a change in Git, [`Change::compare`] runs these steps on the report of the whole repository:
+//! For a change in Git, [`RepositoryChange::compare`] runs these steps on the report of the whole repository:
 //!
-//! 1. [`Change::mark_candidates`] assumes that a finding is new if the change could have caused it.
+//! 1. [`RepositoryChange::mark_candidates`] assumes that a finding is new if the change could have caused it.
 //! 2. [`subtract`] takes that back for each finding that a base has too.
 //! 3. [`uncovered`] takes it back if a mistake in the base only hid the finding.
-//! 4. [`Change::finish_ages`] takes it back if the baseline accepts the finding.
+//! 4. [`RepositoryChange::finish_ages`] takes it back if the baseline accepts the finding.
 //!
 //! `diff` then judges the deploy of each stack, and [`deploy`] carries the ages over to those findings. A running swarm
 //! has no files to check, so [`running`] has its own method.
@@ -15,12 +15,12 @@ mod running;
 mod subtract;
 mod uncovered;
 
-use crate::analysis::tally::{Tally, is_of_leaks};
-use crate::change::{Change, Relation};
-use crate::deploy::report::{Report, StackReport};
+use crate::analysis::tally::{FindingTally, is_of_leaks};
+use crate::change::{ChangeProximity, RepositoryChange};
+use crate::deploy::report::{RepositoryReport, StackReport};
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::place;
 
 impl Finding {
@@ -40,10 +40,10 @@ impl Finding {
     }
 }
 
-impl Change {
+impl RepositoryChange {
     /// Marks each finding as new that the change could have caused. In an unchanged stack, findings below the
     /// severity `least` are skipped, because each candidate makes its rule run on the base too.
-    pub(super) fn mark_candidates(&self, report: &mut Report, least: Severity) {
+    pub(super) fn mark_candidates(&self, report: &mut RepositoryReport, least: Severity) {
         for stack in &mut report.stacks {
             for finding in &mut stack.findings {
                 finding.age = self.initial_age(finding, self.relations[stack.index], least);
@@ -51,30 +51,34 @@ impl Change {
         }
     }
 
-    fn initial_age(&self, finding: &Finding, relation: Relation, least: Severity) -> Age {
+    fn initial_age(&self, finding: &Finding, relation: ChangeProximity, least: Severity) -> Age {
         match relation {
-            Relation::Unaffected => Age::Existing(WhyExisting::FilesAreUnchanged),
+            ChangeProximity::Unaffected => Age::Existing(WhyExisting::FilesAreUnchanged),
             // An edit to another stack can cause a port conflict here, but not a plaintext password.
-            Relation::Bystander if self.only_neighbors_differ && is_of_leaks(finding.rule) => {
+            ChangeProximity::Bystander
+                if self.only_neighbors_differ && is_of_leaks(finding.rule) =>
+            {
                 Age::Existing(WhyExisting::FilesAreUnchanged)
             }
-            Relation::Bystander if finding.is_accepted => {
+            ChangeProximity::Bystander if finding.is_accepted => {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
             }
-            Relation::Bystander if finding.severity < least => {
+            ChangeProximity::Bystander if finding.severity < least => {
                 Age::Existing(WhyExisting::TooMildToCompare)
             }
-            Relation::Bystander | Relation::Reconfigured | Relation::Touched => {
-                Age::New(WhyNew::AbsentFromBase)
-            }
-            Relation::CountsInFull => Age::New(WhyNew::WholeStackCounts),
+            ChangeProximity::Bystander
+            | ChangeProximity::Reconfigured
+            | ChangeProximity::Touched => Age::New(WhyNew::AbsentFromBase),
+            ChangeProximity::CountsInFull => Age::New(WhyNew::WholeStackCounts),
         }
     }
 
     /// Applies the baseline to the remaining candidates, and makes their ages final.
-    pub(super) fn finish_ages(&self, report: &mut Report) {
-        let compared =
-            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::CountsInFull);
+    pub(super) fn finish_ages(&self, report: &mut RepositoryReport) {
+        let compared = report
+            .stacks
+            .iter_mut()
+            .filter(|it| self.relations[it.index] < ChangeProximity::CountsInFull);
         for finding in compared.flat_map(|stack| &mut stack.findings).filter(|it| it.is_new()) {
             let age = if !finding.is_accepted {
                 finding.age
@@ -89,11 +93,11 @@ impl Change {
 }
 
 /// Sets the ages of one stack's `findings`, given those of its `earlier` version.
-pub(crate) fn compare_with(earlier: &Tally, findings: &mut [Finding]) {
+pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [Finding]) {
     let are_absent = earlier.lacks(findings);
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         let age = match finding.origin {
-            Origin::Restart => Age::Existing(WhyExisting::CausedByAnyRestart),
+            FindingOrigin::Restart => Age::Existing(WhyExisting::CausedByAnyRestart),
             _ => age_in_base(is_absent),
         };
         finding.settle_age(age);
@@ -118,7 +122,7 @@ pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Findin
             known.is_at_place_of(&consequence) && known.severity >= consequence.severity
         };
         match stack.findings.iter_mut().find(is_duplicate) {
-            Some(known) if consequence.origin == Origin::Change => known.age = age,
+            Some(known) if consequence.origin == FindingOrigin::Change => known.age = age,
             Some(_) => {}
             None => {
                 consequence.age = age;

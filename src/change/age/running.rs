@@ -14,12 +14,12 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
 
 use crate::analysis::contents::running;
-use crate::analysis::tally::Tally;
-use crate::analysis::{self, Analyzed, Context, Request};
+use crate::analysis::tally::FindingTally;
+use crate::analysis::{self, AnalyzedDeploy, DeployContext, Request};
 use crate::change::age::compare_with;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::deploy::export::Exporter;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -30,7 +30,7 @@ use crate::rules::framework::rule::{Check, Group};
 pub(super) struct SwarmEdits<'a> {
     diff: &'a Diff<'a>,
     sources: &'a Sources,
-    inputs: &'a Inputs,
+    inputs: &'a DeployInputs,
     /// The keys of the objects that the deploy creates.
     created: FxHashSet<&'a str>,
     edited_fields: Vec<&'a Field>,
@@ -40,7 +40,7 @@ pub(super) struct SwarmEdits<'a> {
 
 impl<'a> SwarmEdits<'a> {
     /// Collects the edits from the `diff` between the swarm and the deploy of `inputs`.
-    pub(super) fn new(diff: &'a Diff<'a>, sources: &'a Sources, inputs: &'a Inputs) -> Self {
+    pub(super) fn new(diff: &'a Diff<'a>, sources: &'a Sources, inputs: &'a DeployInputs) -> Self {
         let mut created = FxHashSet::default();
         let mut edited_fields = Vec::new();
         for change in diff.changes() {
@@ -94,14 +94,14 @@ impl<'a> SwarmEdits<'a> {
 #[derive(Default)]
 struct ExportComparison {
     /// The rules and subjects of the findings that both exports have.
-    in_both: FxHashSet<(&'static str, Subject)>,
+    in_both: FxHashSet<(&'static str, FindingSubject)>,
     /// For each rule and service with a finding after the deploy, whether at least one of them is new.
     has_new_finding: FxHashMap<(&'static str, Option<String>), bool>,
 }
 
 impl ExportComparison {
     /// Exports and checks the swarm before and after the deploy, and records which warnings and errors are new.
-    fn of(diff: &Diff, inputs: &Inputs) -> Self {
+    fn of(diff: &Diff, inputs: &DeployInputs) -> Self {
         // A snapshot stores hashes of values. Unchanged values are restored, so that they give the same findings.
         let mut before = diff.running.clone();
         for spec in diff.specs.services.values() {
@@ -112,7 +112,7 @@ impl ExportComparison {
 
         let old = analyze_export(before, inputs).report.findings;
         let mut new = analyze_export(running(diff.name, diff.specs), inputs).report.findings;
-        compare_with(&Tally::of(&old), &mut new);
+        compare_with(&FindingTally::of(&old), &mut new);
 
         // An export has other lines than the real files, so its findings are recorded by rule, service and subject.
         // Info-level findings are left to the caller, which tests whether they point at a changed setting.
@@ -134,7 +134,7 @@ impl ExportComparison {
         let has_new_finding =
             *self.has_new_finding.get(&(finding.rule, finding.service.clone()))?;
         let is_in_both =
-            |subject: &Subject| self.in_both.contains(&(finding.rule, subject.clone()));
+            |subject: &FindingSubject| self.in_both.contains(&(finding.rule, subject.clone()));
         Some(if has_new_finding && !finding.subjects.iter().any(is_in_both) {
             Age::New(WhyNew::AbsentFromSwarm)
         } else {
@@ -168,7 +168,7 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
 }
 
 /// Exports the stack of `inputs` from a state, and runs the rules on it.
-fn analyze_export(state: Running, inputs: &Inputs) -> Analyzed {
+fn analyze_export(state: Running, inputs: &DeployInputs) -> AnalyzedDeploy {
     let mut sources = inputs.sources.clone();
     let text = Exporter::with_defaults(state).export(&inputs.name, true);
     let request = Request {
@@ -179,6 +179,6 @@ fn analyze_export(state: Running, inputs: &Inputs) -> Analyzed {
         inventory: &[],
         ..inputs.request()
     };
-    let context = Context::plain(request, &inputs.deploy.neighbors);
+    let context = DeployContext::plain(request, &inputs.deploy.neighbors);
     analysis::findings_of(vec![(&mut sources, context)]).pop().unwrap_or_default()
 }

@@ -4,19 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::tally::{Entry, Tally, is_of_leaks};
-use crate::change::Relation;
-use crate::change::base::{Base, Past};
-use crate::deploy::report::{Options, Report, StackReport, Stacks};
-use crate::models::subject::Subject;
+use crate::analysis::tally::{FindingTally, TallyEntry, is_of_leaks};
+use crate::change::ChangeProximity;
+use crate::change::base::{ChangeBase, Predecessor};
+use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::WhyExisting;
 use crate::rules::framework::finding::Finding;
 
 /// The findings of a base. The home of each is the index of today's stack in which it is looked for.
 #[derive(Default)]
 struct EarlierFindings {
-    listed: Tally<'static>,
-    accepted: Tally<'static>,
+    listed: FindingTally<'static>,
+    accepted: FindingTally<'static>,
     /// The home and the subject of each accepted secret.
     accepted_secrets: FxHashSet<(u64, u64)>,
 }
@@ -44,20 +44,20 @@ impl EarlierFindings {
     }
 }
 
-impl Base {
+impl ChangeBase {
     /// Checks the stacks of the base, so that today's `report` can be compared with them. To save time, an unedited stack
     /// runs only the rules that found something today. Also returns the indexes of the stacks on which all rules ran.
     pub(in crate::change) fn check(
         &mut self,
-        today: &Stacks,
-        report: &Report,
-        relations: &[Relation],
-    ) -> (Report, BTreeSet<usize>) {
+        today: &StacksToCheck,
+        report: &RepositoryReport,
+        relations: &[ChangeProximity],
+    ) -> (RepositoryReport, BTreeSet<usize>) {
         // If all findings of a stack are reported anyway, as with `pre-commit run --all-files`, it needs no comparison.
         let compared: Vec<_> = report
             .stacks
             .iter()
-            .filter(|it| relations[it.index] != Relation::CountsInFull)
+            .filter(|it| relations[it.index] != ChangeProximity::CountsInFull)
             .collect();
         let fully_checked = self.needing_all_rules(&compared, relations);
         let wanted = self.wanted_rules(&compared);
@@ -73,7 +73,7 @@ impl Base {
             }
         }
 
-        let options = Options { is_compared: true, ..Options::default() };
+        let options = ReportOptions { is_compared: true, ..ReportOptions::default() };
         let earlier = self
             .stacks
             .report(|it| fully_checked.contains(&it) || wanted.contains_key(&it), options);
@@ -92,16 +92,16 @@ impl Base {
     fn needing_all_rules(
         &self,
         compared: &[&StackReport],
-        relations: &[Relation],
+        relations: &[ChangeProximity],
     ) -> BTreeSet<usize> {
         let mut indexes: BTreeSet<usize> = (0..self.stacks.chosen.len()).collect();
         for past in &self.predecessors {
-            if let Past::SameStack(index) = past {
+            if let Predecessor::SameStack(index) = past {
                 indexes.remove(index);
             }
         }
 
-        let changed = compared.iter().filter(|it| relations[it.index] > Relation::Bystander);
+        let changed = compared.iter().filter(|it| relations[it.index] > ChangeProximity::Bystander);
         indexes.extend(changed.filter_map(|it| self.predecessors[it.index].index()));
         indexes
     }
@@ -114,7 +114,7 @@ impl Base {
             let Some(index) = self.predecessors[stack.index].index() else { continue };
             for finding in stack.findings.iter().filter(|it| it.is_new()) {
                 wanted.entry(index).or_default().insert(finding.rule);
-                if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
+                if let Some(FindingSubject::Shared { stacks, .. }) = finding.conflict() {
                     for name in stacks {
                         conflicts.entry(name).or_default().insert(finding.rule);
                     }
@@ -132,7 +132,7 @@ impl Base {
     }
 
     /// Lets the earlier stacks look up what today's do, so that both are judged on the same facts.
-    fn share_lookups(&mut self, compared: &[&StackReport], today: &Stacks) {
+    fn share_lookups(&mut self, compared: &[&StackReport], today: &StacksToCheck) {
         for stack in compared {
             let Some(index) = self.predecessors[stack.index].index() else { continue };
             let old = &mut self.stacks.chosen[index];
@@ -146,9 +146,9 @@ impl Base {
     /// `fully_checked` has the indexes of the earlier stacks on which all rules ran.
     fn earlier_findings(
         &self,
-        earlier: &Report,
+        earlier: &RepositoryReport,
         fully_checked: &BTreeSet<usize>,
-        report: &Report,
+        report: &RepositoryReport,
     ) -> EarlierFindings {
         let findings_of =
             |index: usize| earlier.stack(index).into_iter().flat_map(|it| &it.findings);
@@ -162,7 +162,7 @@ impl Base {
 
             // If a finding does not reappear, it can count as fixed or as moved to another stack, but only if both
             // versions of its stack were checked in full. A port conflict can always move, since either stack can report it.
-            let is_same_stack = matches!(predecessor, Past::SameStack(_));
+            let is_same_stack = matches!(predecessor, Predecessor::SameStack(_));
             for finding in findings_of(old_index) {
                 let can_move = is_same_stack
                     && (fully_checked.contains(&old_index) || finding.conflict().is_some());
@@ -183,11 +183,11 @@ impl Base {
     /// are gone. `fully_checked` has the indexes of the earlier stacks on which all rules ran.
     pub(in crate::change) fn subtract(
         &self,
-        earlier: &Report,
+        earlier: &RepositoryReport,
         fully_checked: &BTreeSet<usize>,
-        report: &mut Report,
-        relations: &[Relation],
-    ) -> Vec<Entry<'static>> {
+        report: &mut RepositoryReport,
+        relations: &[ChangeProximity],
+    ) -> Vec<TallyEntry<'static>> {
         let old = self.earlier_findings(earlier, fully_checked, report);
         let current_findings = || {
             let stacks = report.stacks.iter();
@@ -200,7 +200,7 @@ impl Base {
         // Both results have one entry for each finding, in the order of this loop.
         let mut position = 0;
         for stack in &mut report.stacks {
-            let counts_all_findings = relations[stack.index] == Relation::CountsInFull;
+            let counts_all_findings = relations[stack.index] == ChangeProximity::CountsInFull;
             for finding in &mut stack.findings {
                 let was_listed = !against_listed.are_new[position];
                 let was_accepted = !against_accepted.are_new[position];

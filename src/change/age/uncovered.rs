@@ -1,29 +1,31 @@
 //! Keeps findings old if the base had them too, but a mistake such as wrong indentation hid them.
 
-use crate::change::base::Past;
+use crate::change::base::Predecessor;
 use crate::change::read::OrLog;
-use crate::change::{Change, Relation};
-use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::change::{ChangeProximity, RepositoryChange};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::rules;
 use crate::rules::framework::age::WhyExisting;
 use crate::rules::framework::finding::Finding;
 
-impl Change {
+impl RepositoryChange {
     /// Marks the findings of `report` as old that only became visible. `earlier` is the report of the first base.
     pub(in crate::change) fn keep_hidden_findings_old(
         &self,
-        earlier: &Report,
-        today: &Stacks,
-        report: &mut Report,
+        earlier: &RepositoryReport,
+        today: &StacksToCheck,
+        report: &mut RepositoryReport,
     ) {
         for stack in &mut report.stacks {
-            let Past::SameStack(index) = self.bases[0].predecessors[stack.index] else { continue };
+            let Predecessor::SameStack(index) = self.bases[0].predecessors[stack.index] else {
+                continue;
+            };
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };
             // Only an edit to the stack can have fixed the mistake.
             let has_new_finding = stack.findings.iter().any(Finding::is_new);
-            if self.relations[stack.index] != Relation::Touched || !has_new_finding {
+            if self.relations[stack.index] != ChangeProximity::Touched || !has_new_finding {
                 continue;
             }
 
@@ -44,7 +46,11 @@ impl Change {
         }
     }
 
-    fn added_since_deployable(&self, stack: &StackReport, today: &Stacks) -> Option<Vec<bool>> {
+    fn added_since_deployable(
+        &self,
+        stack: &StackReport,
+        today: &StacksToCheck,
+    ) -> Option<Vec<bool>> {
         let new = today.chosen[stack.index]
             .clone()
             .read_from(&today.workspace)

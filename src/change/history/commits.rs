@@ -8,8 +8,8 @@ use swarm_plan_core::source::Files;
 
 use crate::change::earlier::EarlierProject;
 use crate::change::read::OrLog;
-use crate::deploy::footprint::Loaded;
-use crate::deploy::{Inputs, StackDeploy, full_path};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, StackDeploy, full_path};
 use crate::repository::disk::revision::Revision;
 
 /// The commits of one repository that have been opened so far.
@@ -55,7 +55,7 @@ impl OpenCommits {
     /// its files are assumed to be deployed like the later ones.
     ///
     /// This is slow, so use it only if one of the [`deploy_files`] differs, or a stack file is missing.
-    pub(super) fn discover(&self, commit: &OpenCommit, later: &Inputs) -> StackDeploy {
+    pub(super) fn discover(&self, commit: &OpenCommit, later: &DeployInputs) -> StackDeploy {
         let project = commit.project.get_or_init(|| {
             let tree = Arc::clone(&commit.tree);
             EarlierProject::of(&self.root, tree, self.settings.clone(), None)
@@ -94,7 +94,7 @@ impl OpenCommit {
 }
 
 /// Makes a deploy the old side of a `later` one. It keeps its own rule levels, which decided whether it passed CI.
-pub(super) fn comparable(deploy: StackDeploy, later: &Inputs) -> StackDeploy {
+pub(super) fn comparable(deploy: StackDeploy, later: &DeployInputs) -> StackDeploy {
     StackDeploy { levels: deploy.levels.clone(), ..deploy.before(&later.deploy, &later.name) }
 }
 
@@ -113,7 +113,7 @@ pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
 }
 
 /// Returns the absolute paths of all files that determine what a deploy sends to the swarm.
-pub(super) fn input_files(loaded: &Loaded) -> BTreeSet<PathBuf> {
+pub(super) fn input_files(loaded: &LoadedStack) -> BTreeSet<PathBuf> {
     let mut files = deploy_files(&loaded.inputs.deploy);
     files.extend(loaded.inputs.needed_files(&loaded.stack));
     files

@@ -9,7 +9,7 @@ use crate::change::history::timeline::{
 };
 use crate::change::history::uncertain::conditional_warning;
 use crate::change::read::OrLog;
-use crate::change::{Effect, age};
+use crate::change::{StackImpact, age};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::disk::history::MAX_LOOK_BACK;
 use crate::rules::framework::diagnostic::Severity;
@@ -19,7 +19,7 @@ use crate::rules::framework::finding::Finding;
 /// commit was itself a revert.
 const MAX_AGE: usize = MAX_LOOK_BACK - MAX_VERSIONS;
 
-impl Effect {
+impl StackImpact {
     /// Makes this change responsible for the problems of earlier commits that failed CI at the severity `fail_on`, unless
     /// they were reverted or accepted since. Returns the highest severity among them.
     pub(crate) fn add_undeployed_findings(

@@ -9,11 +9,11 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::source::clean;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
-use crate::analysis::manual_changes::History;
-use crate::analysis::{Context, Depth, Prepared, prepare};
+use crate::analysis::manual_changes::RevisionHistory;
+use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 use crate::change::history::recent::{CommitLabel, RecentVersions};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::{Inputs, StackDeploy, drift};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, StackDeploy, drift};
 use crate::models::manual_change::{
     IMAGE_PATH, ServiceHistories, ServiceHistory, is_same_image, is_setting,
 };
@@ -64,7 +64,7 @@ pub(crate) fn search(
     matches.into_iter().map(finish).collect()
 }
 
-impl History for Inputs {
+impl RevisionHistory for DeployInputs {
     fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories {
         if self.in_editor {
             return ServiceHistories::new();
@@ -159,10 +159,14 @@ impl BestMatch {
 }
 
 /// Compares the services and configs of the swarm with a committed version. Returns nothing if Docker rejects that.
-fn compare(version: Loaded, swarm: &Cluster) -> Vec<(String, CommitComparison)> {
-    let Loaded { inputs, mut sources, stack } = version;
+fn compare(version: LoadedStack, swarm: &Cluster) -> Vec<(String, CommitComparison)> {
+    let LoadedStack { inputs, mut sources, stack } = version;
     let stack = Mutex::new(Some(stack));
-    let context = Context { loaded: Some(&stack), depth: Depth::Specs, ..inputs.context_on(swarm) };
+    let context = DeployContext {
+        loaded: Some(&stack),
+        depth: PreparationDepth::Specs,
+        ..inputs.context_on(swarm)
+    };
     let prepared = prepare(&mut sources, context);
     let Some(diff) = prepared.diff() else { return Vec::new() };
 
@@ -177,8 +181,8 @@ fn compare(version: Loaded, swarm: &Cluster) -> Vec<(String, CommitComparison)> 
 fn compare_object(
     change: &Change,
     diff: &Diff,
-    prepared: &Prepared,
-    inputs: &Inputs,
+    prepared: &PreparedDeploy,
+    inputs: &DeployInputs,
 ) -> CommitComparison {
     let differing = drift::certain_fields(change).filter(|it| is_setting(it));
     let mut paths: BTreeSet<_> = differing.map(|it| it.path.clone()).collect();
@@ -212,7 +216,12 @@ fn compare_object(
 
 /// Whether a field might come from an ignored or encrypted file. Every commit seems to have today's content of such a
 /// file, so an edit to `env_file: .env` would otherwise look like a manual change to the service.
-fn is_from_outside_git(field: &str, change: &Change, prepared: &Prepared, inputs: &Inputs) -> bool {
+fn is_from_outside_git(
+    field: &str,
+    change: &Change,
+    prepared: &PreparedDeploy,
+    inputs: &DeployInputs,
+) -> bool {
     let stack = &prepared.stack;
     let is_ignored = |path: &Path| inputs.tree().is_ignored(path);
     let field = field.strip_prefix("TaskTemplate.ContainerSpec.").unwrap_or(field);

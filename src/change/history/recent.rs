@@ -10,8 +10,8 @@ use swarm_plan_core::stack::environment::Environment;
 use crate::change::history::Origin;
 use crate::change::history::commits::{OpenCommit, OpenCommits, deploy_files, input_files};
 use crate::change::read::{self, OrLog};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::{Inputs, StackDeploy, Texts, Workspace, full_path};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace, full_path};
 use crate::repository::discovery;
 use crate::repository::disk::Disk;
 use crate::repository::disk::history::is_shallow;
@@ -69,7 +69,7 @@ fn named_settings(deploy: &StackDeploy, directory: &Path) -> Option<PathBuf> {
 pub(super) struct RecentVersions {
     repository: Arc<SearchedRepository>,
     /// The version that was read last. The next one is probably deployed in the same way.
-    later: Inputs,
+    later: DeployInputs,
     /// The commit of that version, until it has been checked for renamed files.
     later_commit: Option<Arc<OpenCommit>>,
     /// The absolute paths of the inputs of all versions so far.
@@ -98,7 +98,7 @@ impl RecentVersions {
             return None;
         }
 
-        let mut today = Loaded::read(deploy.without_nodes(), &Workspace::disk())
+        let mut today = LoadedStack::read(deploy.without_nodes(), &Workspace::disk())
             .or_log("the history is not searched for the running version")?;
         // If `${MODE:-slow}` is overridden today, earlier deploys probably did not use the default either.
         distrust_defaults(&mut today);
@@ -166,7 +166,7 @@ impl RecentVersions {
     }
 
     /// Reads the stack as a commit deploys it, with its own scripts, variables and settings.
-    fn read(&mut self, id: &str) -> Option<Loaded> {
+    fn read(&mut self, id: &str) -> Option<LoadedStack> {
         let repository = Arc::clone(&self.repository);
         let commit = repository.commits.get(id, || repository.head.other_commit(id))?;
         if commit.missing_stack_files(&self.later.deploy) > 0 {
@@ -192,7 +192,7 @@ impl RecentVersions {
 }
 
 impl Iterator for RecentVersions {
-    type Item = (CommitLabel, Loaded);
+    type Item = (CommitLabel, LoadedStack);
 
     fn next(&mut self) -> Option<Self::Item> {
         while self.seen.len() < MAX_REVISIONS {
@@ -207,7 +207,7 @@ impl Iterator for RecentVersions {
 }
 
 /// Makes variables unknown in commits that do not set them, if today's deploy does or might.
-fn distrust_defaults(today: &mut Loaded) {
+fn distrust_defaults(today: &mut LoadedStack) {
     let deploy = &mut today.inputs.deploy;
     let has_unread_env_file = !deploy.method.absent_env_files.is_empty()
         || deploy.method.pipeline.as_ref().is_some_and(|it| !it.absent_env_files.is_empty());
@@ -218,7 +218,7 @@ fn distrust_defaults(today: &mut Loaded) {
 
 /// Loads a deploy without today's shell and the env files that Git does not store, which say nothing about the values
 /// of an earlier deploy.
-fn read_committed_values(deploy: &StackDeploy, tree: Texts) -> Option<Loaded> {
+fn read_committed_values(deploy: &StackDeploy, tree: SharedFileSource) -> Option<LoadedStack> {
     let is_stored = |path: &Path| tree.is_tracked(path) && !tree.is_ignored(path);
     let mut old = deploy.without_nodes().with_unknown_variables();
     old.env_files.retain(|it| is_stored(&full_path(it)));
@@ -227,6 +227,6 @@ fn read_committed_values(deploy: &StackDeploy, tree: Texts) -> Option<Loaded> {
     values.retain(|_, (file, _)| is_stored(&deploy.root.join(&*file)));
 
     let workspace = Workspace { variables: Environment::default(), ..Workspace::of(tree) };
-    Loaded::read(old, &workspace)
+    LoadedStack::read(old, &workspace)
         .or_log("a commit is skipped in the search for the running version")
 }

@@ -9,15 +9,15 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Fact, FileObject, Problem, Stack, Step};
 use swarm_plan_core::swarm::convert::Existing;
 
-use crate::analysis::{self, Context, Depth, Rules, Scope};
-use crate::change::Effect;
+use crate::analysis::{self, DeployContext, JudgmentScope, PreparationDepth, RulesToRun};
+use crate::change::StackImpact;
 use crate::change::debug_log;
 use crate::change::history::StackHistory;
 use crate::change::history::timeline::{BASE, FailureFilter, NEW, VersionTimeline};
 use crate::change::old_state::OldState;
 use crate::change::read::{self, OrLog};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::{Inputs, Workspace};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, Workspace};
 use crate::repository::disk::{Disk, clean, is_in_index};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -40,11 +40,16 @@ impl Acceptance {
         let Some(inputs) = suspect.and_then(|it| it.inputs.as_ref()) else { return Self::Accepted };
 
         // Today's inventory does not say which external objects existed then.
-        let inputs = &Inputs { cluster: None, existing: Existing::default(), ..inputs.clone() };
+        let inputs =
+            &DeployInputs { cluster: None, existing: Existing::default(), ..inputs.clone() };
         let mut sources = inputs.sources.clone();
-        let context = Context { depth: Depth::Surroundings, in_swarm: None, ..inputs.context() };
+        let context = DeployContext {
+            depth: PreparationDepth::Surroundings,
+            in_swarm: None,
+            ..inputs.context()
+        };
         let prepared = analysis::prepare(&mut sources, context);
-        let scope = Scope { rules: Rules::Verdict, simulation: None };
+        let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
         let mut errors = analysis::judge(&prepared, &sources, scope).report.findings;
         errors.retain(|it| it.is_certain && it.stops == Stops::Deploy);
 
@@ -109,7 +114,7 @@ impl OldState {
     ///
     /// Docker can reject either the files of the base, or the update to them: a commit that edits a config without renaming
     /// it is valid alone. We suspect the latter if `new` renames that config. Other commits do not search the history.
-    pub(crate) fn skip_rejected_versions(&mut self, new: &Inputs, workspace: &Workspace) {
+    pub(crate) fn skip_rejected_versions(&mut self, new: &DeployInputs, workspace: &Workspace) {
         let Some(history) = self.edited_history().cloned() else { return };
         let is_rejected = Acceptance::of(self) == Acceptance::Rejected;
         if !is_rejected && !self.has_object_renamed_in(new, workspace) {
@@ -129,7 +134,7 @@ impl OldState {
         {
             // Keep what we know about the change, but let further searches start at the new base.
             let history = Some(Arc::new(timeline.history_from(index)));
-            state.effect = self.effect.take().map(|it| Effect { history, ..it });
+            state.effect = self.effect.take().map(|it| StackImpact { history, ..it });
             state.fixed_rejection = Some(FixedRejection::ComparedWith(state.running.name.clone()));
             debug_log::stack(
                 &new.deploy,
@@ -155,7 +160,7 @@ impl OldState {
 
     /// Whether `new` renames a config or secret without editing its file. That is how people fix a commit that Docker
     /// rejected for changing the content under the old name.
-    fn has_object_renamed_in(&self, new: &Inputs, workspace: &Workspace) -> bool {
+    fn has_object_renamed_in(&self, new: &DeployInputs, workspace: &Workspace) -> bool {
         let Some(old) = self.stack.as_ref().filter(|it| !it.object_names.is_empty()) else {
             return false;
         };
@@ -169,7 +174,7 @@ impl OldState {
     }
 }
 
-impl Inputs {
+impl DeployInputs {
     /// Returns the name, or else the key, of each config and secret, by the absolute path of its file.
     pub(in crate::change) fn object_names(&self, stack: &Stack) -> BTreeMap<PathBuf, String> {
         let entry = |object: &Named<FileObject>| {
@@ -185,7 +190,7 @@ impl Inputs {
 }
 
 impl StackHistory {
-    fn timeline_of_errors(&self, new: &Inputs) -> Option<VersionTimeline<'_>> {
+    fn timeline_of_errors(&self, new: &DeployInputs) -> Option<VersionTimeline<'_>> {
         VersionTimeline::new(new, self, FailureFilter::from_level(Severity::Error))
     }
 
@@ -193,7 +198,7 @@ impl StackHistory {
     /// rejects the base, and the history has such a version.
     pub(crate) fn added_since_deployable(
         &self,
-        new: &Inputs,
+        new: &DeployInputs,
         findings: &[Finding],
     ) -> Option<Vec<bool>> {
         self.timeline_of_errors(new)?.added_since_deployable(new, findings)
@@ -204,7 +209,7 @@ impl VersionTimeline<'_> {
     /// See [`StackHistory::added_since_deployable`].
     pub(super) fn added_since_deployable(
         &mut self,
-        new: &Inputs,
+        new: &DeployInputs,
         findings: &[Finding],
     ) -> Option<Vec<bool>> {
         if self.versions[BASE].acceptance != Acceptance::Rejected {
@@ -229,15 +234,15 @@ impl VersionTimeline<'_> {
     }
 
     /// Reads a version as the old side of a report, with the rules and nodes of the `new` one.
-    fn reportable_state(&self, index: usize, new: &Inputs) -> Option<OldState> {
+    fn reportable_state(&self, index: usize, new: &DeployInputs) -> Option<OldState> {
         let old = &self.versions[index].loaded.inputs;
         let mut deploy = old.deploy.clone().before(&new.deploy, &new.name);
         deploy.lookups = new.deploy.lookups.clone();
 
         let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));
         let name = format!("{:.8}", self.last_commit_with(index));
-        let loaded = Loaded::read(deploy, &workspace)
+        let loaded = LoadedStack::read(deploy, &workspace)
             .or_log("the last deployable version cannot be the base")?;
-        Some(OldState::revision(loaded, &name, Depth::Secrets))
+        Some(OldState::revision(loaded, &name, PreparationDepth::Secrets))
     }
 }

@@ -7,19 +7,19 @@ use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Stage};
 
-use crate::analysis::Depth;
+use crate::analysis::PreparationDepth;
 use crate::change::compare::judge_versions;
 use crate::change::history::commits::{OpenCommits, comparable, deploy_files, input_files};
 use crate::change::history::rejected::Acceptance;
 use crate::change::old_state::OldState;
 use crate::change::read::OrLog;
-use crate::deploy::footprint::Loaded;
-use crate::deploy::{Inputs, StackDeploy, Texts, Workspace};
-use crate::repository::disk::history::{self, Step};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace};
+use crate::repository::disk::history::{self, CommitChanges};
 use crate::repository::disk::revision::Revision;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Subjects;
 
 /// The maximum number of versions that one search goes back.
@@ -36,7 +36,7 @@ pub(super) const BASE: usize = 1;
 pub(crate) struct BaseBranch {
     base: Arc<Revision>,
     /// Newest first, listed on first use.
-    steps: OnceLock<Vec<Step>>,
+    steps: OnceLock<Vec<CommitChanges>>,
     commits: OpenCommits,
 }
 
@@ -46,7 +46,7 @@ impl BaseBranch {
         Self { base, steps: OnceLock::new(), commits: OpenCommits::new(root, settings) }
     }
 
-    fn steps(&self) -> &[Step] {
+    fn steps(&self) -> &[CommitChanges] {
         let list = |tip| history::steps_to(&self.commits.root, tip);
         self.steps.get_or_init(|| self.base.commit().map(list).unwrap_or_default())
     }
@@ -57,7 +57,7 @@ pub(crate) struct StackHistory {
     branch: Arc<BaseBranch>,
     /// The deploy of that version, with its own settings.
     deploy: StackDeploy,
-    files: Texts,
+    files: SharedFileSource,
     /// The number of commits between that version and the base.
     age: usize,
     /// Whether the change touches an input of the stack.
@@ -119,7 +119,7 @@ pub(super) struct FailureFilter {
     pub rules: BTreeSet<&'static str>,
     pub least: Severity,
     /// How much of each version these rules need.
-    pub depth: Depth,
+    pub depth: PreparationDepth,
 }
 
 impl FailureFilter {
@@ -127,13 +127,13 @@ impl FailureFilter {
     pub(super) fn from_level(least: Severity) -> Self {
         let rules = rules::about(Subjects::CHANGES).map(|it| it.id);
         let rules = rules.filter(|it| !rules::traits(it).is_of_repository).collect();
-        Self { rules, least, depth: Depth::Surroundings }
+        Self { rules, least, depth: PreparationDepth::Surroundings }
     }
 }
 
 /// A stack as one commit has it.
 pub(super) struct StackVersion {
-    pub loaded: Loaded,
+    pub loaded: LoadedStack,
     /// The result of deploying it.
     pub state: OldState,
     pub acceptance: Acceptance,
@@ -142,13 +142,18 @@ pub(super) struct StackVersion {
 }
 
 impl StackVersion {
-    fn read(mut deploy: StackDeploy, files: Texts, age: usize, depth: Depth) -> Option<Self> {
+    fn read(
+        mut deploy: StackDeploy,
+        files: SharedFileSource,
+        age: usize,
+        depth: PreparationDepth,
+    ) -> Option<Self> {
         // The files and services that today's change touches say nothing about an earlier pair of versions.
         deploy.edit_change_context(|context| {
             context.reach = None;
             context.departed.clear();
         });
-        let loaded = Loaded::read(deploy, &Workspace::of(files))
+        let loaded = LoadedStack::read(deploy, &Workspace::of(files))
             .or_log("the search of the history stops")?;
         let state = OldState::revision(loaded.clone(), "", depth);
         Some(Self { acceptance: Acceptance::of(&state), loaded, state, age })
@@ -170,11 +175,11 @@ pub(super) struct VersionTimeline<'a> {
 impl<'a> VersionTimeline<'a> {
     /// Returns `None` if a side of the change cannot be read.
     pub(super) fn new(
-        new: &Inputs,
+        new: &DeployInputs,
         history: &'a StackHistory,
         filter: FailureFilter,
     ) -> Option<Self> {
-        let read = |deploy: &StackDeploy, files: &Texts| {
+        let read = |deploy: &StackDeploy, files: &SharedFileSource| {
             StackVersion::read(deploy.without_nodes(), Arc::clone(files), history.age, filter.depth)
         };
         let base = read(&comparable(history.deploy.clone(), new), &history.files)?;
@@ -265,7 +270,8 @@ impl<'a> VersionTimeline<'a> {
 
     /// Judges the new version after an older one, for a report.
     pub(super) fn reportable_transition(&self, old: usize) -> Transition {
-        let old = OldState::revision(self.versions[old].loaded.clone(), "", Depth::Secrets);
+        let old =
+            OldState::revision(self.versions[old].loaded.clone(), "", PreparationDepth::Secrets);
         let new = &self.versions[NEW].loaded;
 
         let mut transition = judge(&old, new, &self.filter);
@@ -275,7 +281,7 @@ impl<'a> VersionTimeline<'a> {
     }
 
     /// Returns the commit that replaced a version before the base.
-    pub(super) fn commit_replacing(&self, index: usize) -> &'a Step {
+    pub(super) fn commit_replacing(&self, index: usize) -> &'a CommitChanges {
         &self.branch.steps()[self.versions[index].age - 1]
     }
 
@@ -286,7 +292,7 @@ impl<'a> VersionTimeline<'a> {
 
     /// Returns the history that starts at a version.
     pub(super) fn history_from(&self, index: usize) -> StackHistory {
-        let StackVersion { loaded: Loaded { inputs, .. }, age, .. } = &self.versions[index];
+        let StackVersion { loaded: LoadedStack { inputs, .. }, age, .. } = &self.versions[index];
         StackHistory {
             branch: Arc::clone(self.branch),
             deploy: inputs.deploy.clone(),
@@ -334,9 +340,9 @@ impl<'a> VersionTimeline<'a> {
     }
 }
 
-fn judge(old: &OldState, new: &Loaded, filter: &FailureFilter) -> Transition {
+fn judge(old: &OldState, new: &LoadedStack, filter: &FailureFilter) -> Transition {
     let judged = judge_versions(old, new, &filter.rules, |diff, mut findings| {
-        findings.retain(|it| it.origin == Origin::Change && it.severity >= filter.least);
+        findings.retain(|it| it.origin == FindingOrigin::Change && it.severity >= filter.least);
         Transition {
             failures: findings.into_iter().map(|it| (FailureKey::of(&it, diff), it)).collect(),
             stops_early: diff.halt.is_some_and(|it| it.stage < Stage::Services || it.before),

@@ -5,17 +5,17 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::{Depth, Judgment};
+use crate::analysis::{Judgment, PreparationDepth};
 use crate::change::history::StackHistory;
 use crate::change::history::rejected::Acceptance;
 use crate::change::history::timeline::{
     BASE, FailureFilter, FailureKey, NEW, VersionTimeline, changed_object,
 };
 use crate::change::old_state::OldState;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Stops;
 
 /// The corrections for a base that might not be what runs.
@@ -29,7 +29,7 @@ pub(in crate::change) struct UncertainBase {
 impl UncertainBase {
     /// Checks the `outcome` of deploying `new` after `old` against the history. Git is only asked if one of them fails.
     pub(in crate::change) fn find(
-        new: &Inputs,
+        new: &DeployInputs,
         old: &OldState,
         outcome: &Judgment,
     ) -> Option<Self> {
@@ -53,14 +53,15 @@ impl UncertainBase {
     /// 16 after CI blocked 17. Each becomes a warning, and the rest of the analysis assumes that the commit never ran.
     fn add_reverts(
         &mut self,
-        new: &Inputs,
+        new: &DeployInputs,
         history: &StackHistory,
         diff: &Diff,
         findings: &[Finding],
     ) {
         let failing = findings.iter().filter(|it| would_fail(it));
         let rules = failing.clone().map(|it| it.rule).collect();
-        let filter = FailureFilter { rules, least: Severity::Error, depth: Depth::Specs };
+        let filter =
+            FailureFilter { rules, least: Severity::Error, depth: PreparationDepth::Specs };
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
 
         for finding in failing {
@@ -85,7 +86,7 @@ impl UncertainBase {
     /// Docker accepts in full. A finding that applies after only one of those two becomes a warning.
     fn add_partial_deploy(
         &mut self,
-        new: &Inputs,
+        new: &DeployInputs,
         history: &StackHistory,
         diff: &Diff,
         findings: &[Finding],
@@ -161,7 +162,7 @@ impl UncertainBase {
 
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
 fn would_fail(finding: &Finding) -> bool {
-    finding.origin == Origin::Change
+    finding.origin == FindingOrigin::Change
         && (finding.severity == Severity::Error || finding.stops != Stops::Nothing)
 }
 

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::change::reach::Reach;
+use crate::change::reach::ChangeReach;
 use crate::change::reach::names::referenced_variables;
 use crate::change::reach::outline::command::ParsedCommand;
-use crate::change::reach::outline::{Effect, Outline, Statement};
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::path;
 
 /// What decides the effect of one call.
@@ -22,7 +22,7 @@ struct CallSignature<'a> {
     values: BTreeSet<&'a str>,
 }
 
-impl Reach {
+impl ChangeReach {
     /// Whether the change edits a command of `script` that calls a deploy script, and that was not followed.
     pub(super) fn has_changed_call(&self, script: &str) -> bool {
         if self.runs.contains(script) || self.is_sample_or_unused(script) {
@@ -49,14 +49,14 @@ impl Reach {
     /// A quick test that saves parsing most scripts.
     fn may_name_deploy_script(&self, text: &str) -> bool {
         let mut scripts = self.deploy_scripts.iter().chain(&self.runs);
-        scripts.any(|it| kind(it) != Some(Kind::Shell) || text.contains(path::name(it)))
+        scripts.any(|it| kind(it) != Some(ScriptFormat::Shell) || text.contains(path::name(it)))
     }
 
     /// Returns the calls of deploy scripts in one version of `script`, except in the jobs that discovery has followed.
     fn unfollowed_calls<'a>(
         &self,
         script: &str,
-        outline: &'a Outline,
+        outline: &'a ScriptOutline,
     ) -> BTreeSet<CallSignature<'a>> {
         let mut calls = BTreeSet::new();
         for statement in outline.statements.iter().filter(|it| self.calls_deploy(script, it)) {
@@ -80,7 +80,7 @@ impl Reach {
 
     /// Whether a statement of `script` runs a file that deploys a stack.
     fn calls_deploy(&self, script: &str, statement: &Statement) -> bool {
-        if statement.file_use == Effect::Assignment
+        if statement.file_use == FileUse::Assignment
             || !statement.commands.iter().any(ParsedCommand::may_run_script)
         {
             return false;
@@ -88,7 +88,7 @@ impl Reach {
 
         self.referenced_paths(script, statement).files.iter().any(|callee| {
             if self.runs.contains(callee)
-                || self.deploy_scripts.contains(callee) && kind(callee) == Some(Kind::Shell)
+                || self.deploy_scripts.contains(callee) && kind(callee) == Some(ScriptFormat::Shell)
             {
                 return true;
             }

@@ -9,7 +9,7 @@
 //!
 //! We never run `jq`, so the stack looks the same before and after the commit. To avoid reporting "no changes":
 //!
-//! 1. The caller lists what is unknown about the deploy in [`Unknowns`]. Here, that is `REPLICAS`.
+//! 1. The caller lists what is unknown about the deploy in [`DeployUnknowns`]. Here, that is `REPLICAS`.
 //! 2. `Reach::call_chain` collects the *call chain*: the deploy scripts, and the files that they refer to.
 //! 3. [`outline`] flattens the old and the new version of each of these files into assignments and commands.
 //! 4. [`trace`] finds the statements that set `REPLICAS`, then those that they depend on, and so on. It returns a
@@ -45,13 +45,13 @@ use swarm_plan_core::source::{Files, decode};
 
 use crate::change::reach::names::referenced_variables;
 use crate::change::reach::purpose::is_application_file;
-use crate::change::reach::versions::Versions;
-use crate::change::reach::way::{Call, Way};
+use crate::change::reach::versions::FileVersions;
+use crate::change::reach::way::{CallChain, FileCall};
 use crate::change::read;
 use crate::deploy::StackDeploy;
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::{
-    DeployGap, Overview, Project, Reason, deployed_by, is_stack_template, path,
+    DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template, path,
 };
 use crate::repository::disk::revision::Revision;
 
@@ -60,7 +60,7 @@ const MAX_BYTES: u64 = 1 << 20;
 
 /// What is unknown about one deploy. Paths are relative to the root.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Unknowns {
+pub(super) struct DeployUnknowns {
     /// The script and the one-based line of the deploy command, if it was recognized.
     pub deploy_command: Option<(String, usize)>,
     /// The runs that execute the deploy command.
@@ -84,10 +84,10 @@ pub(super) struct Unknowns {
 
 /// The changed files of a repository, other than those of its stacks. Paths are relative to the root.
 #[derive(Debug)]
-pub(crate) struct Reach {
+pub(crate) struct ChangeReach {
     root: PathBuf,
     base: Arc<Revision>,
-    overview: Arc<Overview>,
+    overview: Arc<RepositoryOverview>,
     changed: BTreeSet<String>,
     /// The changed files that might be scripts or pipelines, judging by their names.
     changed_scripts: Vec<String>,
@@ -109,13 +109,13 @@ pub(crate) struct Reach {
     removed: Vec<String>,
     /// The hash of each file's name with its index in [`Self::files`], sorted.
     by_name: OnceLock<Vec<(u64, usize)>>,
-    changed_settings: OnceLock<Vec<Arc<Versions>>>,
-    call_chains: Mutex<FxHashMap<BTreeSet<Call>, Arc<Way>>>,
-    files_by_deploy: Mutex<FxHashMap<Unknowns, Vec<PathBuf>>>,
-    versions: Mutex<FxHashMap<String, Arc<Versions>>>,
+    changed_settings: OnceLock<Vec<Arc<FileVersions>>>,
+    call_chains: Mutex<FxHashMap<BTreeSet<FileCall>, Arc<CallChain>>>,
+    files_by_deploy: Mutex<FxHashMap<DeployUnknowns, Vec<PathBuf>>>,
+    versions: Mutex<FxHashMap<String, Arc<FileVersions>>>,
 }
 
-impl Reach {
+impl ChangeReach {
     /// Prepares the search. `changed` lists the files that might differ from the revision `base`. Returns `None` if
     /// none of them needs to be traced.
     pub(super) fn new(
@@ -171,7 +171,7 @@ impl Reach {
     }
 
     /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy.
-    pub(super) fn of_deploy(&self, unknowns: &Unknowns) -> Vec<PathBuf> {
+    pub(super) fn of_deploy(&self, unknowns: &DeployUnknowns) -> Vec<PathBuf> {
         cached(&self.files_by_deploy, unknowns, || {
             trace::find_affecting_files(self, unknowns)
                 .iter()
@@ -239,7 +239,7 @@ impl Reach {
     }
 
     /// Describes a deploy command whose stack could not be loaded.
-    fn unknowns_of(&self, gap: &DeployGap) -> Unknowns {
+    fn unknowns_of(&self, gap: &DeployGap) -> DeployUnknowns {
         // An input that contains `image:` is probably the template of the stack, so its variables are traced.
         let texts: Vec<_> = gap
             .reads
@@ -248,19 +248,19 @@ impl Reach {
             .filter(|it| it.contains("image:"))
             .collect();
 
-        Unknowns {
+        DeployUnknowns {
             deploy_command: Some((gap.script.clone(), gap.line)),
             runs: gap.runs.clone(),
             stack_files: gap.reads.iter().cloned().collect(),
             variables: texts.iter().flat_map(|it| referenced_variables(it)).collect(),
             generated_files: gap.products.clone(),
             is_stack_source_unknown: gap.reads.is_empty(),
-            ..Unknowns::default()
+            ..DeployUnknowns::default()
         }
     }
 
     /// Returns the changed files that might set a variable even if no command refers to them, such as `.envrc`.
-    fn changed_settings(&self) -> &[Arc<Versions>] {
+    fn changed_settings(&self) -> &[Arc<FileVersions>] {
         self.changed_settings.get_or_init(|| {
             let files = self.changed.iter().filter(|file| {
                 let is_known =
@@ -270,7 +270,7 @@ impl Reach {
 
             // The variables of a script such as `bench.sh` stay in its process. They matter only if the script might
             // contain a deploy command that we did not recognize.
-            let may_set = |it: &Arc<Versions>| {
+            let may_set = |it: &Arc<FileVersions>| {
                 !it.is_script || it.text().contains("deploy") || it.text().contains("stack")
             };
             let files = files.map(|it| self.versions(it)).filter(may_set);
@@ -328,12 +328,12 @@ impl Reach {
     }
 
     /// Returns a file as it is before and after the change.
-    fn versions(&self, file: &str) -> Arc<Versions> {
+    fn versions(&self, file: &str) -> Arc<FileVersions> {
         cached(&self.versions, file, || {
             let is_changed =
                 self.changed.contains(file) && self.base.differs(&self.root.join(file));
             let old = is_changed.then(|| self.text(&*self.base, file));
-            Arc::new(Versions::new(file, old, self.text(self.base.later(), file)))
+            Arc::new(FileVersions::new(file, old, self.text(self.base.later(), file)))
         })
     }
 }
@@ -347,7 +347,7 @@ fn keep_possible_inputs(files: &mut BTreeSet<String>, project: &Project) {
         project.overview.scripts.values().any(|script| name.find(script.as_bytes()).is_some())
     };
 
-    files.retain(|file| kind(file) != Some(Kind::Document));
+    files.retain(|file| kind(file) != Some(ScriptFormat::Document));
     files.retain(|file| {
         !is_application_file(file) || is_in_script(file) || rewriters.contains(file)
     });

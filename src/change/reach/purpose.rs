@@ -1,6 +1,6 @@
 //! Classifies a file as a script, an application file, or a file that might contain settings.
 
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::path;
 
 /// The extensions of source code and media. Such files go into an image, and do not set variables for a deploy.
@@ -25,14 +25,14 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
         |line: &str| line.starts_with("export ") || line.starts_with('#') || !line.contains(' ');
 
     match kind(file) {
-        Some(Kind::Make | Kind::Just) => true,
-        Some(Kind::Shell) => {
+        Some(ScriptFormat::Make | ScriptFormat::Just) => true,
+        Some(ScriptFormat::Shell) => {
             // A file without an extension, such as `VERSION`, needs a `#!` line. An `env.sh` with only lines such as
             // `export TAG=1` is a settings file.
             (path::name(file).contains('.') || text.starts_with("#!"))
                 && !text.lines().all(is_setting_or_comment)
         }
-        Some(Kind::Yaml) => {
+        Some(ScriptFormat::Yaml) => {
             // A Compose file can also have `command:`. Files in `.github/`, `.gitlab-ci.yml` and the tasks of an
             // Ansible role are recognized by their paths.
             !text.contains("services:\n") && COMMAND_KEYS.iter().any(|it| text.contains(it))
@@ -40,7 +40,9 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
                 || file.contains("roles/") && file.contains("/tasks/")
         }
         // `Code` covers programs such as `deploy.py`, but also data files such as `package.json`.
-        Some(Kind::Code) => !matches!(file.rsplit('.').next(), Some("toml" | "json" | "xml")),
-        Some(Kind::Terraform | Kind::Document | Kind::Data) | None => false,
+        Some(ScriptFormat::Code) => {
+            !matches!(file.rsplit('.').next(), Some("toml" | "json" | "xml"))
+        }
+        Some(ScriptFormat::Terraform | ScriptFormat::Document | ScriptFormat::Data) | None => false,
     }
 }

@@ -6,16 +6,16 @@ use swarm_plan_core::shell::{parse, without_comment};
 use swarm_plan_core::source::{Files, conflict};
 use swarm_plan_core::value::shell::is_shell;
 
-use crate::change::reach::Reach;
-use crate::change::reach::outline::Outline;
+use crate::change::reach::ChangeReach;
+use crate::change::reach::outline::ScriptOutline;
 use crate::change::reach::outline::syntax_error::{SyntaxError, line_index};
 use crate::change::read;
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::{mentions_deploy, path};
 use crate::repository::disk::is_stored_with_cr;
 use crate::rules::framework::change::ScriptError;
 
-impl Reach {
+impl ChangeReach {
     /// Returns why a shell can no longer run a script that a deploy uses, if the change causes that.
     pub(in crate::change) fn script_error(&self, file: &str) -> Option<ScriptError> {
         if kind(file).is_none() && !self.sourced.contains(file) {
@@ -62,7 +62,7 @@ impl Reach {
             // The stacks that it still deploys have a finding for that.
             return (!self.is_of_known_deploy(file)).then_some(index + 1);
         }
-        if self.sourced.contains(file) || kind(file) == Some(Kind::Shell) {
+        if self.sourced.contains(file) || kind(file) == Some(ScriptFormat::Shell) {
             return syntax_error(file, text);
         }
         // The steps of a workflow with `shell: pwsh` do not use POSIX syntax.
@@ -102,7 +102,7 @@ impl Reach {
 }
 
 /// Returns the syntax errors of the jobs or targets that deploy.
-fn errors_near_deploys(outline: &Outline) -> Vec<&SyntaxError> {
+fn errors_near_deploys(outline: &ScriptOutline) -> Vec<&SyntaxError> {
     // An open quote swallows the deploy command, which is then only a part of a word.
     let deploys = outline.statements.iter().filter(|it| mentions_deploy(&it.text));
     let jobs: BTreeSet<_> = deploys.map(|it| &it.scope.job).collect();

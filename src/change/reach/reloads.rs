@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::change::reach::names::{referenced_variables, words};
 use crate::change::reach::outline::command::ParsedCommand;
-use crate::change::reach::{Reach, Unknowns};
+use crate::change::reach::{ChangeReach, DeployUnknowns};
 
 /// The services that the scripts of one deploy restart or reload.
 #[derive(Debug, Default)]
@@ -15,12 +15,12 @@ pub(in crate::change) struct ScriptedReloads {
     pub has_unknown_service: bool,
 }
 
-impl Reach {
+impl ChangeReach {
     /// Returns the services that the scripts of a deploy restart or reload, as `docker service update --force shop_web`
     /// does. `service_keys` lists the services as the stack file names them, such as `web`.
     pub(in crate::change) fn reloads(
         &self,
-        deploy: &Unknowns,
+        deploy: &DeployUnknowns,
         stack_name: &str,
         service_keys: &[&str],
     ) -> ScriptedReloads {

@@ -7,10 +7,10 @@ use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::Files;
 
 use crate::change::reach::names::referenced_variables;
-use crate::change::reach::outline::{Effect, Outline, Statement};
+use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::read;
 use crate::repository::discovery::path;
-use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::programs::ProgramAction;
 
 /// Whether `script`, which is known to read the removed `file`, cannot work without it. That is the case unless the
 /// script handles its absence or might create it.
@@ -29,7 +29,7 @@ pub(in crate::change) fn is_required(
     let text = read(new, script);
 
     let is_script = true;
-    let new_outline = Outline::of(script, &text, is_script);
+    let new_outline = ScriptOutline::of(script, &text, is_script);
     // As in `[ -f .env ] && . ./.env`.
     if allows_missing(&new_outline, name) {
         return false;
@@ -43,7 +43,7 @@ pub(in crate::change) fn is_required(
 
     // An unknown program might create the file too. We assume so if the change adds its command, if the command
     // mentions the file, or if it refers to a helper such as `./setup.sh` that mentions the file.
-    let old_outline = Outline::of(script, &read(old, script), is_script);
+    let old_outline = ScriptOutline::of(script, &read(old, script), is_script);
     let old_steps: BTreeSet<_> = old_outline.statements.iter().map(|it| &it.text).collect();
     let is_helper_naming_file = |helper: String| {
         let is_committed = !old.committed(&root.join(&helper)).is_empty();
@@ -62,19 +62,19 @@ pub(in crate::change) fn is_required(
 /// Whether `script`, which has this `text`, loads the env file called `name` only if that exists.
 pub(in crate::change) fn is_optional(name: &str, script: &str, text: &str) -> bool {
     let is_script = true;
-    let outline = Outline::of(script, text, is_script);
+    let outline = ScriptOutline::of(script, text, is_script);
 
     // Task and just skip a missing `dotenv` file, but their commands can also source one.
     let has_dotenv_setting = ["task", "just"]
         .iter()
-        .any(|it| Action::of(it).command_files().contains(&path::name(script)));
+        .any(|it| ProgramAction::of(it).command_files().contains(&path::name(script)));
     let mut commands = outline.statements_at(outline.commands_by_word.get(name));
     allows_missing(&outline, name)
         || has_dotenv_setting && !commands.any(|it| it.runs(".") || it.runs("source"))
 }
 
 /// Whether a script is prepared for the file called `name` to be missing.
-fn allows_missing(script: &Outline, name: &str) -> bool {
+fn allows_missing(script: &ScriptOutline, name: &str) -> bool {
     let names_file = |statement: &Statement| {
         let mut names = statement.paths.iter().map(|it| path::name(it));
         names.any(|it| it != "*" && may_equal(it, name))
@@ -92,7 +92,7 @@ fn allows_missing(script: &Outline, name: &str) -> bool {
 /// Whether a statement, other than the deploy command, runs a program that might write any file.
 fn runs_unknown_program(step: &Statement) -> bool {
     // A command without arguments, such as `./setup.sh`, is classified as read-only, but can still write a file.
-    let has_no_arguments = step.file_use == Effect::Reads
+    let has_no_arguments = step.file_use == FileUse::Reads
         && matches!(&step.commands[..], [only] if only.words().len() == 1);
-    (step.file_use >= Effect::UnknownProgram || has_no_arguments) && !step.deploys()
+    (step.file_use >= FileUse::UnknownProgram || has_no_arguments) && !step.deploys()
 }

@@ -17,17 +17,17 @@ use rustc_hash::FxBuildHasher;
 
 use crate::change::reach::names::{is_distinctive_name, paths, referenced_variables, words};
 use crate::change::reach::outline::command::{ParsedCommand, deploy_start};
-use crate::change::reach::outline::{Effect, Outline, Statement};
+use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::reach::purpose::is_application_file;
-use crate::change::reach::versions::Versions;
-use crate::change::reach::way::{Call, Station, Way};
-use crate::change::reach::{Reach, Unknowns};
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::change::reach::versions::FileVersions;
+use crate::change::reach::way::{CallChain, ChainFile, FileCall};
+use crate::change::reach::{ChangeReach, DeployUnknowns};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::{EnvironmentSet, path};
 
 /// Something that a deploy depends on, and that statements in its call chain might define.
 #[derive(Clone, PartialEq, Eq, Hash)]
-enum Need {
+enum TracedDependency {
     Variable(String),
     /// A string that a script replaces in a stack file, such as `__TAG__`.
     Placeholder(String),
@@ -47,9 +47,9 @@ enum Need {
 
 /// The search for the changed files that reach one deploy.
 struct Trace<'a> {
-    reach: &'a Reach,
-    unknowns: &'a Unknowns,
-    dependencies: IndexSet<Need, FxBuildHasher>,
+    reach: &'a ChangeReach,
+    unknowns: &'a DeployUnknowns,
+    dependencies: IndexSet<TracedDependency, FxBuildHasher>,
     /// The traced variables that the call chain does not set, and that must come from its environment.
     inherited_variables: BTreeSet<String>,
     /// The settings files that assign a traced variable.
@@ -59,7 +59,10 @@ struct Trace<'a> {
 }
 
 /// Returns the changed files that might affect the `unknowns` of a deploy.
-pub(super) fn find_affecting_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<String> {
+pub(super) fn find_affecting_files(
+    reach: &ChangeReach,
+    unknowns: &DeployUnknowns,
+) -> BTreeSet<String> {
     // Env files get a chain of their own, because they can also refer to files: `TAG=$(cat VERSION)`.
     let script_chain = reach.call_chain(&reach.entry_points(unknowns));
     let env_file_chain = reach.call_chain(&env_file_entry_points(unknowns));
@@ -111,18 +114,18 @@ pub(super) fn find_affecting_files(reach: &Reach, unknowns: &Unknowns) -> BTreeS
 }
 
 /// Returns the env files of a deploy as entry points of a call chain. They have no jobs to select.
-fn env_file_entry_points(unknowns: &Unknowns) -> BTreeSet<Call> {
+fn env_file_entry_points(unknowns: &DeployUnknowns) -> BTreeSet<FileCall> {
     unknowns.env_files.iter().map(|path| (path.clone(), String::new())).collect()
 }
 
 /// Returns the unknown variables of a stack, including those inside placeholders such as `{{ tag }}`.
-fn variables_to_trace(unknowns: &Unknowns) -> BTreeSet<String> {
+fn variables_to_trace(unknowns: &DeployUnknowns) -> BTreeSet<String> {
     let in_placeholders = unknowns.placeholders.iter().flat_map(|it| names_in_placeholder(it));
     in_placeholders.chain(unknowns.variables.clone()).collect()
 }
 
 impl<'a> Trace<'a> {
-    fn new(reach: &'a Reach, unknowns: &'a Unknowns) -> Self {
+    fn new(reach: &'a ChangeReach, unknowns: &'a DeployUnknowns) -> Self {
         Self {
             reach,
             unknowns,
@@ -134,14 +137,14 @@ impl<'a> Trace<'a> {
     }
 
     /// Whether a chain has a changed file that concerns this deploy, or might use a variable of the changed `settings`.
-    fn has_relevant_change(&self, chain: &Way, settings: &[&Arc<Versions>]) -> bool {
+    fn has_relevant_change(&self, chain: &CallChain, settings: &[&Arc<FileVersions>]) -> bool {
         !chain.changed_in_directories.is_empty()
             || chain.changed.iter().any(|it| !self.is_unrelated_to_deploy(it, &chain.files[it]))
             || !settings.is_empty() && chain.uses_changed_variable(self.reach)
     }
 
     /// Records the changed files in the directories from which an unknown program might generate the stack file.
-    fn record_changes_in_directories(&mut self, chain: &Way) {
+    fn record_changes_in_directories(&mut self, chain: &CallChain) {
         let reach = self.reach;
         let changed_in_directories = chain
             .changed_in_directories
@@ -152,7 +155,7 @@ impl<'a> Trace<'a> {
     }
 
     /// Whether the search can skip a file in the call chain, because it belongs to another stack or to none.
-    fn is_unrelated_to_deploy(&self, file: &str, usage: &Station) -> bool {
+    fn is_unrelated_to_deploy(&self, file: &str, usage: &ChainFile) -> bool {
         if usage.is_entry_point {
             return false;
         }
@@ -169,21 +172,22 @@ impl<'a> Trace<'a> {
         reach.env_files.contains(file)
             || self.is_beside_other_stack(file) && (!usage.is_shared || has_own_copy())
             // A script that deploys another stack keeps its variables to itself.
-            || reach.deploy_scripts.contains(file) && kind(file) == Some(Kind::Shell)
+            || reach.deploy_scripts.contains(file) && kind(file) == Some(ScriptFormat::Shell)
             || ["example", "sample"].iter().any(|it| name.contains(it))
-            || (is_application_file(file) || kind(file) == Some(Kind::Document)) && !reach.changed.contains(file)
+            || (is_application_file(file) || kind(file) == Some(ScriptFormat::Document)) && !reach.changed.contains(file)
     }
 
     /// Whether a file is in the directory of another stack, as `blog/live.env` is for a deploy of `shop/stack.yml`.
     fn is_beside_other_stack(&self, file: &str) -> bool {
-        let Unknowns { stack_files, deploy_command, .. } = self.unknowns;
+        let DeployUnknowns { stack_files, deploy_command, .. } = self.unknowns;
         let mut own = stack_files.iter().chain(deploy_command.iter().map(|(script, _)| script));
         self.reach.stack_folder(file).is_some_and(|folder| !own.any(|it| it.starts_with(folder)))
     }
 
     /// Whether a file might set variables for this deploy even if no command refers to it, as `.envrc` does.
-    fn may_set_variables(&self, file: &Versions) -> bool {
-        let Unknowns { deploy_command, stack_files, env_files, service_files, .. } = self.unknowns;
+    fn may_set_variables(&self, file: &FileVersions) -> bool {
+        let DeployUnknowns { deploy_command, stack_files, env_files, service_files, .. } =
+            self.unknowns;
         // A script counts only if the deploy command was not found, because it might then contain that command.
         (!file.is_script || deploy_command.is_none())
             && !service_files.contains(&file.path)
@@ -195,23 +199,31 @@ impl<'a> Trace<'a> {
 
     /// Adds the placeholders, rewriting programs and files of the deploy to the work list.
     fn add_non_variable_dependencies(&mut self) {
-        let Unknowns { placeholders, rewriters, generated_files, is_stack_source_unknown, .. } =
-            self.unknowns;
-        self.dependencies.extend(placeholders.iter().cloned().map(Need::Placeholder));
-        self.dependencies
-            .extend(rewriters.iter().map(|it| Need::Rewriter(path::name(it).to_owned())));
-        self.dependencies
-            .extend(generated_files.iter().flat_map(|it| paths(it)).map(Need::GeneratedFile));
+        let DeployUnknowns {
+            placeholders,
+            rewriters,
+            generated_files,
+            is_stack_source_unknown,
+            ..
+        } = self.unknowns;
+        self.dependencies.extend(placeholders.iter().cloned().map(TracedDependency::Placeholder));
+        self.dependencies.extend(
+            rewriters.iter().map(|it| TracedDependency::Rewriter(path::name(it).to_owned())),
+        );
+        self.dependencies.extend(
+            generated_files.iter().flat_map(|it| paths(it)).map(TracedDependency::GeneratedFile),
+        );
 
         // A command can overwrite a committed file, as in `render extra.conf >> stack.yml`.
         let edited = if rewriters.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
         for file in edited.iter().chain(&self.unknowns.service_files) {
-            self.dependencies
-                .extend([file, path::name(file)].map(|it| Need::WrittenFile(it.to_owned())));
+            self.dependencies.extend(
+                [file, path::name(file)].map(|it| TracedDependency::WrittenFile(it.to_owned())),
+            );
         }
 
         if *is_stack_source_unknown {
-            self.dependencies.insert(Need::PipedStack);
+            self.dependencies.insert(TracedDependency::PipedStack);
         }
     }
 
@@ -220,11 +232,11 @@ impl<'a> Trace<'a> {
     fn trace_dependencies(
         &mut self,
         stack_variables: BTreeSet<String>,
-        chain_files: &'a [(Arc<Versions>, &Station)],
+        chain_files: &'a [(Arc<FileVersions>, &ChainFile)],
     ) {
         // The stack's own variables take the first positions of the work list.
         let stack_variable_count = stack_variables.len();
-        self.dependencies.extend(stack_variables.into_iter().map(Need::Variable));
+        self.dependencies.extend(stack_variables.into_iter().map(TracedDependency::Variable));
         self.add_non_variable_dependencies();
 
         // `TAG: 1` in a Compose file or `TAG = 1` in `app.js` does not set a variable for the deploy.
@@ -241,7 +253,7 @@ impl<'a> Trace<'a> {
                 is_set_in_chain |= self.trace_in_file(&dependency, file, usage, chain_files);
             }
 
-            if !is_set_in_chain && let Need::Variable(name) = dependency {
+            if !is_set_in_chain && let TracedDependency::Variable(name) = dependency {
                 // Inherited variables are later looked up in all changed settings files. Skip a script's helper
                 // variable with a common name such as `version`, which would match unrelated files.
                 let is_stack_variable = index < stack_variable_count;
@@ -250,7 +262,7 @@ impl<'a> Trace<'a> {
                     // export it without naming it. `Environment` traces those commands.
                     let is_read_by_docker = self.unknowns.variables.contains(&name);
                     if is_read_by_docker {
-                        self.dependencies.insert(Need::Environment);
+                        self.dependencies.insert(TracedDependency::Environment);
                     }
                     self.inherited_variables.insert(name);
                 }
@@ -265,10 +277,10 @@ impl<'a> Trace<'a> {
     /// Returns whether the dependency is a variable that the new version sets.
     fn trace_in_file(
         &mut self,
-        dependency: &Need,
-        file: &'a Versions,
-        usage: &Station,
-        chain_files: &[(Arc<Versions>, &Station)],
+        dependency: &TracedDependency,
+        file: &'a FileVersions,
+        usage: &ChainFile,
+        chain_files: &[(Arc<FileVersions>, &ChainFile)],
     ) -> bool {
         if !may_define(file, dependency) {
             return false;
@@ -299,11 +311,11 @@ impl<'a> Trace<'a> {
     /// - Whether the dependency is a variable that one of the statements sets regardless of the environment.
     fn trace_in_version(
         &mut self,
-        dependency: &Need,
-        file: &'a Versions,
-        outline: &'a Outline,
-        usage: &Station,
-        chain_files: &[(Arc<Versions>, &Station)],
+        dependency: &TracedDependency,
+        file: &'a FileVersions,
+        outline: &'a ScriptOutline,
+        usage: &ChainFile,
+        chain_files: &[(Arc<FileVersions>, &ChainFile)],
     ) -> (Vec<(String, u64)>, bool) {
         let mut definitions = Vec::new();
         let mut is_set = false;
@@ -315,7 +327,7 @@ impl<'a> Trace<'a> {
             };
 
             let used_variables = referenced_variables(&text);
-            if let Need::Variable(name) = dependency {
+            if let TracedDependency::Variable(name) = dependency {
                 // Make's `TAG ?= 1` and the shell's `TAG=${TAG:-1}` are only defaults, which the environment overrides.
                 let is_default = text.contains("?=") || used_variables.contains(name);
                 is_set |= !is_default;
@@ -346,14 +358,17 @@ impl<'a> Trace<'a> {
         for name in used_variables {
             // `$1`, and the `$OPTARG` of `getopts`, come from the caller of the enclosing function or script.
             let is_argument = name == "OPTARG" || name.parse::<u8>().is_ok();
-            let dependency =
-                if is_argument { Need::Arguments(callee.to_owned()) } else { Need::Variable(name) };
+            let dependency = if is_argument {
+                TracedDependency::Arguments(callee.to_owned())
+            } else {
+                TracedDependency::Variable(name)
+            };
             self.dependencies.insert(dependency);
         }
 
         // In `SIZE=$(cat size.tmp)`, an earlier command might have written `size.tmp`.
         let paths = statement.paths.iter().filter(|it| it.contains('.'));
-        self.dependencies.extend(paths.cloned().map(Need::WrittenFile));
+        self.dependencies.extend(paths.cloned().map(TracedDependency::WrittenFile));
     }
 
     /// Whether a statement of `script` might concern this deploy. `render blog.yml` does not concern `shop.yml`.
@@ -374,7 +389,7 @@ impl<'a> Trace<'a> {
     /// The caller has already selected the statement because it assigns or mentions the dependency.
     fn defining_text(
         &self,
-        dependency: &Need,
+        dependency: &TracedDependency,
         script: &str,
         statement: &Statement,
     ) -> Option<String> {
@@ -384,24 +399,28 @@ impl<'a> Trace<'a> {
 
         let defines = match dependency {
             // Every assignment to the variable counts.
-            Need::Variable(_) => true,
+            TracedDependency::Variable(_) => true,
             // `{{ tag }}` might be an expression of the CI system, so it counts only in `sed 's/{{ tag }}/1/'`.
-            Need::Placeholder(placeholder) => {
+            TracedDependency::Placeholder(placeholder) => {
                 !placeholder.starts_with("{{") || statement.runs("sed")
             }
-            Need::Rewriter(_) | Need::WrittenFile(_) => concerns_deploy(),
+            TracedDependency::Rewriter(_) | TracedDependency::WrittenFile(_) => concerns_deploy(),
             // `render > out.yml` defines the file, but `cat out.yml` does not.
-            Need::GeneratedFile(name) => may_write(statement, name) && concerns_deploy(),
+            TracedDependency::GeneratedFile(name) => {
+                may_write(statement, name) && concerns_deploy()
+            }
             // `render | docker stack deploy -c - shop`, or `docker stack deploy -c <(render) shop`.
-            Need::PipedStack => {
+            TracedDependency::PipedStack => {
                 let pipes_to_deploy = commands.iter().skip(1).any(ParsedCommand::is_deploy);
                 pipes_to_deploy
                     || statement.deploys() && commands.iter().any(ParsedCommand::has_computed_input)
             }
             // In `load live.conf -- docker stack deploy …`, only the words before `docker` supply variables.
-            Need::Environment => return concerns_deploy().then(|| before_deploy(statement)),
+            TracedDependency::Environment => {
+                return concerns_deploy().then(|| before_deploy(statement));
+            }
             // In `./deploy.sh 3`, only the `3` defines `$1`.
-            Need::Arguments(callee) => {
+            TracedDependency::Arguments(callee) => {
                 return arguments_for(callee, statement).filter(|_| concerns_deploy());
             }
         };
@@ -412,23 +431,26 @@ impl<'a> Trace<'a> {
     /// `TAG=$(cat VERSION)`. The statement is in `script`, and defines `dependency`.
     fn record_changed_inputs(
         &mut self,
-        dependency: &Need,
+        dependency: &TracedDependency,
         script: &str,
         statement: &Statement,
-        chain_files: &[(Arc<Versions>, &Station)],
+        chain_files: &[(Arc<FileVersions>, &ChainFile)],
     ) {
         // A literal value such as `CONFIG=app.conf` reads no file. The exception is a helper variable, which the stack
         // does not use itself: `FILE=VERSION` can be followed by `TAG=$(cat $FILE)`.
-        let is_single_value =
-            matches!(dependency, Need::Variable(_) | Need::Arguments(_) | Need::Placeholder(_));
+        let is_single_value = matches!(
+            dependency,
+            TracedDependency::Variable(_)
+                | TracedDependency::Arguments(_)
+                | TracedDependency::Placeholder(_)
+        );
         let is_literal = is_single_value && !may_run_command(&statement.text);
-        let is_helper_variable =
-            matches!(dependency, Need::Variable(name) if !self.unknowns.variables.contains(name));
+        let is_helper_variable = matches!(dependency, TracedDependency::Variable(name) if !self.unknowns.variables.contains(name));
         if is_literal && !is_helper_variable {
             return;
         }
 
-        let edit_matters = |file: &&Versions| {
+        let edit_matters = |file: &&FileVersions| {
             if is_literal && file.is_container_manifest {
                 // `STACK_FILE=compose.dev.yml` selects a file for Compose, and reads no value from it.
                 false
@@ -438,7 +460,7 @@ impl<'a> Trace<'a> {
             } else if is_single_value {
                 // `TAG=$(jq .version site.json)`: only the key `version` matters.
                 reads_changed_key(&statement.text, file)
-            } else if *dependency == Need::Environment {
+            } else if *dependency == TracedDependency::Environment {
                 // `eval "$(load FILE)"`: any edit of code such as `size.js` matters. A settings file is compared
                 // variable by variable in another step.
                 is_application_file(&file.path)
@@ -470,14 +492,14 @@ impl<'a> Trace<'a> {
     /// to. For `TAG=$(./version.sh)`, these are `version.sh` and a changed `VERSION` that it reads.
     fn inputs_in_chain<'s>(
         &self,
-        dependency: &Need,
+        dependency: &TracedDependency,
         named: &[String],
-        chain_files: &'s [(Arc<Versions>, &Station)],
-    ) -> Vec<&'s Versions> {
+        chain_files: &'s [(Arc<FileVersions>, &ChainFile)],
+    ) -> Vec<&'s FileVersions> {
         let reach = self.reach;
         let find_in_chain = |file: &String| chain_files.iter().find(|(it, _)| it.path == *file);
         let mut files: Vec<_> = named.iter().filter_map(find_in_chain).collect();
-        if let Need::Arguments(callee) = dependency {
+        if let TracedDependency::Arguments(callee) = dependency {
             // In `./deploy.sh $(cat SIZE)`, `deploy.sh` receives the argument, and is not an input of it.
             files.retain(|(file, _)| !file.path.ends_with(callee));
         }
@@ -492,7 +514,7 @@ impl<'a> Trace<'a> {
 
     /// Whether an existing script has started to refer to a settings file that assigns a traced variable, as when
     /// `with-settings small.conf` becomes `with-settings large.conf`.
-    fn loads_different_settings(&self, file: &Versions, usage: &Station) -> bool {
+    fn loads_different_settings(&self, file: &FileVersions, usage: &ChainFile) -> bool {
         if self.assigning_files.is_empty() {
             return false;
         }
@@ -511,9 +533,14 @@ impl<'a> Trace<'a> {
 
     /// Whether a changed `file` of the call chain might be used to generate a file or variables for the deploy, even
     /// if no defining statement reads it. `usage` says how the chain uses the file.
-    fn may_be_generator_input(&self, file: &Versions, usage: &Station) -> bool {
-        let Unknowns { is_stack_source_unknown, generated_files, env_files, service_files, .. } =
-            self.unknowns;
+    fn may_be_generator_input(&self, file: &FileVersions, usage: &ChainFile) -> bool {
+        let DeployUnknowns {
+            is_stack_source_unknown,
+            generated_files,
+            env_files,
+            service_files,
+            ..
+        } = self.unknowns;
         let path = file.path.as_str();
         // The deploy's env files, configs and secrets are compared directly.
         let is_used_directly = env_files.contains(path) || service_files.contains(path);
@@ -530,7 +557,7 @@ impl<'a> Trace<'a> {
         // Shell scripts, Makefiles and pipelines were already traced command by command. We cannot parse a program
         // such as `render.py`, so it counts if it mentions the missing stack file, as in `write('out.yml')`.
         if file.is_script || is_application_file(path) {
-            let is_unparsed_language = matches!(kind(path), None | Some(Kind::Code));
+            let is_unparsed_language = matches!(kind(path), None | Some(ScriptFormat::Code));
             return is_unparsed_language
                 && *is_stack_source_unknown
                 && generated_files.iter().any(|name| file.text().contains(name));
@@ -547,7 +574,7 @@ impl<'a> Trace<'a> {
 
         // It might also turn a line such as `web 3` into a variable for which we found no assignment. If the file
         // uses ordinary assignments instead, the search has already compared the relevant ones.
-        let has_unassigned_variable = self.dependencies.contains(&Need::Environment);
+        let has_unassigned_variable = self.dependencies.contains(&TracedDependency::Environment);
         has_unassigned_variable
             && !self.assigning_files.contains(path)
             && !file.changes_only_assignments()
@@ -566,7 +593,7 @@ fn names_in_placeholder(placeholder: &str) -> Vec<String> {
 fn may_write(statement: &Statement, name: &str) -> bool {
     let mut written = statement.commands.iter().flat_map(ParsedCommand::written_paths);
     let mut later_words = statement.commands.iter().skip(1).flat_map(ParsedCommand::words);
-    statement.file_use >= Effect::UnknownProgram
+    statement.file_use >= FileUse::UnknownProgram
         || written.any(|path| path.contains(name))
         || later_words.any(|word| word.contains(name))
 }
@@ -599,39 +626,50 @@ fn may_run_command(value: &str) -> bool {
 }
 
 /// Whether a command might read a changed key of a file. One such as `jq .version` reads only the key that it names.
-fn reads_changed_key(command: &str, file: &Versions) -> bool {
+fn reads_changed_key(command: &str, file: &FileVersions) -> bool {
     let mut keys = words(command).map(|(_, key)| key).filter(|it| file.sets(it)).peekable();
     keys.peek().is_none() || keys.any(|it| file.changes(it))
 }
 
 /// Whether a file might define a dependency. Searching its text is much cheaper than building its outline.
-fn may_define(file: &Versions, dependency: &Need) -> bool {
+fn may_define(file: &FileVersions, dependency: &TracedDependency) -> bool {
     match dependency {
         _ if file.is_script => true,
-        Need::Variable(name) | Need::Placeholder(name) => file.mentions(name),
+        TracedDependency::Variable(name) | TracedDependency::Placeholder(name) => {
+            file.mentions(name)
+        }
         // Only a script has commands.
         _ => false,
     }
 }
 
 /// Returns the statements that might define a dependency.
-fn candidate_statements<'o>(dependency: &Need, outline: &'o Outline) -> Vec<&'o Statement> {
+fn candidate_statements<'o>(
+    dependency: &TracedDependency,
+    outline: &'o ScriptOutline,
+) -> Vec<&'o Statement> {
     let all = outline.statements.iter();
     match dependency {
-        Need::Variable(name) => {
+        TracedDependency::Variable(name) => {
             outline.statements_at(outline.assignments_by_name.get(name)).collect()
         }
-        Need::Rewriter(name) | Need::GeneratedFile(name) | Need::Arguments(name) => {
+        TracedDependency::Rewriter(name)
+        | TracedDependency::GeneratedFile(name)
+        | TracedDependency::Arguments(name) => {
             outline.statements_at(outline.commands_by_word.get(path::name(name))).collect()
         }
-        Need::Placeholder(placeholder) => outline
+        TracedDependency::Placeholder(placeholder) => outline
             .statements_at(outline.assignments_by_name.get(placeholder))
             .chain(all.filter(|it| it.text.contains(placeholder)))
             .collect(),
-        Need::WrittenFile(path) => {
+        TracedDependency::WrittenFile(path) => {
             outline.statements_at(outline.writers_by_path.get(path)).collect()
         }
-        Need::Environment => all.filter(|it| it.file_use == Effect::GeneratesVariables).collect(),
-        Need::PipedStack => outline.statements_at(outline.commands_by_word.get("stack")).collect(),
+        TracedDependency::Environment => {
+            all.filter(|it| it.file_use == FileUse::GeneratesVariables).collect()
+        }
+        TracedDependency::PipedStack => {
+            outline.statements_at(outline.commands_by_word.get("stack")).collect()
+        }
     }
 }

@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::shell::without_comment;
 
 use crate::change::reach::cached;
-use crate::change::reach::outline::Outline;
+use crate::change::reach::outline::ScriptOutline;
 use crate::change::reach::purpose::is_script;
 
 /// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
@@ -15,18 +15,18 @@ const MAX_OUTLINED: usize = 64 << 10;
 
 /// The versions of a file, the old one first. An unchanged file has only one. One that is absent or too large is empty.
 #[derive(Debug)]
-pub(super) struct Versions {
+pub(super) struct FileVersions {
     pub path: String,
     texts: Vec<String>,
     pub is_script: bool,
     /// Whether this is a Compose or Kubernetes file. Its variables are set in containers, and not for the deploy.
     pub is_container_manifest: bool,
-    outlines: OnceLock<Vec<Outline>>,
+    outlines: OnceLock<Vec<ScriptOutline>>,
     /// The answers of [`Self::changes`].
     changes: Mutex<FxHashMap<String, bool>>,
 }
 
-impl Versions {
+impl FileVersions {
     /// `old` is `None` if the file has not changed. A file in which only comments differ also counts as unchanged.
     pub(super) fn new(path: &str, old: Option<String>, new: String) -> Self {
         let old = old.filter(|it| it.is_empty() || !lines(it).eq(lines(&new)));
@@ -62,18 +62,18 @@ impl Versions {
         &self.texts[self.texts.len() - 1]
     }
 
-    pub(super) fn outlines(&self) -> &[Outline] {
-        let read = |text: &String| Outline::of(&self.path, text, self.is_script);
+    pub(super) fn outlines(&self) -> &[ScriptOutline] {
+        let read = |text: &String| ScriptOutline::of(&self.path, text, self.is_script);
         self.outlines.get_or_init(|| self.texts.iter().map(read).collect())
     }
 
     /// Returns the outline before the change.
-    pub(super) fn old_outline(&self) -> &Outline {
+    pub(super) fn old_outline(&self) -> &ScriptOutline {
         &self.outlines()[0]
     }
 
     /// Returns the outline after the change.
-    pub(super) fn outline(&self) -> &Outline {
+    pub(super) fn outline(&self) -> &ScriptOutline {
         &self.outlines()[self.texts.len() - 1]
     }
 
@@ -104,7 +104,7 @@ impl Versions {
             }
 
             // A file of data can have a million keys, so only the wanted one is kept.
-            !Outline::of_name(old, name).agrees_on(name, &Outline::of_name(new, name))
+            !ScriptOutline::of_name(old, name).agrees_on(name, &ScriptOutline::of_name(new, name))
         })
     }
 

@@ -9,24 +9,24 @@ use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
 use crate::change::reach::names::{is_distinctive_name, referenced_variables};
-use crate::change::reach::outline::{Effect, Named, Outline, Statement};
+use crate::change::reach::outline::{FileUse, ReferencedPaths, ScriptOutline, Statement};
 use crate::change::reach::purpose::is_application_file;
-use crate::change::reach::versions::Versions;
-use crate::change::reach::{Reach, Unknowns, cached};
-use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::programs::Action;
+use crate::change::reach::versions::FileVersions;
+use crate::change::reach::{ChangeReach, DeployUnknowns, cached};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::{is_match, is_specific, path};
 
 /// The maximum number of files that one path can match. Changed files are kept beyond this limit.
 const MAX_MATCHES: usize = 256;
 
 /// The path of a file, and a text that names the jobs to run in it, such as `("Makefile", "make deploy")`.
-pub(super) type Call = (String, String);
+pub(super) type FileCall = (String, String);
 
 /// The files in a call chain, by path. Deploys with the same entry points share one chain.
 #[derive(Debug, Default)]
-pub(super) struct Way {
-    pub files: BTreeMap<String, Station>,
+pub(super) struct CallChain {
+    pub files: BTreeMap<String, ChainFile>,
     /// The paths of the changed files in the chain.
     pub changed: Vec<String>,
     /// The changed files in directories that are passed to unknown programs, as in `render parts/`.
@@ -34,9 +34,9 @@ pub(super) struct Way {
     uses_changed_variable: OnceLock<bool>,
 }
 
-impl Way {
-    /// Whether a file in the chain uses a variable whose value has changed in one of the [`Reach::changed_settings`].
-    pub(super) fn uses_changed_variable(&self, reach: &Reach) -> bool {
+impl CallChain {
+    /// Whether a file in the chain uses a variable whose value has changed in one of the [`ChangeReach::changed_settings`].
+    pub(super) fn uses_changed_variable(&self, reach: &ChangeReach) -> bool {
         *self.uses_changed_variable.get_or_init(|| {
             let files = self.files.keys().filter(|it| !is_application_file(it));
             let mut names = files
@@ -49,7 +49,7 @@ impl Way {
 
 /// How a call chain uses one file.
 #[derive(Debug, Default)]
-pub(super) struct Station {
+pub(super) struct ChainFile {
     /// The names of the file's jobs that the chain runs.
     jobs: BTreeSet<Arc<str>>,
     pub is_entry_point: bool,
@@ -60,18 +60,19 @@ pub(super) struct Station {
     is_visited: bool,
 }
 
-impl Station {
+impl ChainFile {
     /// Whether a statement of the file is in a job that the chain runs, or outside all jobs.
     pub(super) fn includes(&self, statement: &Statement) -> bool {
         statement.scope.job.as_ref().is_none_or(|it| self.jobs.contains(it))
     }
 
     /// Adds the jobs that `call` names, and the jobs that they depend on. Returns those that were not yet in the chain.
-    fn add_called_jobs(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
+    fn add_called_jobs(&mut self, versions: &FileVersions, call: &str) -> BTreeSet<Arc<str>> {
         let old = versions.old_outline();
         let new = versions.outline();
-        let lacks =
-            |outline: &Outline, name: &str| outline.jobs_named_in(name).all(|it| *it.name != *name);
+        let lacks = |outline: &ScriptOutline, name: &str| {
+            outline.jobs_named_in(name).all(|it| *it.name != *name)
+        };
 
         let mut added = BTreeSet::new();
         let mut pending = vec![call];
@@ -92,10 +93,10 @@ impl Station {
     }
 }
 
-impl Reach {
+impl ChangeReach {
     /// Returns the entry points of a deploy's call chain. If no deploy command was recognized, these are the jobs that
     /// refer to the stack file.
-    pub(super) fn entry_points(&self, unknowns: &Unknowns) -> BTreeSet<Call> {
+    pub(super) fn entry_points(&self, unknowns: &DeployUnknowns) -> BTreeSet<FileCall> {
         // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
         let runs = unknowns.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
         let mut entry_points: BTreeSet<_> =
@@ -127,7 +128,7 @@ impl Reach {
     }
 
     /// Returns the jobs of `script` that refer to the file `callee`, except those that are known to run a deploy.
-    fn calls_of(&self, script: &str, callee: &str) -> Vec<Call> {
+    fn calls_of(&self, script: &str, callee: &str) -> Vec<FileCall> {
         let versions = self.versions(script);
         let name = path::name(callee);
         let is_known_to_deploy = self.runs.contains(script);
@@ -157,9 +158,9 @@ impl Reach {
     }
 
     /// Returns the call chain that starts at `entry_points`. It covers both the old and the new version of each script.
-    pub(super) fn call_chain(&self, entry_points: &BTreeSet<Call>) -> Arc<Way> {
+    pub(super) fn call_chain(&self, entry_points: &BTreeSet<FileCall>) -> Arc<CallChain> {
         cached(&self.call_chains, entry_points, || {
-            let mut chain = Way::default();
+            let mut chain = CallChain::default();
             for (file, _) in entry_points {
                 chain.files.entry(file.clone()).or_default().is_entry_point = true;
             }
@@ -177,7 +178,7 @@ impl Reach {
 
     /// Adds a file to a chain, and follows the statements that `call` runs in it. For the call `make deploy`, those are
     /// the target `deploy`, its prerequisites, and the lines outside any target.
-    fn visit(&self, file: &str, call: &str, chain: &mut Way, pending: &mut Vec<Call>) {
+    fn visit(&self, file: &str, call: &str, chain: &mut CallChain, pending: &mut Vec<FileCall>) {
         let usage = chain.files.entry(file.to_owned()).or_default();
         let versions = self.versions(file);
         if !may_run_commands(&versions) {
@@ -206,21 +207,23 @@ impl Reach {
         &self,
         script: &str,
         statement: &Statement,
-        chain: &mut Way,
-        pending: &mut Vec<Call>,
+        chain: &mut CallChain,
+        pending: &mut Vec<FileCall>,
     ) {
         /// The number of characters of a statement that are searched for the names of jobs and targets.
         const MAX_CALL: usize = 512;
 
-        let Named { files, changed_in_directories, .. } = self.referenced_paths(script, statement);
+        let ReferencedPaths { files, changed_in_directories, .. } =
+            self.referenced_paths(script, statement);
         chain.changed_in_directories.extend(changed_in_directories.iter().cloned());
 
         for file in files {
             let usage = chain.files.entry(file.clone()).or_default();
-            usage.is_loaded |= statement.file_use >= Effect::LoadsVariables;
+            usage.is_loaded |= statement.file_use >= FileUse::LoadsVariables;
             usage.is_shared |= self.stack_folder(file) != self.stack_folder(script);
 
-            let may_be_run = !is_application_file(file) && kind(file) != Some(Kind::Document);
+            let may_be_run =
+                !is_application_file(file) && kind(file) != Some(ScriptFormat::Document);
             if may_be_run {
                 pending.push((file.clone(), format!("{:.MAX_CALL$}", statement.text)));
             }
@@ -228,9 +231,13 @@ impl Reach {
     }
 
     /// Resolves the paths in a statement of `script`.
-    pub(super) fn referenced_paths<'s>(&self, script: &str, statement: &'s Statement) -> &'s Named {
+    pub(super) fn referenced_paths<'s>(
+        &self,
+        script: &str,
+        statement: &'s Statement,
+    ) -> &'s ReferencedPaths {
         statement.referenced_paths.get_or_init(|| {
-            let mut referenced_paths = Named::default();
+            let mut referenced_paths = ReferencedPaths::default();
             for word in &statement.paths {
                 if self.stack_names.contains(path::name(word)) && !word.contains('*') {
                     referenced_paths.stacks.push(word.clone());
@@ -256,8 +263,8 @@ impl Reach {
     /// used in a command substitution, as in `SIZE=$(count sizes/)`.
     fn changed_in_directories(&self, script: &str, statement: &Statement) -> Vec<String> {
         let is_substitution =
-            statement.file_use == Effect::Assignment && !statement.commands.is_empty();
-        if statement.file_use < Effect::UnknownProgram && !is_substitution {
+            statement.file_use == FileUse::Assignment && !statement.commands.is_empty();
+        if statement.file_use < FileUse::UnknownProgram && !is_substitution {
             return Vec::new();
         }
 
@@ -280,7 +287,7 @@ impl Reach {
     /// Returns the files of the repository that `word`, a word of a command in `script`, might refer to.
     fn resolve_path(&self, script: &str, word: &str) -> Vec<&String> {
         // A task runner refers to its default file: the word `make` means `Makefile`.
-        let mut runner_files = Action::of(word).command_files().iter().copied();
+        let mut runner_files = ProgramAction::of(word).command_files().iter().copied();
         let runner_file = runner_files.find(|name| self.files_named(name).next().is_some());
         let wanted = runner_file.unwrap_or(word);
 
@@ -348,14 +355,14 @@ impl Reach {
 }
 
 /// Whether a file is a script, or has settings with a command substitution.
-fn may_run_commands(file: &Versions) -> bool {
+fn may_run_commands(file: &FileVersions) -> bool {
     let has_substitution = || file.text().contains("$(") || file.text().contains('`');
-    file.is_script || kind(&file.path) != Some(Kind::Yaml) && has_substitution()
+    file.is_script || kind(&file.path) != Some(ScriptFormat::Yaml) && has_substitution()
 }
 
 /// Whether a script might work in `folder`: it has `cd sizes`, or the name on its own, as in
 /// `working-directory: sizes`.
-fn may_enter_directory(script: &Outline, folder: &str) -> bool {
+fn may_enter_directory(script: &ScriptOutline, folder: &str) -> bool {
     let mut commands = script.statements_at(script.commands_by_word.get(path::name(folder)));
     commands.any(|it| it.runs("cd") || it.runs("pushd") || it.paths.len() == 1)
 }

@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
-use crate::cli::args::{DeployWords, FindingsFormat, Global, Level, Stack};
+use crate::cli::args::{DeployWords, FindingsFormat, Global, SeverityArg, Stack};
 use crate::cli::check::push::Push;
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::deploy;
@@ -52,7 +52,7 @@ pub(in crate::cli) struct Arguments {
     pub engine: Option<Version>,
     /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
-    pub show: Vec<Section>,
+    pub show: Vec<CheckSection>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: FindingsFormat,
@@ -72,7 +72,7 @@ pub(in crate::cli) struct Arguments {
     pub rules: RuleOptions,
     /// Exit with code 1 if a finding has at least this severity. Defaults to `error`
     #[arg(long, value_name = "SEVERITY")]
-    pub fail_on: Option<Level>,
+    pub fail_on: Option<SeverityArg>,
     #[arg(skip)]
     pub judged: Judged,
 }
@@ -119,18 +119,18 @@ impl Arguments {
     }
 
     /// Whether the report has this optional section.
-    pub(super) fn shows(&self, section: Section, global: &Global) -> bool {
+    pub(super) fn shows(&self, section: CheckSection, global: &Global) -> bool {
         global.verbose || self.asks_for(section)
     }
 
     /// Like [`Self::shows`], but ignores `--verbose`, which must only change the display.
-    pub(super) fn asks_for(&self, section: Section) -> bool {
+    pub(super) fn asks_for(&self, section: CheckSection) -> bool {
         // Someone who selects a rule wants to see its findings.
-        if section == Section::Info && !self.rules.select.is_empty() {
+        if section == CheckSection::Info && !self.rules.select.is_empty() {
             return true;
         }
 
-        self.show.contains(&section) || self.show.contains(&Section::All)
+        self.show.contains(&section) || self.show.contains(&CheckSection::All)
     }
 
     /// Whether the findings of the base are listed too, although the new ones are marked.
@@ -155,7 +155,7 @@ impl Arguments {
         let name = self.paths[at].to_string_lossy().into_owned();
         let root = root_of(&deploy::directory_of(None)?, &Disk);
         if history::commit_of(&root, &name).is_some()
-            && choose::named(&self.paths[at], &mut Projects::new(global)?)?.is_empty()
+            && choose::named(&self.paths[at], &mut OpenProjects::new(global)?)?.is_empty()
         {
             self.paths.remove(at);
             self.new = Some(Some(name));
@@ -166,7 +166,7 @@ impl Arguments {
 
 /// A part of the output that is shown on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum Section {
+pub(in crate::cli) enum CheckSection {
     /// Info-level findings
     Info,
     /// The number of findings in each stack

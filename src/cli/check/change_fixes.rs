@@ -6,21 +6,21 @@
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::fix::{self, Applied};
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::deploy::report::StackReport;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
-use crate::rules::framework::finding::Origin;
+use crate::rules::framework::finding::FindingOrigin;
 
 /// Fixes the findings about the change in `report`, from the severity `least` on. Returns the fixes that
 /// were made in `sources`.
 pub(super) fn apply(
     report: &StackReport,
     least: Severity,
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     sources: &mut Sources,
 ) -> Vec<Applied> {
     let of_change =
-        report.findings.iter().filter(|it| it.origin == Origin::Change && it.is_listed());
+        report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
     let fixable = of_change.filter(|it| it.fix.is_some() && it.severity >= least);
     let mut findings: Vec<Diagnostic> = fixable.map(|it| it.diagnostic.clone()).collect();
 

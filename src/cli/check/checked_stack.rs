@@ -3,8 +3,8 @@
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deployers::Tool;
-use crate::output::{About, Checked, Mark};
-use crate::repository::discovery::{Evidence, is_repository};
+use crate::output::{About, Checked, FindingMetadata};
+use crate::repository::discovery::{DeployEvidence, is_repository};
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::id;
@@ -21,10 +21,10 @@ pub(super) struct CheckedStack {
     pub(super) about: About,
     /// The program that deploys the stack.
     pub(super) tool: Tool,
-    pub(super) evidence: Evidence,
+    pub(super) evidence: DeployEvidence,
     pub(super) open_questions: OpenQuestions,
     pub(super) diagnostics: Vec<Diagnostic>,
-    pub(super) marks: Vec<Mark>,
+    pub(super) marks: Vec<FindingMetadata>,
     /// The findings that the report leaves out, such as copies and those in the baseline.
     unshown: Vec<Diagnostic>,
     /// The number of findings in `unshown` that the baseline accepts.
@@ -40,7 +40,7 @@ impl CheckedStack {
         let mut accepted = 0;
         for finding in std::mem::take(&mut report.findings) {
             if finding.is_listed() {
-                let (diagnostic, mark) = Mark::split(finding);
+                let (diagnostic, mark) = FindingMetadata::split(finding);
                 diagnostics.push(diagnostic);
                 marks.push(mark);
             } else {
@@ -68,7 +68,10 @@ impl CheckedStack {
     }
 
     /// Removes the listed findings that `is_hidden` accepts from the report.
-    pub(super) fn hide(&mut self, mut is_hidden: impl FnMut(&Diagnostic, &Mark) -> bool) {
+    pub(super) fn hide(
+        &mut self,
+        mut is_hidden: impl FnMut(&Diagnostic, &FindingMetadata) -> bool,
+    ) {
         let listed =
             std::mem::take(&mut self.diagnostics).into_iter().zip(std::mem::take(&mut self.marks));
         for (finding, mark) in listed {
@@ -128,7 +131,7 @@ impl OpenQuestions {
             return Self::default();
         }
 
-        let has_command = deploy.evidence == Evidence::Deployed && !deploy.routes.is_empty();
+        let has_command = deploy.evidence == DeployEvidence::Deployed && !deploy.routes.is_empty();
         Self {
             is_guessed: deploy.is_guessed(),
             may_be_rendered: !has_command && deploy.rendering.rewritten_by.is_none(),

@@ -3,7 +3,7 @@
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::output::Corrections;
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::{self, id};
@@ -30,7 +30,7 @@ pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments) -> Corrections
                 let line = || source.text.lines().nth(source.line_of(finding.span.start()));
                 // If such a stack is deployed at all, its deploy command could not be followed.
                 corrections.suggests_rendering |= open.may_be_rendered
-                    && (stack.evidence == Evidence::Deployed
+                    && (stack.evidence == DeployEvidence::Deployed
                         || line().is_some_and(looks_like_template));
             }
         }

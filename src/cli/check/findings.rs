@@ -6,22 +6,22 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::check::fix::Fixer;
-use crate::cli::check::levels::Levels;
-use crate::cli::check::stack_selection::{Selected, report_of};
+use crate::cli::check::fix::FixApplier;
+use crate::cli::check::levels::SeverityThresholds;
+use crate::cli::check::stack_selection::{SelectedStacks, report_of};
 use crate::cli::check::{ineffective_overrides, novelty};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy::report::{Report, StackReport};
-use crate::output::Novelty;
+use crate::deploy::report::{RepositoryReport, StackReport};
+use crate::output::ChangeOmissions;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The result of checking all selected stacks.
-pub(super) struct Findings {
+pub(super) struct CheckResults {
     pub stacks: Vec<CheckedStack>,
     /// The verdict about a change; `None` if all findings count.
-    pub novelty: Option<Novelty>,
+    pub novelty: Option<ChangeOmissions>,
     /// The gaps that belong to no stack, such as skipped files.
     pub skipped: NotChecked,
     /// Whether an input could not be read or fixed. The error has already been printed.
@@ -33,14 +33,14 @@ pub(super) struct Findings {
 
 /// Judges the stacks, after fixing them if there is a `fixer`, and compares them with the base of the change.
 pub(super) fn judge(
-    selected: &mut Selected,
-    mut fixer: Option<&mut Fixer>,
-    levels: Levels,
+    selected: &mut SelectedStacks,
+    mut fixer: Option<&mut FixApplier>,
+    levels: SeverityThresholds,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
-) -> Findings {
-    let Selected { stacks, change, .. } = selected;
+) -> CheckResults {
+    let SelectedStacks { stacks, change, .. } = selected;
     let (mut report, mut errors) = match &mut fixer {
         Some(fixer) => fixer.apply_to_all(stacks, change.as_mut(), args, levels.compared, terminal),
         None => (report_of(stacks, change.as_ref(), args, global.quiet), Vec::new()),
@@ -63,7 +63,7 @@ pub(super) fn judge(
         ineffective_overrides::warn_about_baseline(report.refused_in_baseline);
     }
 
-    let mut findings = Findings {
+    let mut findings = CheckResults {
         stacks: checked_stacks(report.stacks, selected),
         novelty,
         skipped: mem::take(&mut selected.skipped),
@@ -75,14 +75,14 @@ pub(super) fn judge(
     findings
 }
 
-fn warn_about_ignored_harms(report: &Report) {
+fn warn_about_ignored_harms(report: &RepositoryReport) {
     for harm in novelty::unnamed_harms(report) {
         terminal::complain(&format!("ignored by a comment: {harm}"));
     }
 }
 
 /// Returns the `reports`, followed by the findings of the change that belong to none of today's stacks.
-fn checked_stacks(reports: Vec<StackReport>, selected: &mut Selected) -> Vec<CheckedStack> {
+fn checked_stacks(reports: Vec<StackReport>, selected: &mut SelectedStacks) -> Vec<CheckedStack> {
     let chosen = &selected.stacks.chosen;
     let mut checked: Vec<_> = reports.into_iter().map(|it| CheckedStack::new(it, chosen)).collect();
 
@@ -94,7 +94,7 @@ fn checked_stacks(reports: Vec<StackReport>, selected: &mut Selected) -> Vec<Che
     checked
 }
 
-impl Findings {
+impl CheckResults {
     /// Hides the findings that the change does not add, and with `--quiet` those that do not fail.
     fn hide_unwanted(&mut self, global: &Global) {
         if let Some(novelty) = &mut self.novelty {

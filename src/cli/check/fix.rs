@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use swarm_plan_core::hidden::{Clues, Hidden};
+use swarm_plan_core::hidden::{Hidden, MaskingClues};
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
@@ -12,21 +12,21 @@ use swarm_plan_core::stack::model::is_true;
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::{self, Fixed};
-use crate::analysis::tally::Tally;
-use crate::change::{Change, age};
-use crate::cli::args::{Color, Global};
+use crate::analysis::tally::FindingTally;
+use crate::change::{RepositoryChange, age};
+use crate::cli::args::{ColorArg, Global};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::change_fixes;
-use crate::cli::check::patch::{self, Patch, Version};
+use crate::cli::check::patch::{self, FixPatch, PatchText};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::Error;
-use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::rules;
 
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy::{self, Inputs, StackDeploy, Workspace, neighbors};
+use crate::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
 use crate::output;
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::{Safety, Severity};
@@ -42,7 +42,7 @@ pub(super) enum StdoutContent {
 
 /// Applies fixes, and counts them across all stacks of a run.
 #[derive(Debug)]
-pub(super) struct Fixer {
+pub(super) struct FixApplier {
     /// The riskiest kind of fix to apply.
     max_safety: Safety,
     /// The lowest severity that is fixed.
@@ -57,7 +57,7 @@ pub(super) struct Fixer {
     /// The files that changed.
     files: BTreeSet<PathBuf>,
     /// With `--diff`, the changes to these files.
-    patch: Patch,
+    patch: FixPatch,
     /// The number of remaining findings that `--unsafe-fixes` would fix.
     unsafe_count: usize,
     /// The highest severity of the findings that the fixes leave.
@@ -68,7 +68,7 @@ pub(super) struct Fixer {
     swarm: Arc<SwarmSelection>,
 }
 
-impl Fixer {
+impl FixApplier {
     /// Returns `None` unless `--fix` or `--diff` was given.
     pub(super) fn from_args(args: &Arguments, global: &Global, least: Severity) -> Option<Self> {
         if !args.makes_fixes() {
@@ -85,7 +85,7 @@ impl Fixer {
             reads_stdin: args.paths.iter().chain(&args.stack.files).any(|it| deploy::is_stdin(it)),
             count: 0,
             files: BTreeSet::new(),
-            patch: Patch::default(),
+            patch: FixPatch::default(),
             unsafe_count: 0,
             worst_left: None,
             secrets: BTreeSet::new(),
@@ -110,15 +110,15 @@ impl Fixer {
     /// compared from the level `least` on. Returns the findings that remain, and why stacks could not be fixed.
     pub(super) fn apply_to_all(
         &mut self,
-        stacks: &mut Stacks,
-        mut change: Option<&mut Change>,
+        stacks: &mut StacksToCheck,
+        mut change: Option<&mut RepositoryChange>,
         args: &Arguments,
         least: Severity,
         terminal: &mut Terminal,
-    ) -> (Report, Vec<Error>) {
+    ) -> (RepositoryReport, Vec<Error>) {
         let _phase = Phase::start("fixing");
 
-        let mut before = Report::default();
+        let mut before = RepositoryReport::default();
         let mut old = BTreeMap::new();
         if (args.new.is_some() || args.unsafe_fixes)
             && let Some(change) = change.as_deref_mut()
@@ -137,7 +137,7 @@ impl Fixer {
         }
 
         let shared = shared_files(stacks);
-        let mut report = Report::default();
+        let mut report = RepositoryReport::default();
         let mut errors = Vec::new();
         for (index, deploy) in stacks.chosen.iter().enumerate() {
             if !is_wanted(index, change.as_deref(), args) {
@@ -164,7 +164,7 @@ impl Fixer {
         &mut self,
         index: usize,
         deploy: StackDeploy,
-        old: Option<&Tally>,
+        old: Option<&FindingTally>,
         compared: Option<&StackReport>,
         shared: &BTreeSet<String>,
         terminal: &mut Terminal,
@@ -205,9 +205,9 @@ impl Fixer {
     /// Analyzes one version of the files, and drops the fixes that this run must not make.
     fn analyze(
         &self,
-        inputs: &Inputs,
+        inputs: &DeployInputs,
         sources: &mut Sources,
-        old: Option<&Tally>,
+        old: Option<&FindingTally>,
         shared: &BTreeSet<String>,
     ) -> Analysis {
         let mut analyzed = inputs.findings(sources);
@@ -228,7 +228,7 @@ impl Fixer {
     }
 
     /// Records the external secrets that unsafe fixes have introduced.
-    fn record_new_secrets(&mut self, inputs: &mut Inputs, before: &Sources, fixed: &Fixed) {
+    fn record_new_secrets(&mut self, inputs: &mut DeployInputs, before: &Sources, fixed: &Fixed) {
         if !fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
             return;
         }
@@ -269,7 +269,7 @@ impl Fixer {
             if deploy::is_stdin(path) {
                 // This is the user's own file, which redaction would corrupt.
                 terminal.finish()?;
-                let mut out = Terminal::verbatim(Color::Never);
+                let mut out = Terminal::verbatim(ColorArg::Never);
                 write!(out.out(), "{new}")?;
                 out.finish()?;
             } else if old != new {
@@ -285,7 +285,13 @@ impl Fixer {
     }
 
     /// Records the changes to the files of a stack, with secrets masked on both sides.
-    fn add_to_patch(&mut self, inputs: &Inputs, before: &Sources, fixed: &Fixed, hidden: &Hidden) {
+    fn add_to_patch(
+        &mut self,
+        inputs: &DeployInputs,
+        before: &Sources,
+        fixed: &Fixed,
+        hidden: &Hidden,
+    ) {
         let changed: Vec<_> = before
             .all()
             .map(|(file, _)| file)
@@ -300,7 +306,7 @@ impl Fixer {
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);
 
         for file in changed {
-            let version = |sources: &Sources, hidden: &Hidden| Version {
+            let version = |sources: &Sources, hidden: &Hidden| PatchText {
                 text: text(sources, file).to_owned(),
                 starred: output::starred(sources, file, &hidden.spans),
             };
@@ -311,8 +317,12 @@ impl Fixer {
     }
 
     /// Returns the data needed to locate secrets, which is empty with `--show-secrets`.
-    fn clues(&self, inputs: &Inputs, stack: &Stack) -> Clues {
-        if self.show_secrets { Clues::default() } else { Clues::of(stack, &inputs.environment) }
+    fn clues(&self, inputs: &DeployInputs, stack: &Stack) -> MaskingClues {
+        if self.show_secrets {
+            MaskingClues::default()
+        } else {
+            MaskingClues::of(stack, &inputs.environment)
+        }
     }
 
     /// Prints the patch of `--diff`. Prints the summary and the secrets that the user must create to standard error.
@@ -331,7 +341,8 @@ impl Fixer {
 
         let verb = if self.diff { "would be" } else { "was" };
         for secret in &self.secrets {
-            let create = Command::docker(&self.swarm, "secret create").argument(secret).text("-");
+            let create =
+                SuggestedCommand::docker(&self.swarm, "secret create").argument(secret).text("-");
             terminal::tell(&format!(
                 "before the deploy, run `{create}` with the value that {verb} \
                  removed from the file"
@@ -369,14 +380,14 @@ impl Fixer {
 }
 
 /// Returns the names of the files that several stacks use.
-fn shared_files(stacks: &Stacks) -> BTreeSet<String> {
+fn shared_files(stacks: &StacksToCheck) -> BTreeSet<String> {
     let mut seen = BTreeSet::new();
     let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.files);
     files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect()
 }
 
-fn old_findings(stack: &StackReport) -> Tally<'static> {
-    Tally::of(stack.findings.iter().filter(|it| !it.is_new()))
+fn old_findings(stack: &StackReport) -> FindingTally<'static> {
+    FindingTally::of(stack.findings.iter().filter(|it| !it.is_new()))
 }
 
 /// Fails if a file that the fixes change must not be written.
@@ -405,11 +416,11 @@ fn list_applied(fixed: &Fixed) {
 /// Puts the fixed `files` into the `sources` of a stack, and returns its report.
 fn report_remaining(
     index: usize,
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     mut sources: Sources,
     files: &[SourceId],
     fixed: Fixed,
-    clues: Clues,
+    clues: MaskingClues,
 ) -> StackReport {
     for &file in files {
         sources.replace(file, text(&fixed.sources, file));

@@ -9,7 +9,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::check::findings::Findings;
+use crate::cli::check::findings::CheckResults;
 use crate::cli::ci_base::{FILES_URL, WHY_NO_BASE};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -22,22 +22,23 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::mask::stream;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
-pub(in crate::cli) type Compare = fn(&Arguments, &Global, &mut GateReport) -> Result<(), Error>;
+pub(in crate::cli) type AddDiffToReport =
+    fn(&Arguments, &Global, &mut GateReport) -> Result<(), Error>;
 
 /// The comparison of the deploys, joined with the findings of `check`.
-pub(super) struct Gate<'a> {
+pub(super) struct CiGate<'a> {
     directory: &'a Path,
     report: GateReport,
 }
 
-impl<'a> Gate<'a> {
+impl<'a> CiGate<'a> {
     /// Compares the deploys if the arguments ask for a gate, and gives the `checked` findings the levels that follow.
     pub(super) fn open(
         args: &'a Arguments,
         global: &Global,
         checked: &mut [CheckedStack],
         fail_on: Severity,
-        compare: Compare,
+        compare: AddDiffToReport,
     ) -> Option<Self> {
         let directory = args.job.gate.as_deref()?;
         let mut report = GateReport::new(fail_on);
@@ -66,7 +67,7 @@ impl<'a> Gate<'a> {
     /// If a file cannot be written, or if a stack could not be read.
     pub(super) fn finish(
         mut self,
-        findings: &Findings,
+        findings: &CheckResults,
         options: CheckView,
         terminal: &mut Terminal,
     ) -> Result<Outcome, Error> {

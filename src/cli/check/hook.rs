@@ -9,7 +9,7 @@ use swarm_plan_core::source::Files;
 use crate::change::earlier;
 use crate::change::prose;
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::pre_commit::{self, Batch, Run};
+use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
 use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::deploy::{self, full_path};
@@ -50,10 +50,10 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         return Ok(Some(args));
     }
 
-    let run = if args.changed && is_run_by_pre_commit() { Run::of_parent() } else { None };
+    let run = if args.changed && is_run_by_pre_commit() { PreCommitRun::of_parent() } else { None };
     match run.and_then(|it| it.batch(&root, &args.paths)) {
-        Some(Batch::First(all_paths)) => args.paths = all_paths,
-        Some(Batch::Later) => return Ok(None),
+        Some(BatchPosition::First(all_paths)) => args.paths = all_paths,
+        Some(BatchPosition::Later) => return Ok(None),
         None => {}
     }
 
@@ -88,12 +88,12 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
 }
 
 /// Adapts `--changed` to a run in which neither a commit nor a push defines the change.
-fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<Run>) {
+fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRun>) {
     if args.new == Some(None) && is_run_by_pre_commit() {
         // Only `--all-files` and `--files` pass a file that is not staged.
         let staged = changed_since(&args.judged.checkout, root, "HEAD");
         let is_unstaged = |path: &PathBuf| !staged.contains(&full_path(path));
-        if run == Some(Run::AllFiles) || args.paths.iter().any(is_unstaged) {
+        if run == Some(PreCommitRun::AllFiles) || args.paths.iter().any(is_unstaged) {
             args.new = None;
         }
     }

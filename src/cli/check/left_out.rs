@@ -7,10 +7,10 @@ use std::path::Path;
 
 use swarm_plan_core::source::{Files, decode};
 
-use crate::analysis::not_checked::{Gap, Kind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::cli::args::Stack;
 use crate::cli::error::Error;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
 use crate::output::{About, escaped, few};
 use crate::repository::discovery::{Reason, SkippedFile, is_retired, resembles_stack};
@@ -29,7 +29,7 @@ pub(super) fn report(left_out: &[SkippedFile]) {
 pub(in crate::cli) fn not_checked(left_out: &[SkippedFile]) -> NotChecked {
     let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
     let mut gaps = NotChecked::default();
-    gaps.add(Kind::SkippedFiles, skipped.map(gap));
+    gaps.add(GapKind::SkippedFiles, skipped.map(gap));
     gaps
 }
 
@@ -67,7 +67,7 @@ pub(super) fn describe_checked(stack: &About) -> String {
 }
 
 /// Returns the error for a command that finds no stack with these options.
-pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut Projects) -> Error {
+pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut OpenProjects) -> Error {
     if let Some(name) = &args.name {
         return choose::unknown(name, projects);
     }
@@ -81,7 +81,7 @@ pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut Projects) -> Error 
 pub(super) fn no_stacks_message(
     left_out: &[SkippedFile],
     usage: &str,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> String {
     let mut text = "no stack files found".to_owned();
     for file in left_out.iter().take(MAX_LISTED_FILES) {
@@ -118,8 +118,8 @@ pub(super) fn no_stacks_message(
 }
 
 /// Returns a further line for the message, if the repository has stacks in other directories.
-fn stacks_elsewhere(projects: &mut Projects) -> Option<String> {
-    let project = projects.around(&projects.here.clone(), Reach::Whole).ok()?;
+fn stacks_elsewhere(projects: &mut OpenProjects) -> Option<String> {
+    let project = projects.around(&projects.here.clone(), SearchDepth::Whole).ok()?;
     let files: BTreeSet<_> = project.stacks.iter().filter_map(|it| it.files.first()).collect();
     if files.is_empty() {
         return None;

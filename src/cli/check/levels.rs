@@ -1,12 +1,12 @@
 //! The severities from which `check` fails, compares, shows and fixes findings.
 
 use crate::cli::args::Global;
-use crate::cli::check::arguments::{Arguments, Section};
+use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::rules::framework::diagnostic::Severity;
 
 /// The lowest severity for each use of a finding.
 #[derive(Clone, Copy)]
-pub(super) struct Levels {
+pub(super) struct SeverityThresholds {
     /// Makes the command fail.
     pub fail_on: Severity,
     /// Counts as an effect of a change on a stack that it does not touch.
@@ -17,13 +17,13 @@ pub(super) struct Levels {
     pub fixed: Severity,
 }
 
-impl Levels {
+impl SeverityThresholds {
     /// Joins the options with the `fail-on` of the settings, which they override.
     pub(super) fn new(args: &Arguments, global: &Global, configured: Option<Severity>) -> Self {
         let fail_on = args.fail_on.map(Severity::from).or(configured).unwrap_or(Severity::Error);
         let compared = fail_on.min(Severity::Warning);
-        let shown = if args.shows(Section::All, global) { Severity::Hint } else { compared };
-        let fixed = if args.asks_for(Section::Info) { Severity::Hint } else { compared };
+        let shown = if args.shows(CheckSection::All, global) { Severity::Hint } else { compared };
+        let fixed = if args.asks_for(CheckSection::Info) { Severity::Hint } else { compared };
 
         Self { fail_on, compared, shown, fixed }
     }

@@ -26,10 +26,10 @@ pub(super) use left_out::{is_worth_naming, no_stacks, not_checked as skipped_fil
 
 use crate::cli::args::Global;
 use crate::cli::check::findings::judge;
-use crate::cli::check::fix::Fixer;
-use crate::cli::check::gate::Gate;
-use crate::cli::check::levels::Levels;
-use crate::cli::check::print::Printer;
+use crate::cli::check::fix::FixApplier;
+use crate::cli::check::gate::CiGate;
+use crate::cli::check::levels::SeverityThresholds;
+use crate::cli::check::print::CheckPrinter;
 use crate::cli::check::stack_selection::select;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -39,17 +39,17 @@ use crate::cli::terminal::Terminal;
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
-    compare: gate::Compare,
+    compare: gate::AddDiffToReport,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut selected = select(args, global)?;
-    let levels = Levels::new(args, global, selected.fail_on);
-    let printer = Printer::new(args, global, levels, hook::report_width(terminal.room()))?;
+    let levels = SeverityThresholds::new(args, global, selected.fail_on);
+    let printer = CheckPrinter::new(args, global, levels, hook::report_width(terminal.room()))?;
 
-    let mut fixer = Fixer::from_args(args, global, levels.fixed);
+    let mut fixer = FixApplier::from_args(args, global, levels.fixed);
     let mut findings = judge(&mut selected, fixer.as_mut(), levels, args, global, terminal);
 
-    if let Some(gate) = Gate::open(args, global, &mut findings.stacks, levels.fail_on, compare) {
+    if let Some(gate) = CiGate::open(args, global, &mut findings.stacks, levels.fail_on, compare) {
         return gate.finish(&findings, printer.options(), terminal);
     }
 

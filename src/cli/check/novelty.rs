@@ -5,18 +5,18 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::change::{Change, Consequences, Relation, Request};
+use crate::change::{ChangeProximity, ChangeRequest, Consequences, RepositoryChange};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::hook;
 use crate::cli::error::Error;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
 use crate::deploy::StackDeploy;
-use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::output::views::concerns::located;
-use crate::output::{Checked, Novelty, OldFailure, masked, place};
+use crate::output::{ChangeOmissions, Checked, OldFailure, masked, place};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
@@ -31,12 +31,12 @@ use crate::rules::framework::rule::Stops;
 ///
 /// If the user names a revision that cannot be read.
 pub(super) fn open(
-    today: &mut Stacks,
+    today: &mut StacksToCheck,
     args: &Arguments,
     global: &Global,
     apply_options: &dyn Fn(&mut StackDeploy),
-    projects: &mut Projects,
-) -> Result<Change, Error> {
+    projects: &mut OpenProjects,
+) -> Result<RepositoryChange, Error> {
     let has_paths = !args.paths.is_empty() || !args.stack.files.is_empty();
     let names_stacks = has_paths && !args.changed;
     let stack_directory =
@@ -48,7 +48,7 @@ pub(super) fn open(
     let given = hook::given(args, &root, &bases);
     let is_commit = given.is_some() || has_staged_changes(args, &root, &bases);
     let searched_directory = if args.changed { &root } else { &directory };
-    let mut request = Request {
+    let mut request = ChangeRequest {
         is_commit,
         bases: bases.into_iter().map(TreeSource::Commit).collect(),
         given,
@@ -61,9 +61,9 @@ pub(super) fn open(
         apply_options,
     };
 
-    let reach = if names_stacks { Reach::Near } else { Reach::Whole };
+    let reach = if names_stacks { SearchDepth::Near } else { SearchDepth::Whole };
     let project = projects.around(&directory, reach)?;
-    let error = match Change::open(&request, today, project) {
+    let error = match RepositoryChange::open(&request, today, project) {
         Ok(change) => return Ok(change),
         Err(error) => Error::from(error),
     };
@@ -80,7 +80,7 @@ pub(super) fn open(
     }
 
     request.bases.clear();
-    Ok(Change::open(&request, today, project)?)
+    Ok(RepositoryChange::open(&request, today, project)?)
 }
 
 /// Whether `--changed` judges a tree that differs from the first of the `bases`.
@@ -92,12 +92,12 @@ fn has_staged_changes(args: &Arguments, root: &Path, bases: &[String]) -> bool {
 /// Marks the findings that the change adds, and adds those about the change itself. Drops the bystanders to which it
 /// adds nothing from the level `least` on. Returns `None` if all findings count.
 pub(super) fn mark(
-    change: &mut Change,
-    today: &mut Stacks,
-    report: &mut Report,
+    change: &mut RepositoryChange,
+    today: &mut StacksToCheck,
+    report: &mut RepositoryReport,
     args: &Arguments,
     least: Severity,
-) -> Option<Novelty> {
+) -> Option<ChangeOmissions> {
     let _phase = Phase::start("comparing");
     let difference = change.compare(today, report, least);
     if args.new.is_some() {
@@ -134,7 +134,7 @@ pub(super) fn mark(
     }
 
     let failures = report.stacks.iter().filter_map(|it| old_failure(it, deploys.get(&it.index)));
-    Some(Novelty {
+    Some(ChangeOmissions {
         kept: Vec::new(),
         failures: failures.collect(),
         repaired: difference.repaired,
@@ -143,18 +143,22 @@ pub(super) fn mark(
 }
 
 /// Whether old findings count too: because the user asks for them or names every stack, or for lack of a base.
-fn counts_all_findings(report: &Report, change: &Change, args: &Arguments) -> bool {
-    let is_named = |it: &StackReport| change.relations[it.index] == Relation::CountsInFull;
+fn counts_all_findings(
+    report: &RepositoryReport,
+    change: &RepositoryChange,
+    args: &Arguments,
+) -> bool {
+    let is_named = |it: &StackReport| change.relations[it.index] == ChangeProximity::CountsInFull;
     let are_all_named = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
     args.new.is_none() || !change.has_base() || are_all_named || args.lists_old_findings()
 }
 
 /// Keeps only the new findings of bystanders, and drops the bystanders that have none.
-fn reduce_bystanders(report: &mut Report, change: &Change) {
-    report.unreadable.retain(|(index, _)| change.relations[*index] > Relation::Bystander);
+fn reduce_bystanders(report: &mut RepositoryReport, change: &RepositoryChange) {
+    report.unreadable.retain(|(index, _)| change.relations[*index] > ChangeProximity::Bystander);
 
     report.retain(|stack| {
-        if change.relations[stack.index] != Relation::Bystander {
+        if change.relations[stack.index] != ChangeProximity::Bystander {
             return true;
         }
 
@@ -165,7 +169,7 @@ fn reduce_bystanders(report: &mut Report, change: &Change) {
 }
 
 /// Describes the harms that comments silence without naming them, each once.
-pub(super) fn unnamed_harms(report: &Report) -> Vec<String> {
+pub(super) fn unnamed_harms(report: &RepositoryReport) -> Vec<String> {
     let mut sentences = BTreeSet::new();
     for stack in &report.stacks {
         for harm in &stack.unnamed_harms {
@@ -203,7 +207,7 @@ fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
 }
 
 /// Takes the findings that were there before out of the report, and counts them.
-pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut Novelty) {
+pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut ChangeOmissions) {
     for stack in checked {
         for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
             if !mark.listing.is_new && finding.severity >= Severity::Warning {

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Sources};
 
-use crate::analysis::{Analysis, Context, Depth, findings_of, fix};
+use crate::analysis::{Analysis, DeployContext, PreparationDepth, findings_of, fix};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
-use crate::deploy::report::Stacks;
-use crate::deploy::{Inputs, is_stdin};
-use crate::output::{CheckFormat, CheckView, Quoted};
+use crate::deploy::report::StacksToCheck;
+use crate::deploy::{DeployInputs, is_stdin};
+use crate::output::{CheckFormat, CheckView, QuotableFindings};
 use crate::repository::phase::Phase;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
@@ -25,7 +25,7 @@ type Key = (&'static str, usize, usize);
 /// the report.
 pub(super) fn keep_sound(
     checked: &mut [CheckedStack],
-    stacks: &Stacks,
+    stacks: &StacksToCheck,
     args: &Arguments,
     view: CheckView,
 ) {
@@ -34,7 +34,7 @@ pub(super) fn keep_sound(
 
     let views: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
     // A summary suggests how to see the findings, before any fix that needs a review.
-    let is_summary = format.quoted(CheckView { stacks: &views, ..view }) != Quoted::All;
+    let is_summary = format.quoted(CheckView { stacks: &views, ..view }) != QuotableFindings::All;
     for stack in &mut *checked {
         keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, &view, is_summary));
     }
@@ -69,7 +69,7 @@ fn is_offered(
 }
 
 /// Returns the findings whose fix `--fix` would make, or `None` if the files can no longer be read.
-fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
+fn sound(stack: &mut CheckedStack, stacks: &StacksToCheck) -> Option<BTreeSet<Key>> {
     let offered: BTreeSet<_> =
         stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     let mut inputs =
@@ -79,7 +79,7 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
 
     let depth = depth_for(&asked);
     let mut analyze = |sources: &mut Sources| {
-        let context = Context { depth, ..inputs.context() };
+        let context = DeployContext { depth, ..inputs.context() };
         Analysis::of(findings_of(vec![(sources, context)]).pop().unwrap_or_default())
     };
 
@@ -110,7 +110,7 @@ fn compares_states(rule: &str) -> bool {
 }
 
 /// Turns off the rules that a trial of the `offered` fixes does not need. Returns the rules whose findings count.
-fn limit_rules(inputs: &mut Inputs, offered: &BTreeSet<Key>) -> BTreeSet<&'static str> {
+fn limit_rules(inputs: &mut DeployInputs, offered: &BTreeSet<Key>) -> BTreeSet<&'static str> {
     let mut asked: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
 
     // A trial asks only whether these findings stay. That of an unused comment depends on all other rules.
@@ -123,14 +123,14 @@ fn limit_rules(inputs: &mut Inputs, offered: &BTreeSet<Key>) -> BTreeSet<&'stati
 }
 
 /// Returns how far a stack must be prepared for the `asked` rules.
-fn depth_for(asked: &BTreeSet<&str>) -> Depth {
+fn depth_for(asked: &BTreeSet<&str>) -> PreparationDepth {
     let mut groups = asked.iter().filter_map(|it| rules::find(it)).map(|it| it.rule.group);
     let needs_secrets =
         groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
-    if needs_secrets { Depth::Secrets } else { Depth::Surroundings }
+    if needs_secrets { PreparationDepth::Secrets } else { PreparationDepth::Surroundings }
 }
 
-fn writable_files(inputs: &Inputs) -> impl Iterator<Item = SourceId> {
+fn writable_files(inputs: &DeployInputs) -> impl Iterator<Item = SourceId> {
     let files = inputs.files.iter().zip(&inputs.deploy.files);
     files
         .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())

@@ -15,14 +15,14 @@ use crate::secrecy::mask::stream;
 
 /// The text of a file, and the same with its secrets masked.
 #[derive(Debug)]
-pub(super) struct Version {
+pub(super) struct PatchText {
     pub text: String,
     pub starred: String,
 }
 
 /// The first and the latest version of each file that fixes change.
 #[derive(Debug, Default)]
-pub(super) struct Patch(IndexMap<PathBuf, [Version; 2]>);
+pub(super) struct FixPatch(IndexMap<PathBuf, [PatchText; 2]>);
 
 /// Returns the path that a patch has for the source with this name.
 pub(super) fn path_of(name: &str) -> PathBuf {
@@ -30,7 +30,7 @@ pub(super) fn path_of(name: &str) -> PathBuf {
     disk::absolute(path).map_or_else(|_| path.to_owned(), |it| deploy::relative(disk::clean(&it)))
 }
 
-impl Patch {
+impl FixPatch {
     /// Returns the sources of a stack as the fixes of the earlier stacks leave its `files`.
     pub(super) fn applied_to(&self, mut sources: Sources, files: &[SourceId]) -> Sources {
         for file in files {
@@ -42,7 +42,7 @@ impl Patch {
     }
 
     /// Records that fixes turn the source `name` from `old` into `new`.
-    pub(super) fn add(&mut self, name: &str, old: Version, new: Version) {
+    pub(super) fn add(&mut self, name: &str, old: PatchText, new: PatchText) {
         let path = path_of(name);
         match self.0.get_mut(&path) {
             Some([_, latest]) => *latest = new,

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::cli::check::process::Process;
+use crate::cli::check::process::RunningProcess;
 use crate::deploy;
 use crate::repository::disk::history;
 use crate::repository::disk::{ask_git, regular_files};
@@ -15,22 +15,22 @@ const MIN_BATCH: usize = 100;
 
 /// A way to run pre-commit for which the whole list of files is known.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Run {
+pub(super) enum PreCommitRun {
     AllFiles,
     Commit,
 }
 
 /// The place of a batch in the list of files.
-pub(super) enum Batch {
+pub(super) enum BatchPosition {
     /// Holds the whole list, which this run checks.
     First(Vec<PathBuf>),
     Later,
 }
 
-impl Run {
+impl PreCommitRun {
     /// Reads the command line of pre-commit. No variable has its options.
     pub(super) fn of_parent() -> Option<Self> {
-        let parent = Process::ancestors().next()?;
+        let parent = RunningProcess::ancestors().next()?;
         let words: Vec<_> = parent.words.iter().map(String::as_str).collect();
 
         let is_config = |it: &&str| it.starts_with("-c") || it.starts_with("--con");
@@ -46,7 +46,7 @@ impl Run {
 
     /// Tells whether the `names` are the first or a later batch of a longer list. Returns `None` unless they
     /// certainly are a batch, and the first batch can know the whole list.
-    pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<Batch> {
+    pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<BatchPosition> {
         if names.len() < MIN_BATCH || !passes_every_file(root) {
             return None;
         }
@@ -59,12 +59,12 @@ impl Run {
             return None;
         }
         if names.contains(first) {
-            return Some(Batch::First(files));
+            return Some(BatchPosition::First(files));
         }
 
         let start = files.iter().position(|it| it.as_os_str() == names[0].as_os_str())?;
         let continues_list = files[start..].starts_with(&names[..MIN_BATCH]);
-        continues_list.then_some(Batch::Later)
+        continues_list.then_some(BatchPosition::Later)
     }
 
     /// Returns the files of all batches together, or `None` during a merge or if Git fails.

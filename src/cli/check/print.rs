@@ -7,20 +7,20 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::cli::args::Global;
-use crate::cli::check::arguments::{Arguments, Section};
+use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::check::findings::Findings;
-use crate::cli::check::fix::{Fixer, StdoutContent};
-use crate::cli::check::levels::Levels;
+use crate::cli::check::findings::CheckResults;
+use crate::cli::check::fix::{FixApplier, StdoutContent};
+use crate::cli::check::levels::SeverityThresholds;
 use crate::cli::check::{corrections, repeated_options};
 use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
 use crate::output::{
-    Again, CheckExtras, CheckFormat, CheckView, Checked, MAX_HIGHLIGHTS, Quoted, Show,
+    Again, CheckExtras, CheckFormat, CheckView, Checked, MAX_HIGHLIGHTS, QuotableFindings, Show,
     is_highlighted,
 };
 use crate::repository::discovery::root_of;
@@ -28,11 +28,11 @@ use crate::repository::disk::Disk;
 use crate::repository::phase::Phase;
 
 /// Decides whether, where and how the findings are printed.
-pub(super) struct Printer<'a> {
+pub(super) struct CheckPrinter<'a> {
     args: &'a Arguments,
     global: &'a Global,
     format: CheckFormat,
-    levels: Levels,
+    levels: SeverityThresholds,
     /// The absolute current directory.
     directory: PathBuf,
     /// The current directory, relative to the root of its repository.
@@ -45,12 +45,12 @@ pub(super) struct Printer<'a> {
     started: Instant,
 }
 
-impl<'a> Printer<'a> {
+impl<'a> CheckPrinter<'a> {
     /// Fails if the current directory cannot be read.
     pub(super) fn new(
         args: &'a Arguments,
         global: &'a Global,
-        levels: Levels,
+        levels: SeverityThresholds,
         width: usize,
     ) -> Result<Self, Error> {
         let directory = deploy::directory_of(None)?;
@@ -77,9 +77,9 @@ impl<'a> Printer<'a> {
             folder: &self.directory,
             below: &self.below_root,
             width: self.width,
-            whole: shows(Section::All),
+            whole: shows(CheckSection::All),
             least: self.levels.shown,
-            show: Show { info: shows(Section::Info), stacks: shows(Section::Stacks) },
+            show: Show { info: shows(CheckSection::Info), stacks: shows(CheckSection::Stacks) },
             again: self.again.as_ref(),
             ..CheckView::of(&[])
         }
@@ -88,8 +88,8 @@ impl<'a> Printer<'a> {
     /// Prints the findings, then the summary of the fixes, then the statistics. Fails if it cannot write.
     pub(super) fn print(
         &self,
-        findings: &Findings,
-        fixer: Option<Fixer>,
+        findings: &CheckResults,
+        fixer: Option<FixApplier>,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         let _phase = Phase::start("printing");
@@ -98,7 +98,7 @@ impl<'a> Printer<'a> {
         let view = CheckView { stacks: &stacks, about: &about, ..self.options() };
 
         if self.should_print(findings) {
-            match fixer.as_ref().map_or(StdoutContent::Findings, Fixer::stdout) {
+            match fixer.as_ref().map_or(StdoutContent::Findings, FixApplier::stdout) {
                 StdoutContent::Findings if self.is_for_people() => {
                     self.write(findings, view, terminal.text())?;
                 }
@@ -121,7 +121,7 @@ impl<'a> Printer<'a> {
         Ok(())
     }
 
-    fn should_print(&self, findings: &Findings) -> bool {
+    fn should_print(&self, findings: &CheckResults) -> bool {
         // A program that reads JSON expects a document, even an empty one.
         if self.format.is_document() && !findings.is_incomplete {
             return true;
@@ -133,7 +133,7 @@ impl<'a> Printer<'a> {
         self.has_news(findings)
     }
 
-    fn has_news(&self, findings: &Findings) -> bool {
+    fn has_news(&self, findings: &CheckResults) -> bool {
         if !findings.stacks.is_empty() {
             return true;
         }
@@ -154,7 +154,7 @@ impl<'a> Printer<'a> {
     /// Writes the findings in the chosen format, with their secrets masked.
     fn write(
         &self,
-        findings: &Findings,
+        findings: &CheckResults,
         view: CheckView,
         out: &mut dyn WriteColor,
     ) -> Result<(), Error> {
@@ -179,7 +179,7 @@ impl<'a> Printer<'a> {
     }
 
     /// Returns the content of the section `Not checked`.
-    fn gaps(&self, findings: &Findings) -> NotChecked {
+    fn gaps(&self, findings: &CheckResults) -> NotChecked {
         if self.is_for_people() && self.global.quiet {
             return NotChecked::default();
         }
@@ -196,7 +196,7 @@ impl<'a> Printer<'a> {
         // The summary says which stacks were inferred, if that matters.
         let has_inferred_stack = findings.stacks.iter().any(|it| it.open_questions.is_guessed);
         if self.is_for_people() && has_inferred_stack {
-            gaps.remove(Kind::StackName);
+            gaps.remove(GapKind::StackName);
         }
         gaps
     }
@@ -204,11 +204,11 @@ impl<'a> Printer<'a> {
 
 /// Returns the stacks with their secrets located. That is expensive, so a summary does it only for the stacks
 /// that it quotes.
-fn masked_views(checked: &[CheckedStack], quoted: Quoted) -> Vec<Checked<'_>> {
+fn masked_views(checked: &[CheckedStack], quoted: QuotableFindings) -> Vec<Checked<'_>> {
     let mut highlights_by_rule: FxHashMap<&str, usize> = FxHashMap::default();
     let mut stacks = Vec::new();
     for stack in checked {
-        let mut is_quoted = quoted == Quoted::All;
+        let mut is_quoted = quoted == QuotableFindings::All;
         for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
             is_quoted |= quoted.needs_masking(mark.facts.harm(), finding.severity);
             if is_highlighted(finding) {

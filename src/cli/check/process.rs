@@ -6,12 +6,12 @@ use std::path::Path;
 use std::process::Command;
 
 /// A running program.
-pub(super) struct Process {
+pub(super) struct RunningProcess {
     pub words: Vec<String>,
     parent: u32,
 }
 
-impl Process {
+impl RunningProcess {
     /// Returns the parent of this process, then its parent, and so on, as far as the system shows them.
     pub(super) fn ancestors() -> impl Iterator<Item = Self> {
         let mut next = Self::with_id(std::process::id()).map(|it| it.parent);

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::{env, io};
 
-use crate::cli::check::process::Process;
+use crate::cli::check::process::RunningProcess;
 use crate::repository::disk::{ask_git, history};
 
 /// The most programs between Git and this one, such as shells, husky and npm.
@@ -39,7 +39,7 @@ impl PushHook {
         // Git sets this for all its children.
         variable("GIT_EXEC_PATH")?;
 
-        let mut ancestors = Process::ancestors().take(MAX_WRAPPERS).enumerate();
+        let mut ancestors = RunningProcess::ancestors().take(MAX_WRAPPERS).enumerate();
         let (wrappers, git) = ancestors.find(|(_, it)| it.is_git())?;
         let hook = if wrappers == 0 { Self::Direct } else { Self::Wrapped };
         (subcommand(&git.words) == Some("push")).then_some(hook)

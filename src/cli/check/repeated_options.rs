@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::ValueEnum;
 
 use crate::cli::args::Global;
-use crate::cli::check::arguments::{Arguments, Section};
+use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::output::Again;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
@@ -39,7 +39,8 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     }
 
     // `--fix` needs `--show info` to fix the info-level findings that this report lists.
-    let shows_infos = args.show.iter().any(|it| matches!(it, Section::Info | Section::All));
+    let shows_infos =
+        args.show.iter().any(|it| matches!(it, CheckSection::Info | CheckSection::All));
     if global.verbose || shows_infos {
         add("--show", "info");
     }

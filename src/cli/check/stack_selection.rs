@@ -10,19 +10,19 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Files;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::change::{Change, Relation};
+use crate::change::{ChangeProximity, RepositoryChange};
 use crate::cli::args::{Global, Stack};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::{ineffective_overrides, left_out, novelty};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{live, running_stacks, terminal};
-use crate::deploy::report::{Baseline, Options, Report, Stacks};
+use crate::deploy::report::{Baseline, ReportOptions, RepositoryReport, StacksToCheck};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;
-use crate::remote::progress::Bar;
+use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::{DeployId, SkippedFile};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
@@ -31,11 +31,11 @@ use crate::rules::framework::diagnostic::Severity;
 type StackKey = (PathBuf, Option<DeployId>);
 
 /// The stacks to check, and facts collected while searching for them.
-pub(super) struct Selected {
+pub(super) struct SelectedStacks {
     /// Never dropped: the process exits soon, which frees them faster.
-    pub stacks: ManuallyDrop<Stacks>,
+    pub stacks: ManuallyDrop<StacksToCheck>,
     /// With `--changed` or `--new`, the change to these stacks.
-    pub change: Option<Change>,
+    pub change: Option<RepositoryChange>,
     /// The `fail-on` value of the settings. If the stacks have different settings, the lowest
     /// severity.
     pub fail_on: Option<Severity>,
@@ -60,10 +60,10 @@ struct StackSelection {
 /// Finds the stacks that the arguments select, and applies the options to each of them.
 ///
 /// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
-pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Error> {
+pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks, Error> {
     let _phase = Phase::start("choosing the stacks");
 
-    let mut projects = Projects::of(args.judged.checkout.clone(), global)?;
+    let mut projects = OpenProjects::of(args.judged.checkout.clone(), global)?;
     let (words, options) = split_words(args, &mut projects)?;
     let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
         search(args, &words, &options, global, &mut projects)?;
@@ -82,7 +82,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
     };
     chosen.iter_mut().for_each(apply);
 
-    let mut stacks = Stacks {
+    let mut stacks = StacksToCheck {
         others: projects.others(&chosen, options.nodes.as_ref()),
         baselines: Baseline::all(args.baseline.as_deref(), &chosen, &args.judged.checkout)?,
         workspace: Workspace::of(projects.texts.clone()),
@@ -111,11 +111,14 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
     }
 
     let fail_on = set_up_shown(&mut stacks, change.as_ref(), args, global);
-    Ok(Selected { stacks: ManuallyDrop::new(stacks), change, fail_on, failed, skipped })
+    Ok(SelectedStacks { stacks: ManuallyDrop::new(stacks), change, fail_on, failed, skipped })
 }
 
 /// Returns the paths, and the options with the inventory and the stack name that the words give.
-fn split_words(args: &Arguments, projects: &mut Projects) -> Result<(Vec<PathBuf>, Stack), Error> {
+fn split_words(
+    args: &Arguments,
+    projects: &mut OpenProjects,
+) -> Result<(Vec<PathBuf>, Stack), Error> {
     let (words, options) = if args.changed {
         (args.paths.clone(), args.stack.clone())
     } else {
@@ -129,12 +132,12 @@ fn split_words(args: &Arguments, projects: &mut Projects) -> Result<(Vec<PathBuf
 
 /// Opens the change, if `--changed` or `--new` asks for one.
 fn open_change(
-    stacks: &mut Stacks,
+    stacks: &mut StacksToCheck,
     args: &Arguments,
     global: &Global,
     apply_options: &dyn Fn(&mut StackDeploy),
-    projects: &mut Projects,
-) -> Result<Option<Change>, Error> {
+    projects: &mut OpenProjects,
+) -> Result<Option<RepositoryChange>, Error> {
     if !args.changed && args.new.is_none() {
         return Ok(None);
     }
@@ -143,7 +146,7 @@ fn open_change(
     if args.lists_old_findings() && !args.changed {
         // The report would drop the old findings of a bystander.
         for relation in &mut change.relations {
-            *relation = Relation::Reconfigured.max(*relation);
+            *relation = ChangeProximity::Reconfigured.max(*relation);
         }
     }
     Ok(Some(change))
@@ -152,8 +155,8 @@ fn open_change(
 /// Whether the change edits a skipped file that the report has to name.
 fn is_unchecked_edit(
     file: &SkippedFile,
-    change: &Change,
-    stacks: &Stacks,
+    change: &RepositoryChange,
+    stacks: &StacksToCheck,
     args: &Arguments,
 ) -> bool {
     let path = Path::new(&file.path);
@@ -166,13 +169,14 @@ fn is_unchecked_edit(
 
 /// Announces the stacks that are not bystanders, and lets them look up images. Returns their lowest `fail-on`.
 fn set_up_shown(
-    stacks: &mut Stacks,
-    change: Option<&Change>,
+    stacks: &mut StacksToCheck,
+    change: Option<&RepositoryChange>,
     args: &Arguments,
     global: &Global,
 ) -> Option<Severity> {
     // The steps below take a slice, so these stacks leave their list for a moment.
-    let is_shown = |at: &usize| change.is_none_or(|it| it.relations[*at] > Relation::Bystander);
+    let is_shown =
+        |at: &usize| change.is_none_or(|it| it.relations[*at] > ChangeProximity::Bystander);
     let indexes: Vec<_> = (0..stacks.chosen.len()).filter(is_shown).collect();
     let mut shown: Vec<_> =
         indexes.iter().map(|at| std::mem::take(&mut stacks.chosen[*at])).collect();
@@ -200,7 +204,7 @@ fn search(
     words: &[PathBuf],
     options: &Stack,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<StackSelection, Error> {
     let mut selection = StackSelection::default();
     let name = args.stack.name.as_deref();
@@ -208,7 +212,7 @@ fn search(
         selection.deploys.push(choose::of_files(options, projects)?);
     } else if args.changed {
         let here = projects.here.clone();
-        let root = projects.around(&here, Reach::Whole)?.root.clone();
+        let root = projects.around(&here, SearchDepth::Whole)?.root.clone();
         selection.add_directory(&root, None, projects)?;
     } else if words.is_empty() {
         let here = projects.here.clone();
@@ -234,23 +238,24 @@ fn search(
 }
 
 /// Whether the stack with this index is checked. Only `--new` looks at those that a change does not touch.
-pub(super) fn is_wanted(index: usize, change: Option<&Change>, args: &Arguments) -> bool {
-    let least = if args.new.is_some() { Relation::Bystander } else { Relation::Reconfigured };
+pub(super) fn is_wanted(index: usize, change: Option<&RepositoryChange>, args: &Arguments) -> bool {
+    let least =
+        if args.new.is_some() { ChangeProximity::Bystander } else { ChangeProximity::Reconfigured };
     change.is_none_or(|it| it.relations[index] >= least)
 }
 
 /// Returns the report of the stacks that are checked.
 pub(super) fn report_of(
-    stacks: &mut Stacks,
-    change: Option<&Change>,
+    stacks: &mut StacksToCheck,
+    change: Option<&RepositoryChange>,
     args: &Arguments,
     quiet: bool,
-) -> Report {
+) -> RepositoryReport {
     let _phase = Phase::start("judging");
     let count = (0..stacks.chosen.len()).filter(|it| is_wanted(*it, change, args)).count();
-    let bar = Bar::new("checking stacks", count, quiet || count < 2);
+    let bar = TransientProgressBar::new("checking stacks", count, quiet || count < 2);
 
-    let options = Options {
+    let options = ReportOptions {
         show_secrets: args.stack.show_secrets,
         is_compared: change.is_some(),
         is_last: change.is_none(),
@@ -297,13 +302,13 @@ impl StackSelection {
         &mut self,
         paths: &[PathBuf],
         name: Option<&str>,
-        projects: &mut Projects,
+        projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
         // A stack is checked against the others of its repository, so all of these are needed anyway.
         let is_alone =
             is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
-        let reach = if is_alone { Reach::Near } else { Reach::Several };
+        let reach = if is_alone { SearchDepth::Near } else { SearchDepth::Several };
 
         self.deploys.reserve(paths.len());
         self.added.reserve(paths.len());
@@ -323,7 +328,7 @@ impl StackSelection {
         &mut self,
         folder: &Path,
         name: Option<&str>,
-        projects: &mut Projects,
+        projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         choose::below_directory(folder, name, projects)?.into_iter().for_each(|it| self.push(it));
         self.left_out.extend(projects.left_out(folder)?);
@@ -332,7 +337,7 @@ impl StackSelection {
     }
 
     /// Adds the stacks named `word`. Returns `false` if it is the path of a file, and fails if it is neither.
-    fn add_named(&mut self, word: &Path, projects: &mut Projects) -> Result<bool, Error> {
+    fn add_named(&mut self, word: &Path, projects: &mut OpenProjects) -> Result<bool, Error> {
         if word.extension().is_some() || choose::is_file(word) {
             return Ok(false);
         }
@@ -356,8 +361,8 @@ impl StackSelection {
     fn add_file(
         &mut self,
         path: &Path,
-        reach: Reach,
-        projects: &mut Projects,
+        reach: SearchDepth,
+        projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         if deploy::is_stdin(path) {
             self.deploys.push(projects.loose_deploy(vec![path.to_owned()])?);

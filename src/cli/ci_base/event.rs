@@ -6,7 +6,7 @@ use serde_json::Value;
 
 /// What both systems say about an event. Commits are hashes, which the clone may lack.
 #[derive(Debug, Default)]
-pub(super) struct Event {
+pub(super) struct CiEvent {
     /// The commit into which a pull request or a merge queue is to be merged.
     pub target: Option<String>,
     /// The last commit of a pull request.
@@ -34,7 +34,7 @@ fn commit(text: Option<String>) -> Option<String> {
     text.filter(|it| !it.starts_with('-') && it.bytes().any(|it| it != b'0'))
 }
 
-impl Event {
+impl CiEvent {
     /// Reads the variables of the job, and the JSON file in which GitHub describes the event.
     pub(super) fn of_github() -> Self {
         let bytes = variable("GITHUB_EVENT_PATH").and_then(|it| fs::read(it).ok());

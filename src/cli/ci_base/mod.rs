@@ -10,7 +10,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::ci_base::event::Event;
+use crate::cli::ci_base::event::CiEvent;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
@@ -43,8 +43,8 @@ enum System {
 /// Prints the hash of the base, or nothing if there is none. Standard error says which commit that is.
 pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let event = match args.system {
-        System::Github => Event::of_github(),
-        System::Gitlab => Event::of_gitlab(),
+        System::Github => CiEvent::of_github(),
+        System::Gitlab => CiEvent::of_gitlab(),
     };
     let checkout = JobClone::at(root_of(&deploy::directory_of(None)?, &Disk));
 
@@ -97,7 +97,7 @@ impl JobClone {
     }
 
     /// Returns the commit that the change of an event starts from, and describes it.
-    fn base(&self, event: &Event) -> (Option<String>, &'static str) {
+    fn base(&self, event: &CiEvent) -> (Option<String>, &'static str) {
         if let Some(target) = &event.target {
             return (self.shared_with(self.merge_target(event, target)), "the base of the merge");
         }
@@ -130,7 +130,7 @@ impl JobClone {
 
     /// Returns the commit that a pull request is merged into. A trial merge can have a newer tip of the target
     /// than the one `named` in the event.
-    fn merge_target<'a>(&'a self, event: &Event, named: &'a String) -> &'a String {
+    fn merge_target<'a>(&'a self, event: &CiEvent, named: &'a String) -> &'a String {
         let [tip, merged] = &self.parents[..] else { return named };
         let is_made_by_ci = event.commit.as_ref() == Some(&self.head)
             && event.head.as_ref().is_some_and(|it| *it != self.head);
@@ -146,7 +146,7 @@ impl JobClone {
     }
 
     /// Returns the commit at which the checkout left the default branch.
-    fn fork(&self, event: &Event) -> Option<String> {
+    fn fork(&self, event: &CiEvent) -> Option<String> {
         let branch = event.default_branch.as_deref();
         let reference = branch.map_or("HEAD".to_owned(), |it| format!("refs/heads/{it}"));
         let tip = if self.fetch(&["origin", &reference]) {

@@ -14,11 +14,11 @@ use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::refused::Refused;
-use crate::deploy::{Inputs, StackDeploy};
+use crate::deploy::refused::RejectedFiles;
+use crate::deploy::{DeployInputs, StackDeploy};
 use crate::output::VOCABULARY;
 use crate::secrecy::mask::Mask;
 
@@ -43,7 +43,7 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
+    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
     if !args.only.is_empty() {
         let deploy =
             if args.stack.files.is_empty() { deploy } else { as_given(deploy, &args.stack) };
@@ -58,7 +58,7 @@ pub(super) fn run(
 
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
         let sources = inputs.sources.clone();
-        refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
+        refusal::report(&inputs, RejectedFiles { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
 
@@ -83,7 +83,7 @@ fn as_given(found: StackDeploy, args: &Stack) -> StackDeploy {
 }
 
 /// Returns the mask for a printed stack. It hides nothing in a pipe or a file, whose content is deployed.
-pub(super) fn mask_for_terminal(inputs: &Inputs, args: &Stack) -> Mask {
+pub(super) fn mask_for_terminal(inputs: &DeployInputs, args: &Stack) -> Mask {
     if !io::stdout().is_terminal() || args.show_secrets {
         return Mask::default();
     }

@@ -10,33 +10,41 @@ use swarm_plan_core::stack::{self, Stack, Step};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::{Contents, Context, Depth, Prepared, Request, prepare};
+use crate::analysis::{
+    ContentLoading, DeployContext, PreparationDepth, PreparedDeploy, Request, prepare,
+};
 use crate::cli::config::Arguments;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy::Inputs;
-use crate::deploy::refused::Refused;
+use crate::deploy::DeployInputs;
+use crate::deploy::refused::RejectedFiles;
 use crate::output::few;
 use crate::rules;
 use crate::secrecy::mask::stream;
 
 /// Prints the stack, or nothing at all, so that a deploy that reads it fails too.
 pub(super) fn run(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     args: &Arguments,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
     let mut sources = inputs.sources.clone();
-    let whole =
-        prepare(&mut sources, Context { request, contents: Contents::Read, ..inputs.context() });
+    let whole = prepare(
+        &mut sources,
+        DeployContext { request, contents: ContentLoading::Read, ..inputs.context() },
+    );
     if let Some(verdict) = whole.verdict.clone().filter(|it| it.step < Step::Manager) {
         if let Some(reason) = verdict.at.and_then(|it| unset_variables_at(it, &whole.stack)) {
             terminal::complain(&reason);
         }
-        refusal::report(inputs, Refused { sources, stack: whole.stack, verdict }, &args.stack);
+        refusal::report(
+            inputs,
+            RejectedFiles { sources, stack: whole.stack, verdict },
+            &args.stack,
+        );
         return Ok(Outcome::Findings);
     }
 
@@ -61,7 +69,12 @@ pub(super) fn run(
 }
 
 /// Whether the deployable `text` of a stack may show a secret. In that text, each `$` is escaped as `$$`.
-fn may_contain_secrets(text: &str, inputs: &Inputs, sources: &Sources, stack: &Stack) -> bool {
+fn may_contain_secrets(
+    text: &str,
+    inputs: &DeployInputs,
+    sources: &Sources,
+    stack: &Stack,
+) -> bool {
     let hidden = inputs.secrets(sources, stack);
     !hidden.spans.is_empty()
         || stream::would_hide(&text.replace("$$", "$"))
@@ -143,16 +156,18 @@ fn variables_without_value<'a>(stack: &'a Stack, keys: &[&str]) -> BTreeSet<&'a 
 }
 
 /// Reads the printed `text` as Docker does, and names what it would deploy differently.
-fn altered(whole: &Prepared, text: &str, keys: &[&str]) -> Option<String> {
+fn altered(whole: &PreparedDeploy, text: &str, keys: &[&str]) -> Option<String> {
     let mut sources = Sources::default();
     let files = &[sources.add("<stdin>", text)];
     let environment = &Environment::new().with_release(whole.stack.release);
     let request = Request { files, environment, ..whole.context.request };
 
     let neighbors = Neighborhood::default();
-    let plain = Context::plain(request, &neighbors);
-    let part =
-        prepare(&mut sources, Context { contents: Contents::Read, depth: Depth::Specs, ..plain });
+    let plain = DeployContext::plain(request, &neighbors);
+    let part = prepare(
+        &mut sources,
+        DeployContext { contents: ContentLoading::Read, depth: PreparationDepth::Specs, ..plain },
+    );
 
     let own = &part.specs;
     let all = &whole.specs;

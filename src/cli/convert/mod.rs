@@ -16,7 +16,9 @@ use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deployers::convert::{self, Conversion, Invalid, Kind, NewFile, Request};
+use crate::deployers::convert::{
+    self, Conversion, ConversionNoteKind, ConversionRequest, InvalidProject, NewFile,
+};
 use crate::output::{ConversionReport, place};
 use crate::repository::disk::{Disk, clean};
 use crate::secrecy::mask::stream;
@@ -69,7 +71,7 @@ pub(super) fn run(
     write_all(&conversion.files)?;
 
     let report = ConversionReport { conversion: &conversion, sources: &sources };
-    let must_decide = conversion.notes.iter().any(|it| it.kind == Kind::Decision);
+    let must_decide = conversion.notes.iter().any(|it| it.kind == ConversionNoteKind::Decision);
     match args.format {
         ListFormat::Json => report.write_json(terminal.out())?,
         ListFormat::Human if global.quiet && !must_decide => {}
@@ -82,7 +84,7 @@ pub(super) fn run(
 }
 
 /// Returns the inputs of the conversion, with absolute paths and the variables of this process.
-fn request(args: &Arguments) -> Result<Request<'_>, Error> {
+fn request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
     let files = if args.files.is_empty() { &args.paths } else { &args.files };
     if files.iter().chain([&args.output]).any(|it| it == Path::new("-")) {
         return Err(Error::usage(
@@ -96,7 +98,7 @@ fn request(args: &Arguments) -> Result<Request<'_>, Error> {
     let variables = env::vars_os()
         .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
 
-    Ok(Request {
+    Ok(ConversionRequest {
         files: files.iter().map(absolute).collect(),
         env_files: args.env_files.iter().map(absolute).collect(),
         profiles: &args.profiles,
@@ -113,7 +115,7 @@ fn request(args: &Arguments) -> Result<Request<'_>, Error> {
 fn run_with_variables(
     program: &OsStr,
     arguments: &[OsString],
-    mut request: Request,
+    mut request: ConversionRequest,
 ) -> Result<Outcome, Error> {
     let mut sources = Sources::default();
     convert::read_variables(&mut request, &mut sources).map_err(|it| located(it, &sources))?;
@@ -138,7 +140,7 @@ fn hide_secrets(converted: Option<&Conversion>, variables: &Environment, sources
     stream::add_stack(converted.map_or("", |it| &it.name), variables, &public);
 }
 
-fn located(Invalid { span, message }: Invalid, sources: &Sources) -> Error {
+fn located(InvalidProject { span, message }: InvalidProject, sources: &Sources) -> Error {
     let Some(span) = span else { return Error::usage(message) };
     let (line, column) = place(sources, span, span.start());
     Error::usage(format!("{}:{line}:{column}: {message}", sources.get(span.source).name))

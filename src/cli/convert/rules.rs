@@ -5,7 +5,7 @@ use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::settings::Levels;
 use crate::analysis::{self, Request};
-use crate::deployers::convert::{Concern, Draft, DraftFinding};
+use crate::deployers::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
@@ -20,7 +20,7 @@ const DIFFERENCES: [&str; 2] = ["healthcheck-misread", "service-labels-wrong-lev
 const UNSET_VARIABLE: &str = "unset-variable";
 
 /// Returns the errors and warnings of the default rules.
-pub(super) fn check(draft: &Draft) -> Vec<DraftFinding> {
+pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     let mut sources = Sources::default();
     let file = sources.add("stack.yml", draft.text);
     let request = Request {
@@ -56,21 +56,21 @@ pub(super) fn check(draft: &Draft) -> Vec<DraftFinding> {
 }
 
 /// Tells whether a finding comes from the move to Swarm. Docker refuses the spans in `refused`.
-fn concern_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> Concern {
+fn concern_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> DraftFindingKind {
     if finding.rule == REPEATED_JOB {
-        return Concern::RepeatedJob;
+        return DraftFindingKind::RepeatedJob;
     }
     if DIFFERENCES.contains(&finding.rule) {
-        return Concern::Difference;
+        return DraftFindingKind::Difference;
     }
 
     let is_under_compose_too =
         matches!(group, Group::Secrets | Group::Security) || finding.rule == UNSET_VARIABLE;
     let is_refused = || refused.iter().any(|span| span.contains(finding.span));
     if finding.severity == Severity::Error && (!is_under_compose_too || is_refused()) {
-        Concern::Difference
+        DraftFindingKind::Difference
     } else {
-        Concern::Unrelated
+        DraftFindingKind::Unrelated
     }
 }
 

@@ -10,8 +10,8 @@ use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::output::views::order::OrderSections;
-use crate::output::{Reviewed, View};
-use crate::repository::disk::Overlay;
+use crate::output::{ReviewedComparison, View};
+use crate::repository::disk::DirectoryOverlay;
 use crate::rules::framework::diagnostic::Severity;
 
 #[derive(Debug, Args)]
@@ -52,7 +52,7 @@ pub(in crate::cli) struct Arguments {
     pub exit_code: bool,
     /// Exit with code 1 if the change adds a finding of at least this severity
     #[arg(long, value_name = "SEVERITY")]
-    pub fail_on: Option<args::Level>,
+    pub fail_on: Option<args::SeverityArg>,
 
     /// Save the planned changes to a file, so that `--check` can verify them before you deploy
     #[arg(short, long, value_name = "FILE")]
@@ -65,10 +65,10 @@ pub(in crate::cli) struct Arguments {
     pub assume: Vec<String>,
     /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
-    pub show: Vec<Section>,
+    pub show: Vec<DiffSection>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
-    pub format: args::PlanFormat,
+    pub format: args::PlanFormatArg,
     /// The values of `check --engine` and `check --baseline`, if these arguments come from that command.
     #[arg(skip)]
     pub engine: Option<Version>,
@@ -86,7 +86,7 @@ pub(in crate::cli) enum PathSide {
     /// `name` is its path as the user typed it.
     OldDirectory {
         name: String,
-        overlay: Overlay,
+        overlay: DirectoryOverlay,
     },
     /// A stack file outside Git that follows the revision of `--git`.
     NewFile(PathBuf),
@@ -113,8 +113,8 @@ impl From<check::Arguments> for Arguments {
             assume: Vec::new(),
             show: Vec::new(),
             format: match check.format {
-                args::FindingsFormat::Markdown => args::PlanFormat::Markdown,
-                _ => args::PlanFormat::Human,
+                args::FindingsFormat::Markdown => args::PlanFormatArg::Markdown,
+                _ => args::PlanFormatArg::Human,
             },
             engine: check.engine,
             baseline: check.baseline,
@@ -125,7 +125,7 @@ impl From<check::Arguments> for Arguments {
 
 /// A part of the output that is shown on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum Section {
+pub(in crate::cli) enum DiffSection {
     /// Unchanged services and other objects
     Unchanged,
     /// Where the tasks will run after the deploy
@@ -142,11 +142,11 @@ impl Arguments {
     /// Returns the sections and the width of the report.
     pub(super) fn view(&self, global: &Global, width: usize) -> View {
         let shows =
-            |it| global.verbose || self.show.iter().any(|at| [it, Section::All].contains(at));
+            |it| global.verbose || self.show.iter().any(|at| [it, DiffSection::All].contains(at));
         View {
             width: Some(width),
-            unchanged: shows(Section::Unchanged),
-            placement: shows(Section::Placement),
+            unchanged: shows(DiffSection::Unchanged),
+            placement: shows(DiffSection::Placement),
         }
     }
 
@@ -154,16 +154,16 @@ impl Arguments {
     pub(super) fn order_sections(&self, global: &Global) -> OrderSections {
         OrderSections {
             updates: global.verbose
-                || self.show.iter().any(|it| matches!(it, Section::Updates | Section::All)),
-            steps: self.show.contains(&Section::Steps),
+                || self.show.iter().any(|it| matches!(it, DiffSection::Updates | DiffSection::All)),
+            steps: self.show.contains(&DiffSection::Steps),
             if_needed: global.verbose
-                || self.show.contains(&Section::All)
-                || matches!(self.format, args::PlanFormat::Html),
+                || self.show.contains(&DiffSection::All)
+                || matches!(self.format, args::PlanFormatArg::Html),
         }
     }
 
     /// Whether a compared stack lets the command exit with code 0.
-    pub(super) fn accepts(&self, stack: &Reviewed) -> bool {
+    pub(super) fn accepts(&self, stack: &ReviewedComparison) -> bool {
         if self.exit_code && !stack.diff.is_empty() {
             return false;
         }
@@ -202,11 +202,13 @@ impl Arguments {
 
     /// Whether the report is text about all stacks of a revision, so that it can say why Docker refuses one.
     pub(super) fn has_overview(&self) -> bool {
-        self.has_old_tree() && !self.names_stack() && !matches!(self.format, args::PlanFormat::Json)
+        self.has_old_tree()
+            && !self.names_stack()
+            && !matches!(self.format, args::PlanFormatArg::Json)
     }
 
     /// Returns whether the format is the one for terminals.
     pub(super) fn is_for_people(&self) -> bool {
-        matches!(self.format, args::PlanFormat::Human)
+        matches!(self.format, args::PlanFormatArg::Human)
     }
 }

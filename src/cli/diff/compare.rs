@@ -6,33 +6,33 @@ use std::path::PathBuf;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
-use crate::analysis::Depth;
-use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::{Context, PlanRequest, prepare};
-use crate::change::Effect;
+use crate::analysis::PreparationDepth;
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::{DeployContext, PlanRequest, prepare};
+use crate::change::StackImpact;
 use crate::change::old_state::OldState;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::refused::Refused;
-use crate::deploy::{Inputs, StackDeploy, Workspace};
-use crate::output::views::compare::{self, Options, Unchanged};
-use crate::output::{Refusal, Reviewed};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::refused::RejectedFiles;
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
+use crate::output::{RejectionSummary, ReviewedComparison};
 use crate::repository::disk::shown;
 use crate::rules::framework::finding::Finding;
 
 /// The result of comparing one stack.
-pub(super) enum Compared<T> {
+pub(super) enum StackDiffResult<T> {
     /// The stack was compared. Holds the result of the `show` callback.
     Shown(T),
     /// No file of the stack has changed, and nothing needs to be shown.
     Same,
     /// Docker refuses the new side. Holds `None` if that has been reported.
-    Refused(Option<Refusal>),
+    Refused(Option<RejectionSummary>),
 }
 
 /// How a stack is treated if none of its files has changed since the revision.
@@ -48,38 +48,38 @@ pub(super) enum IfSame {
 
 /// Compares a stack and passes the result to `show`.
 pub(super) fn compare<T>(
-    pair: Pair,
+    pair: StackPair,
     if_same: IfSame,
     args: &Arguments,
     global: &Global,
-    show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
-) -> Result<Compared<T>, Error> {
-    let Pair { old, new: Some(new), workspace, effect, mut assumed } = pair else {
-        return Ok(Compared::Same);
+    show: &mut dyn FnMut(&ReviewedComparison) -> Result<T, Error>,
+) -> Result<StackDiffResult<T>, Error> {
+    let StackPair { old, new: Some(new), workspace, effect, mut assumed } = pair else {
+        return Ok(StackDiffResult::Same);
     };
     let inputs = new.read_from(&workspace)?;
     check_inventory(&inputs)?;
 
     // Without a report of the repository, nothing has listed these yet.
-    if effect.is_none() && matches!(old, Old::File(_) | Old::Revision { .. }) {
-        assumed.add(Kind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
+    if effect.is_none() && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. }) {
+        assumed.add(GapKind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
     }
 
     let mut options = options(args, global)?;
-    let mut show = |reviewed: &Reviewed| {
+    let mut show = |reviewed: &ReviewedComparison| {
         let mut review = reviewed.review.clone();
         if global.quiet && args.is_for_people() {
             review.not_checked = NotChecked::default();
         } else {
             review.not_checked.extend(&assumed);
         }
-        show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
+        show(&ReviewedComparison { review: &review, ..*reviewed }).map(StackDiffResult::Shown)
     };
 
     // A stack that the change does not touch can often be reviewed without reading its old side.
     let may_skip_old_side = if_same != IfSame::Compare || args.changed;
     if may_skip_old_side
-        && let Old::Revision { name, .. } = &old
+        && let OldSideSource::Revision { name, .. } = &old
         && let Some(effect) = &effect
         && !effect.is_touched
     {
@@ -103,12 +103,12 @@ pub(super) fn compare<T>(
             return Ok(for_overview(&inputs, *refused, &old, args));
         }
         refusal::report(&inputs, *refused, &args.stack);
-        Ok(Compared::Refused(None))
+        Ok(StackDiffResult::Refused(None))
     })
 }
 
 /// Fails if the inventory is invalid, or does not fit the settings.
-fn check_inventory(inputs: &Inputs) -> Result<(), Error> {
+fn check_inventory(inputs: &DeployInputs) -> Result<(), Error> {
     if !refusal::check_inventory(inputs) {
         return Err(Error::Told);
     }
@@ -119,8 +119,8 @@ fn check_inventory(inputs: &Inputs) -> Result<(), Error> {
 }
 
 /// Fails if the stack is too large to simulate on its nodes.
-fn check_size(inputs: &Inputs) -> Result<(), Error> {
-    let context = Context { depth: Depth::Specs, ..inputs.context() };
+fn check_size(inputs: &DeployInputs) -> Result<(), Error> {
+    let context = DeployContext { depth: PreparationDepth::Specs, ..inputs.context() };
     if inputs.cluster.is_some()
         && let Some(message) = prepare(&mut inputs.sources.clone(), context).excess()
     {
@@ -130,9 +130,9 @@ fn check_size(inputs: &Inputs) -> Result<(), Error> {
 }
 
 /// Fails if `--assume` is invalid.
-fn options(args: &Arguments, global: &Global) -> Result<Options, Error> {
+fn options(args: &Arguments, global: &Global) -> Result<ComparisonOptions, Error> {
     let assumptions = planning::assumptions(&args.assume)?;
-    Ok(Options {
+    Ok(ComparisonOptions {
         simulation: Some(PlanRequest { assumptions, is_brief: false }),
         order: args.order_sections(global),
         show_secrets: args.stack.show_secrets,
@@ -141,16 +141,16 @@ fn options(args: &Arguments, global: &Global) -> Result<Options, Error> {
     })
 }
 
-fn has_concern(effect: &Effect) -> bool {
+fn has_concern(effect: &StackImpact) -> bool {
     effect.findings.iter().any(Finding::is_concern)
 }
 
 /// A stack that the change since the revision `old_name` does not touch.
 struct Untouched<'a> {
-    inputs: &'a Inputs,
+    inputs: &'a DeployInputs,
     workspace: &'a Workspace,
     old_name: &'a str,
-    effect: &'a Effect,
+    effect: &'a StackImpact,
 }
 
 impl Untouched<'_> {
@@ -158,36 +158,37 @@ impl Untouched<'_> {
     fn review<T>(
         &self,
         if_same: IfSame,
-        mut options: Options,
+        mut options: ComparisonOptions,
         args: &Arguments,
         global: &Global,
-        mut show: impl FnMut(&Reviewed) -> Result<Compared<T>, Error>,
-    ) -> Option<Result<Compared<T>, Error>> {
+        mut show: impl FnMut(&ReviewedComparison) -> Result<StackDiffResult<T>, Error>,
+    ) -> Option<Result<StackDiffResult<T>, Error>> {
         let is_shown = if_same != IfSame::Count;
         if !is_shown {
             if args.changed || self.is_harmless() {
-                return Some(Ok(Compared::Same));
+                return Some(Ok(StackDiffResult::Same));
             }
             options.simulation = None;
         }
 
         let parsed = Some(self.workspace.memory.load(self.inputs));
         let is_brief = !is_shown && !global.verbose && args.show.is_empty();
-        let how = Unchanged {
+        let how = UnchangedStackOptions {
             old_name: self.old_name,
             parsed,
             reported: &self.effect.findings,
             with_calls: is_shown,
             is_brief,
         };
-        let compared = compare::unchanged(self.inputs, how, options, |stack: &Reviewed| {
-            let has_line = is_shown || !stack.review.concerns.is_empty();
-            if has_line { show(stack) } else { Ok(Compared::Same) }
-        });
+        let compared =
+            compare::unchanged(self.inputs, how, options, |stack: &ReviewedComparison| {
+                let has_line = is_shown || !stack.review.concerns.is_empty();
+                if has_line { show(stack) } else { Ok(StackDiffResult::Same) }
+            });
 
         match compared {
             Some(compared) => Some(compared),
-            None if args.changed => Some(Ok(Compared::Same)),
+            None if args.changed => Some(Ok(StackDiffResult::Same)),
             None if is_brief => self.refusal(args).map(Ok),
             None => None,
         }
@@ -198,10 +199,10 @@ impl Untouched<'_> {
     }
 
     /// Returns the entry for the overview, if Docker refuses the stack.
-    fn refusal<T>(&self, args: &Arguments) -> Option<Compared<T>> {
+    fn refusal<T>(&self, args: &Arguments) -> Option<StackDiffResult<T>> {
         let mut sources = self.inputs.sources.clone();
         let prepared = prepare(&mut sources, self.inputs.context());
-        let refused = Refused::unless(prepared, &sources).err()?;
+        let refused = RejectedFiles::unless(prepared, &sources).err()?;
 
         let mut old = OldState::absent(self.old_name);
         old.effect = Some(self.effect.clone());
@@ -210,22 +211,22 @@ impl Untouched<'_> {
 }
 
 fn for_overview<T>(
-    inputs: &Inputs,
-    refused: Refused,
+    inputs: &DeployInputs,
+    refused: RejectedFiles,
     old: &OldState,
     args: &Arguments,
-) -> Compared<T> {
+) -> StackDiffResult<T> {
     let show_secrets = args.stack.show_secrets;
     let in_one_line = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let refusal = compare::refusal(inputs, refused, old, show_secrets, |refused| {
         in_one_line(refusal::describe(inputs, refused, show_secrets))
     });
-    Compared::Refused(Some(refusal))
+    StackDiffResult::Refused(Some(refusal))
 }
 
 fn old_state(
-    old: Old,
-    new: &Inputs,
+    old: OldSideSource,
+    new: &DeployInputs,
     workspace: &Workspace,
     args: &Arguments,
     global: &Global,
@@ -233,24 +234,24 @@ fn old_state(
     // The old side runs on the same nodes, but shares no loaded stack.
     let workspace = Workspace::of(workspace.inventories.clone());
     match old {
-        Old::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
-        Old::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
-        Old::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
-        Old::Revision { deploy: Some(mut deploy), files, name } => {
+        OldSideSource::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
+        OldSideSource::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
+        OldSideSource::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
+        OldSideSource::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.lookups = new.deploy.lookups.clone();
             Ok(OldState::revision(
-                Loaded::read(*deploy, &workspace.with_files(files))?,
+                LoadedStack::read(*deploy, &workspace.with_files(files))?,
                 &name,
-                Depth::Secrets,
+                PreparationDepth::Secrets,
             ))
         }
-        Old::File(path) => of_file(path, new.clone(), &workspace, args, global),
+        OldSideSource::File(path) => of_file(path, new.clone(), &workspace, args, global),
     }
 }
 
 fn of_file(
     path: PathBuf,
-    mut new: Inputs,
+    mut new: DeployInputs,
     workspace: &Workspace,
     args: &Arguments,
     global: &Global,
@@ -271,7 +272,7 @@ fn of_file(
 }
 
 /// Warns of the env files that both sides read from the disk: their earlier content is lost.
-fn report_shared_env_files(mut old: Inputs, new_files: &BTreeSet<PathBuf>) {
+fn report_shared_env_files(mut old: DeployInputs, new_files: &BTreeSet<PathBuf>) {
     let stack = old.load();
     for path in old.service_env_files(&stack).intersection(new_files) {
         terminal::complain(&format!(

@@ -7,26 +7,26 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::analysis::not_checked::Kind;
-use crate::analysis::outcome::DeploySign;
+use crate::analysis::not_checked::GapKind;
+use crate::analysis::outcome::DeployStatus;
 
 use crate::change::history::provenance;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::compare::{Compared, IfSame, compare};
-use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::compare::{IfSame, StackDiffResult, compare};
+use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::error::Error;
 use crate::cli::troubles::{missing, of_managers, of_workers, troubles};
 use crate::deploy::StackDeploy;
-use crate::deploy::drift::{self, Differences};
-use crate::output::{Drift, DriftExtras, Drifted, Reviewed, ServiceDrift, StackDrift};
+use crate::deploy::drift::{self, DriftedKeys};
+use crate::output::{Drift, DriftExtras, Drifted, ReviewedComparison, ServiceDrift, StackDrift};
 use crate::repository::phase::Phase;
 use crate::rules;
 
 /// Compares each stack with the swarm. Stacks that have files come first, then those that only run.
 /// Returns `None` if the services of the swarm cannot be read.
 pub(super) fn drift(
-    pairs: &[Pair],
+    pairs: &[StackPair],
     args: &Arguments,
     global: &Global,
 ) -> Result<Option<(Drift, DriftExtras)>, Error> {
@@ -41,7 +41,7 @@ pub(super) fn drift(
 
     let mut without_file = stacks(&running);
     let mut found = Vec::new();
-    for Pair { old, new, .. } in pairs {
+    for StackPair { old, new, .. } in pairs {
         let Some(deploy) = new else { continue };
         let about = deploy.about();
         let runs =
@@ -67,7 +67,7 @@ pub(super) fn drift(
 
 /// The parts of a swarm that no stack file declares.
 #[derive(Default)]
-pub(super) struct Undeclared {
+pub(super) struct UndeclaredObjects {
     /// The name and the services of each stack without a file.
     pub stacks: Vec<(String, Vec<String>)>,
     /// The services that belong to no stack.
@@ -75,8 +75,8 @@ pub(super) struct Undeclared {
 }
 
 /// Finds the stacks and services that run without a file.
-pub(super) fn undeclared(pairs: &[Pair]) -> Undeclared {
-    let Some(running) = running(pairs) else { return Undeclared::default() };
+pub(super) fn undeclared(pairs: &[StackPair]) -> UndeclaredObjects {
+    let Some(running) = running(pairs) else { return UndeclaredObjects::default() };
     let mut stacks = stacks(&running);
     for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
         stacks.remove(deploy.about().name.as_str());
@@ -84,20 +84,20 @@ pub(super) fn undeclared(pairs: &[Pair]) -> Undeclared {
 
     let standalone = running.services.values().map(|it| &it.spec);
     let standalone = standalone.filter(|it| !it.labels.contains_key(NAMESPACE_LABEL));
-    Undeclared {
+    UndeclaredObjects {
         stacks: stacks.into_iter().map(|(name, services)| (name.to_owned(), services)).collect(),
         services: standalone.map(|it| it.name.clone()).collect(),
     }
 }
 
 /// Returns the running swarm, or `None` if its services cannot be read.
-fn running(pairs: &[Pair]) -> Option<Running> {
+fn running(pairs: &[StackPair]) -> Option<Running> {
     snapshot(pairs).filter(|it| it.services.is_some()).map(Running::of_snapshot)
 }
 
-fn snapshot(pairs: &[Pair]) -> Option<&Snapshot> {
+fn snapshot(pairs: &[StackPair]) -> Option<&Snapshot> {
     pairs.iter().find_map(|it| match &it.old {
-        Old::Live(snapshot) => Some(&**snapshot),
+        OldSideSource::Live(snapshot) => Some(&**snapshot),
         _ => None,
     })
 }
@@ -120,16 +120,17 @@ fn is_seen(found: &[StackDrift], name: &str) -> bool {
 
 /// Judges the deploy of a running stack, and adds its other problems, besides drift, to `extras`.
 fn compared(
-    old: &Old,
+    old: &OldSideSource,
     deploy: &StackDeploy,
     extras: &mut DriftExtras,
     args: &Arguments,
     global: &Global,
 ) -> Result<Drifted, Error> {
-    let pair = Pair::new(old.clone(), Some(deploy.clone()));
-    let mut show = |outcome: &Reviewed| Ok(differences(outcome, extras));
-    let Compared::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)? else {
-        extras.sign = DeploySign::REFUSED;
+    let pair = StackPair::new(old.clone(), Some(deploy.clone()));
+    let mut show = |outcome: &ReviewedComparison| Ok(differences(outcome, extras));
+    let StackDiffResult::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)?
+    else {
+        extras.sign = DeployStatus::REFUSED;
         return Ok(Drifted::Refused);
     };
     if now.is_empty() {
@@ -151,7 +152,7 @@ fn compared(
 }
 
 /// Returns the differences from the files, and adds the rest of the outcome to `extras`.
-fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
+fn differences(outcome: &ReviewedComparison, extras: &mut DriftExtras) -> DriftedKeys {
     let diff = outcome.diff;
     let review = outcome.review;
     let mut differences = drift::differences(diff);
@@ -171,8 +172,8 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
 
     // A failure always gets a line. A lesser verdict gets one only if nothing else explains it.
     let sign = outcome.sign();
-    let fails = sign == DeploySign::Fails || review.adds_too_much.is_some();
-    let has_unexplained_risk = sign > DeploySign::Works && !is_explained && !depends_on_variables;
+    let fails = sign == DeployStatus::Fails || review.adds_too_much.is_some();
+    let has_unexplained_risk = sign > DeployStatus::Works && !is_explained && !depends_on_variables;
     if fails || has_unexplained_risk {
         extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
     }
@@ -181,12 +182,16 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
     extras.adds_too_much |= review.adds_too_much.is_some();
     extras.unread.extend(diff.changes().filter(|it| it.is_unread()).map(|it| it.name.clone()));
     extras.not_checked.extend(&review.not_checked);
-    extras.not_checked.add(Kind::Variables, diff.changes().flat_map(|it| &it.depends_on));
+    extras.not_checked.add(GapKind::Variables, diff.changes().flat_map(|it| &it.depends_on));
     differences
 }
 
 /// Turns the differences of images that the registry causes, and not the file, into troubles.
-fn add_image_troubles(outcome: &Reviewed, differences: &mut Differences, extras: &mut DriftExtras) {
+fn add_image_troubles(
+    outcome: &ReviewedComparison,
+    differences: &mut DriftedKeys,
+    extras: &mut DriftExtras,
+) {
     for (service, reason) in &outcome.review.image_reasons {
         extras.troubles.push((service.clone(), (*reason).to_owned()));
         if let Some(keys) = differences.get_mut(service) {
@@ -199,7 +204,7 @@ fn add_image_troubles(outcome: &Reviewed, differences: &mut Differences, extras:
 }
 
 /// Adds the servers whose tasks have ended, unless they have a trouble already.
-fn add_ended_servers(outcome: &Reviewed, extras: &mut DriftExtras) {
+fn add_ended_servers(outcome: &ReviewedComparison, extras: &mut DriftExtras) {
     let diff = outcome.diff;
     for (name, service) in diff.running.services_of(diff.name) {
         if let Some(ended) = rules::ended_server(service, diff)

@@ -7,26 +7,27 @@ use termcolor::Buffer;
 
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::outcome::DeploySign;
+use crate::analysis::outcome::DeployStatus;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::compare::{Compared, IfSame, compare};
+use crate::cli::diff::compare::{IfSame, StackDiffResult, compare};
 use crate::cli::diff::drift::{drift, undeclared};
-use crate::cli::diff::pair::{Old, Pair, Remainder};
+use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::deploy::{StackDeploy, Texts, Workspace};
+use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::output::{
-    About, Drift, DriftExtras, Drifted, Overview, PlanFormat, Refusal, Reviewed, StackChange, View,
+    About, Drift, DriftExtras, Drifted, Overview, PlanFormat, RejectionSummary, ReviewedComparison,
+    StackChange, View,
 };
 use crate::repository::phase::Phase;
 
 /// Prints an overview of the changes to all stacks. For a whole swarm, the short form shows only its drift.
 pub(super) fn run(
-    pairs: Vec<Pair>,
-    rest: &Remainder,
+    pairs: Vec<StackPair>,
+    rest: &UnattributedChange,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
@@ -74,8 +75,8 @@ pub(super) struct Changes {
 
 /// Compares all stacks, and renders each for the `view`. Fails if one cannot be read.
 pub(super) fn compare_all(
-    pairs: Vec<Pair>,
-    rest: &Remainder,
+    pairs: Vec<StackPair>,
+    rest: &UnattributedChange,
     args: &Arguments,
     global: &Global,
     view: View,
@@ -119,7 +120,7 @@ struct Comparer<'a> {
     global: &'a Global,
     view: View,
     colors: bool,
-    rest: &'a Remainder,
+    rest: &'a UnattributedChange,
     has_one_stack: bool,
     /// The entries so far, for `--output` and `--check`.
     as_json: CurrentChanges<Vec<StackChange>>,
@@ -129,17 +130,17 @@ struct Comparer<'a> {
 
 impl Comparer<'_> {
     /// Returns the entry of one stack in the overview: removed, changed, the same, or refused.
-    fn compare(&mut self, pair: Pair) -> Result<StackChange, Error> {
+    fn compare(&mut self, pair: StackPair) -> Result<StackChange, Error> {
         let deploy = pair.new.as_ref().or(old_deploy(&pair));
         let about = deploy.map(StackDeploy::about).unwrap_or_default();
         let label = deploy.map(StackDeploy::label).unwrap_or_default();
         if pair.new.is_none()
-            && let Old::Revision { deploy: Some(deploy), files, .. } = &pair.old
+            && let OldSideSource::Revision { deploy: Some(deploy), files, .. } = &pair.old
         {
             return Ok(StackChange::removed(about, services(deploy, files)?).labeled(label));
         }
 
-        let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
+        let is_new = matches!(pair.old, OldSideSource::Revision { deploy: None, .. });
         let is_excused = pair.is_refusal_excused(self.args);
         let assumed = pair.assumed.clone();
         let has_changed_input = pair.effect.as_ref().is_none_or(|it| it.is_touched);
@@ -148,9 +149,9 @@ impl Comparer<'_> {
         })?;
 
         let mut stack = match compared {
-            Compared::Shown(stack) => stack,
-            Compared::Same => StackChange::same(about),
-            Compared::Refused(refusal) => self.refused(refusal, about, is_excused),
+            StackDiffResult::Shown(stack) => stack,
+            StackDiffResult::Same => StackChange::same(about),
+            StackDiffResult::Refused(refusal) => self.refused(refusal, about, is_excused),
         };
         stack.set_inputs(&assumed, has_changed_input);
         Ok(stack.labeled(label))
@@ -169,7 +170,7 @@ impl Comparer<'_> {
     /// Returns the entry of a stack that Docker accepts.
     fn render(
         &mut self,
-        reviewed: &Reviewed,
+        reviewed: &ReviewedComparison,
         about: &About,
         is_new: bool,
     ) -> Result<StackChange, Error> {
@@ -181,17 +182,18 @@ impl Comparer<'_> {
                 old.extend(&self.rest.unchanged_gaps);
             }
         }
-        let reviewed = &Reviewed { review: &review, ..*reviewed };
+        let reviewed = &ReviewedComparison { review: &review, ..*reviewed };
 
         let is_accepted = self.args.accepts(reviewed);
         self.clean &= is_accepted;
 
-        let entry = |reviewed: &Reviewed, format, view, out| {
+        let entry = |reviewed: &ReviewedComparison, format, view, out| {
             StackChange::reviewed(about.clone(), is_new, reviewed, format, view, out)
         };
         if self.args.is_saved() {
-            let json =
-                |it: &Reviewed| entry(it, PlanFormat::Json, View::default(), Buffer::no_color());
+            let json = |it: &ReviewedComparison| {
+                entry(it, PlanFormat::Json, View::default(), Buffer::no_color())
+            };
             self.as_json.masked.push(json(reviewed)?);
             self.as_json.unmasked.push(json(&saved::unmasked(reviewed))?);
         }
@@ -201,7 +203,12 @@ impl Comparer<'_> {
     }
 
     /// Returns the entry of a stack that Docker refuses.
-    fn refused(&mut self, refusal: Option<Refusal>, about: About, is_excused: bool) -> StackChange {
+    fn refused(
+        &mut self,
+        refusal: Option<RejectionSummary>,
+        about: About,
+        is_excused: bool,
+    ) -> StackChange {
         let mut findings = refusal.iter().flat_map(|it| &it.findings);
         let adds_too_much = findings.any(|it| it.is_new() && self.args.fails_on(it.severity));
         let is_excused = is_excused && !adds_too_much;
@@ -225,7 +232,7 @@ fn show_drift(
     let is_same =
         drift.stacks.iter().all(|it| it.state == Drifted::No) && extras.troubles.is_empty();
     let clean =
-        extras.sign < DeploySign::Fails && !extras.adds_too_much && (is_same || !args.exit_code);
+        extras.sign < DeployStatus::Fails && !extras.adds_too_much && (is_same || !args.exit_code);
 
     if !(global.quiet && clean) {
         drift.write_with(extras, terminal.room(), terminal.text())?;
@@ -233,15 +240,15 @@ fn show_drift(
     Ok(Outcome::clean_if(clean))
 }
 
-fn old_deploy(pair: &Pair) -> Option<&StackDeploy> {
+fn old_deploy(pair: &StackPair) -> Option<&StackDeploy> {
     match &pair.old {
-        Old::Revision { deploy, .. } => deploy.as_deref(),
+        OldSideSource::Revision { deploy, .. } => deploy.as_deref(),
         _ => None,
     }
 }
 
 /// Returns the full names of the services of a stack whose files were removed.
-fn services(deploy: &StackDeploy, files: &Texts) -> Result<Vec<String>, Error> {
+fn services(deploy: &StackDeploy, files: &SharedFileSource) -> Result<Vec<String>, Error> {
     let workspace = Workspace::disk().with_files(files.clone());
     let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;
     let stack = inputs.load();

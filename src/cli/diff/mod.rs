@@ -16,11 +16,11 @@ pub(super) use arguments::Arguments;
 use swarm_plan_core::parallel::in_parallel;
 
 use crate::cli::args::{self, Global};
-use crate::cli::diff::pair::Pair;
+use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::terminal::{Terminal, complain};
 use crate::cli::write;
 use crate::output::{GateReport, View};
@@ -64,8 +64,8 @@ pub(super) fn for_gate(
     global: &Global,
     report: &mut GateReport,
 ) -> Result<(), Error> {
-    args.format = args::PlanFormat::Markdown;
-    let mut sides = sides(&args, &mut Projects::new(global)?, global)?;
+    args.format = args::PlanFormatArg::Markdown;
+    let mut sides = sides(&args, &mut OpenProjects::new(global)?, global)?;
 
     // A job turns the lookups off by default, so its reader has not chosen to do without them.
     for deploy in sides.pairs.iter_mut().flat_map(|it| &mut it.new) {
@@ -93,8 +93,8 @@ pub(super) fn for_gate(
 }
 
 /// Adds the findings of earlier commits that failed the job. Returns whether one of them fails it again.
-fn add_undeployed_findings(pairs: &mut [Pair], fail_on: Severity) -> bool {
-    let levels = in_parallel(pairs.iter_mut().collect(), |pair: &mut Pair| {
+fn add_undeployed_findings(pairs: &mut [StackPair], fail_on: Severity) -> bool {
+    let levels = in_parallel(pairs.iter_mut().collect(), |pair: &mut StackPair| {
         pair.effect.as_mut()?.add_undeployed_findings(pair.new.as_ref()?, &pair.workspace, fail_on)
     });
     levels.into_iter().flatten().any(|it| it >= fail_on)

@@ -6,29 +6,29 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::change::{Effect, LooseFinding, SkippedEdits};
+use crate::change::{LooseFinding, SkippedEdits, StackImpact};
 use crate::cli::diff::arguments::Arguments;
-use crate::deploy::{StackDeploy, Texts, Workspace};
+use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
 /// One stack, before and after.
-pub(super) struct Pair {
-    pub old: Old,
+pub(super) struct StackPair {
+    pub old: OldSideSource,
     /// `None` if the stack is gone.
     pub new: Option<StackDeploy>,
     /// The files of the new side.
     pub workspace: Workspace,
     /// Its new findings and lost inputs, if the old side is a revision.
-    pub effect: Option<Effect>,
+    pub effect: Option<StackImpact>,
     /// The values from outside Git that are taken to be the same on both sides.
     pub assumed: NotChecked,
 }
 
-impl Pair {
+impl StackPair {
     /// Returns a pair of which no report is known.
-    pub(super) fn new(old: Old, new: Option<StackDeploy>) -> Self {
+    pub(super) fn new(old: OldSideSource, new: Option<StackDeploy>) -> Self {
         Self {
             old,
             new,
@@ -49,7 +49,7 @@ impl Pair {
 
 /// The part of a change that belongs to none of today's stacks.
 #[derive(Default)]
-pub(super) struct Remainder {
+pub(super) struct UnattributedChange {
     pub gaps: NotChecked,
     /// Those of the gaps that have nothing to do with the change.
     pub unchanged_gaps: NotChecked,
@@ -59,13 +59,13 @@ pub(super) struct Remainder {
 
 /// The source of the old side.
 #[derive(Clone)]
-pub(super) enum Old {
+pub(super) enum OldSideSource {
     /// A stack file on the disk.
     File(PathBuf),
     /// The revision `name`; `deploy` is `None` if it does not have the stack.
     Revision {
         deploy: Option<Box<StackDeploy>>,
-        files: Texts,
+        files: SharedFileSource,
         name: String,
     },
     /// A saved swarm and its file.

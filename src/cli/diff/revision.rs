@@ -6,16 +6,19 @@ use std::sync::Arc;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::value::shell;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::change::{Change, Effect, Relation, Request, SkippedEdits, edits_of_skipped_file};
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::change::{
+    ChangeProximity, ChangeRequest, RepositoryChange, SkippedEdits, StackImpact,
+    edits_of_skipped_file,
+};
 use crate::cli::args::Global;
-use crate::cli::diff::arguments::{Arguments, PathSide, Section};
-use crate::cli::diff::pair::{Old, Pair, Remainder};
+use crate::cli::diff::arguments::{Arguments, DiffSection, PathSide};
+use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::error::Error;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
-use crate::deploy::report::{Options, Stacks};
-use crate::deploy::{StackDeploy, Texts};
+use crate::deploy::report::{ReportOptions, StacksToCheck};
+use crate::deploy::{SharedFileSource, StackDeploy};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
@@ -30,12 +33,12 @@ use crate::rules::framework::diagnostic::Severity;
 ///
 /// If the revision or its settings cannot be read.
 pub(super) fn pairs(
-    mut today: Stacks,
+    mut today: StacksToCheck,
     is_named: bool,
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
-) -> Result<(Vec<Pair>, Remainder), Error> {
+    projects: &mut OpenProjects,
+) -> Result<(Vec<StackPair>, UnattributedChange), Error> {
     let directory = match today.chosen.first() {
         Some(first) if is_named => first.directory()?,
         _ => projects.here.clone(),
@@ -45,46 +48,46 @@ pub(super) fn pairs(
     let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
     let pairs = judge_and_pair(today, &mut change, name, least);
 
-    let mut rest = Remainder::default();
+    let mut rest = UnattributedChange::default();
     if !is_named {
         rest.gaps = gaps_of_change(&change, &pairs, &directory, projects)?;
-        rest.edits = skipped_edits(&change, &(projects.texts.clone() as Texts));
+        rest.edits = skipped_edits(&change, &(projects.texts.clone() as SharedFileSource));
         // If no stack has changed, a script that we cannot follow might be what uses the edited files.
-        if change.relations.iter().any(|it| *it >= Relation::Touched) {
+        if change.relations.iter().any(|it| *it >= ChangeProximity::Touched) {
             rest.unchanged_gaps = projects.given_up(&directory)?;
         }
     }
-    Ok((pairs, Remainder { findings: change.loose, ..rest }))
+    Ok((pairs, UnattributedChange { findings: change.loose, ..rest }))
 }
 
 /// Returns the edits of the changed files that look like stack files, but belong to no stack.
-fn skipped_edits(change: &Change, today: &Texts) -> Vec<SkippedEdits> {
+fn skipped_edits(change: &RepositoryChange, today: &SharedFileSource) -> Vec<SkippedEdits> {
     let Some(base) = change.files() else { return Vec::new() };
-    let files = change.gaps.each().filter(|(kind, _)| *kind == Kind::ChangedFiles);
+    let files = change.gaps.each().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
     files.filter_map(|(_, file)| edits_of_skipped_file(&file.name, &base, today)).collect()
 }
 
 /// Returns the name of the old side, and the change from it to `today`'s stacks.
 fn open_change<'a>(
-    today: &mut Stacks,
+    today: &mut StacksToCheck,
     directory: &Path,
     is_named: bool,
     args: &'a Arguments,
     global: &Global,
-    projects: &mut Projects,
-) -> Result<(&'a str, Change), Error> {
+    projects: &mut OpenProjects,
+) -> Result<(&'a str, RepositoryChange), Error> {
     let options = choose::with_stack_name(&args.sides, &args.stack)?;
     let policies: Vec<_> = today.chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
 
     let checkout = projects.texts.checkout.clone();
-    if matches!(checkout, Checkout::Side(_)) && args.show.contains(&Section::Steps) {
+    if matches!(checkout, Checkout::Side(_)) && args.show.contains(&DiffSection::Steps) {
         terminal::complain(
             "the steps deploy the work tree, so check out the new side before you run them",
         );
     }
     let (name, bases) = old_side(args, &root_of(directory, &Disk), &checkout, global)?;
 
-    let request = Request {
+    let request = ChangeRequest {
         bases,
         given: None,
         is_commit: false,
@@ -103,26 +106,28 @@ fn open_change<'a>(
             deploy.levels.engine = args.engine;
         },
     };
-    let change = Change::open(&request, today, projects.around(directory, Reach::Near)?)?;
+    let change =
+        RepositoryChange::open(&request, today, projects.around(directory, SearchDepth::Near)?)?;
     Ok((name, change))
 }
 
 /// Returns a pair for each of `today`'s stacks, with the effect of the change on it, and then for each removed stack.
 /// A stack also counts as touched if it has a new finding from the level `least` on.
 fn judge_and_pair(
-    mut today: Stacks,
-    change: &mut Change,
+    mut today: StacksToCheck,
+    change: &mut RepositoryChange,
     name: &str,
     least: Severity,
-) -> Vec<Pair> {
+) -> Vec<StackPair> {
     let _phase = Phase::start("judging");
 
     // Each stack is shown from its own comparison, which masks its secrets.
-    let mut report = today.report(|_| true, Options { is_compared: true, ..Options::default() });
+    let mut report =
+        today.report(|_| true, ReportOptions { is_compared: true, ..ReportOptions::default() });
     let mut difference = change.compare(&mut today, &mut report, least);
 
     let files = change.files().unwrap_or_else(|| Arc::new(Disk));
-    let old = |deploy: Option<StackDeploy>| Old::Revision {
+    let old = |deploy: Option<StackDeploy>| OldSideSource::Revision {
         deploy: deploy.map(Box::new),
         files: Arc::clone(&files),
         name: name.to_owned(),
@@ -137,12 +142,12 @@ fn judge_and_pair(
 
         let mut assumed = NotChecked::default();
         if let Some((stack, before)) = stack.as_ref().zip(before.as_ref()) {
-            assumed.add(Kind::EarlierValues, stack.assumed_values(&new, before, &*files));
+            assumed.add(GapKind::EarlierValues, stack.assumed_values(&new, before, &*files));
         }
 
-        let effect = stack.map(|stack| Effect {
+        let effect = stack.map(|stack| StackImpact {
             history: change.history(index),
-            is_touched: change.relations[index] >= Relation::Touched
+            is_touched: change.relations[index] >= ChangeProximity::Touched
                 || difference.facts.get(&index).is_some_and(ChangeFacts::has_harm)
                 || stack.findings.iter().any(|it| it.is_new() && it.severity >= least),
             findings: stack.findings,
@@ -150,23 +155,30 @@ fn judge_and_pair(
             facts: difference.facts.remove(&index).unwrap_or_default(),
         });
         let workspace = today.workspace.clone();
-        pairs.push(Pair { workspace, effect, assumed, ..Pair::new(old(before), Some(new)) });
+        pairs.push(StackPair {
+            workspace,
+            effect,
+            assumed,
+            ..StackPair::new(old(before), Some(new))
+        });
     }
 
-    pairs.extend(change.removed().map(|(deploy, _)| Pair::new(old(Some(deploy.clone())), None)));
+    pairs.extend(
+        change.removed().map(|(deploy, _)| StackPair::new(old(Some(deploy.clone())), None)),
+    );
     pairs
 }
 
 /// Returns the edited files and the scripts below `directory` that none of the `pairs` covers.
 fn gaps_of_change(
-    change: &Change,
-    pairs: &[Pair],
+    change: &RepositoryChange,
+    pairs: &[StackPair],
     directory: &Path,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<NotChecked, Error> {
     let mut skipped = projects.left_out(directory)?;
     // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
-    let touches_nothing = change.relations.iter().all(|it| *it < Relation::Touched);
+    let touches_nothing = change.relations.iter().all(|it| *it < ChangeProximity::Touched);
     let is_listed = |file: &SkippedFile| {
         check::is_worth_naming(file, &projects.texts.checkout)
             || touches_nothing && file.reason == Reason::Development

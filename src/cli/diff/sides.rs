@@ -9,14 +9,14 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::{Arguments, PathSide};
-use crate::cli::diff::pair::{Old, Pair, Remainder};
+use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::revision;
 use crate::cli::diff::words;
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::{check, choose, live};
 use crate::deploy::lookups;
-use crate::deploy::report::{Baseline, Stacks};
+use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
 use crate::output::PlanFormat;
 use crate::repository::discovery::root_of;
@@ -27,17 +27,17 @@ use crate::repository::phase::Phase;
 
 /// The stacks to compare.
 pub(super) struct Sides {
-    pub pairs: Vec<Pair>,
+    pub pairs: Vec<StackPair>,
     /// Whether the report is about one stack, and not an overview.
     pub one: bool,
-    pub rest: Remainder,
+    pub rest: UnattributedChange,
 }
 
 /// Finds the sides. Without a stack on the command line, all stacks below the current directory
 /// are compared.
 pub(super) fn sides(
     args: &Arguments,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
 ) -> Result<Sides, Error> {
     let (old_file, words) = split_words(args)?;
@@ -46,8 +46,8 @@ pub(super) fn sides(
     lookups::enable(&mut deploys, &workspace.files, args.deploy.images, None, global.quiet);
 
     if let Some(old) = old {
-        let pair = Pair { workspace, ..Pair::new(old, deploys.pop()) };
-        return Ok(Sides { pairs: vec![pair], one: true, rest: Remainder::default() });
+        let pair = StackPair { workspace, ..StackPair::new(old, deploys.pop()) };
+        return Ok(Sides { pairs: vec![pair], one: true, rest: UnattributedChange::default() });
     }
 
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
@@ -56,7 +56,7 @@ pub(super) fn sides(
         // `check` reports a baseline that cannot be read.
         let baselines = Baseline::all(args.baseline.as_deref(), &deploys, &projects.texts.checkout)
             .unwrap_or_default();
-        let today = Stacks { chosen: deploys, others, baselines, workspace };
+        let today = StacksToCheck { chosen: deploys, others, baselines, workspace };
         let (pairs, rest) = revision::pairs(today, is_named, args, global, projects)?;
         // An edit to a skipped file is worth a report even without a stack. JSON and `--exit-code` only describe
         // stacks, so they would say that nothing has changed.
@@ -79,9 +79,9 @@ fn choose_stacks(
     old_file: Option<&Path>,
     words: &[PathBuf],
     args: &Arguments,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
-) -> Result<(Option<Old>, Vec<StackDeploy>), Error> {
+) -> Result<(Option<OldSideSource>, Vec<StackDeploy>), Error> {
     let _phase = Phase::start("choosing the stacks");
 
     let (old, mut deploys) = if let Some(name) = &args.git
@@ -90,7 +90,10 @@ fn choose_stacks(
         let (old, new) = revision_and_file(name, path, args, projects, global)?;
         (Some(old), vec![new])
     } else if let Some(path) = old_file {
-        (Some(Old::File(path.to_owned())), vec![choose::one(words, &args.stack, projects)?])
+        (
+            Some(OldSideSource::File(path.to_owned())),
+            vec![choose::one(words, &args.stack, projects)?],
+        )
     } else {
         (None, choose::all(words, &args.stack, projects)?)
     };
@@ -111,7 +114,7 @@ fn choose_stacks(
 fn adopt_known_deploy(
     given: &mut StackDeploy,
     args: &Arguments,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<(), Error> {
     let name = given.stack_name();
     let files: Vec<_> = given.files.iter().map(|it| deploy::full_path(it)).collect();
@@ -143,9 +146,9 @@ fn revision_and_file(
     name: &str,
     path: &Path,
     args: &Arguments,
-    projects: &Projects,
+    projects: &OpenProjects,
     global: &Global,
-) -> Result<(Old, StackDeploy), Error> {
+) -> Result<(OldSideSource, StackDeploy), Error> {
     let root = root_of(&projects.here, &Disk);
     let mut earlier = words::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
     let deploy = choose::one(&[], &args.stack, &mut earlier)?;
@@ -155,7 +158,7 @@ fn revision_and_file(
         name: Some(deploy.stack_name()),
         ..deploy.clone()
     };
-    let old = Old::Revision {
+    let old = OldSideSource::Revision {
         deploy: Some(Box::new(deploy)),
         files: earlier.texts,
         name: name.to_owned(),
@@ -172,7 +175,7 @@ fn against_swarm(
     global: &Global,
 ) -> Result<Sides, Error> {
     let old = swarm(&mut deploys, args, global)?;
-    if let Old::Live(snapshot) = &old {
+    if let OldSideSource::Live(snapshot) = &old {
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
         lookups::enable(
             &mut deploys,
@@ -186,8 +189,12 @@ fn against_swarm(
 
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
-    let pair = |new| Pair::new(old.clone(), Some(new));
-    Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one, rest: Remainder::default() })
+    let pair = |new| StackPair::new(old.clone(), Some(new));
+    Ok(Sides {
+        pairs: deploys.into_iter().map(pair).collect(),
+        one,
+        rest: UnattributedChange::default(),
+    })
 }
 
 /// Splits the arguments into the old stack file, if there is one, and the words for the new side.
@@ -214,7 +221,11 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
 }
 
 /// Reads the saved or the running swarm, whose nodes replace the inventory of each deploy.
-fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Result<Old, Error> {
+fn swarm(
+    deploys: &mut [StackDeploy],
+    args: &Arguments,
+    global: &Global,
+) -> Result<OldSideSource, Error> {
     let _phase = Phase::start("reading the swarm");
 
     if let Some(path) = &args.snapshot {
@@ -225,7 +236,7 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
             deploy.read_shared_paths(&deploy::Workspace::disk());
             deploy.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }
-        return Ok(Old::Snapshot(Arc::new(snapshot), path.clone()));
+        return Ok(OldSideSource::Snapshot(Arc::new(snapshot), path.clone()));
     }
 
     let mut snapshot = match live::snapshot(&args.live.engine, global) {
@@ -246,5 +257,5 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
     for deploy in deploys {
         deploy.live = Some(Arc::clone(&swarm));
     }
-    Ok(Old::Live(Arc::new(snapshot)))
+    Ok(OldSideSource::Live(Arc::new(snapshot)))
 }

@@ -2,19 +2,19 @@
 
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::compare::{Compared, IfSame, compare};
-use crate::cli::diff::drift::{Undeclared, undeclared};
-use crate::cli::diff::pair::Pair;
+use crate::cli::diff::compare::{IfSame, StackDiffResult, compare};
+use crate::cli::diff::drift::{UndeclaredObjects, undeclared};
+use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::saved;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::output::{PlanFormat, Reviewed};
+use crate::output::{PlanFormat, ReviewedComparison};
 use crate::repository::phase::Phase;
 
 /// Compares the two sides, and prints the changes. Fails if a side cannot be read.
 pub(super) fn run(
-    pair: Pair,
+    pair: StackPair,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
@@ -24,17 +24,18 @@ pub(super) fn run(
     let undeclared = lists_undeclared.then(|| undeclared(std::slice::from_ref(&pair)));
     let is_excused = pair.is_refusal_excused(args);
 
-    let mut show = |it: &Reviewed| save_and_print(it, undeclared.as_ref(), args, global, terminal);
+    let mut show =
+        |it: &ReviewedComparison| save_and_print(it, undeclared.as_ref(), args, global, terminal);
     Ok(match compare(pair, IfSame::Compare, args, global, &mut show)? {
-        Compared::Shown(outcome) => outcome,
-        Compared::Refused(_) => Outcome::clean_if(is_excused),
-        Compared::Same => Outcome::Clean,
+        StackDiffResult::Shown(outcome) => outcome,
+        StackDiffResult::Refused(_) => Outcome::clean_if(is_excused),
+        StackDiffResult::Same => Outcome::Clean,
     })
 }
 
 fn save_and_print(
-    stack: &Reviewed,
-    undeclared: Option<&Undeclared>,
+    stack: &ReviewedComparison,
+    undeclared: Option<&UndeclaredObjects>,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,

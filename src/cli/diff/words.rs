@@ -10,12 +10,12 @@ use crate::cli::args::Global;
 use crate::cli::choose;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::complain;
 use crate::deploy::{self, full_path};
 use crate::repository::discovery::{is_repository, root_of};
 use crate::repository::disk::revision::TreeSource;
-use crate::repository::disk::{Checkout, Disk, Overlay, history};
+use crate::repository::disk::{Checkout, DirectoryOverlay, Disk, history};
 
 /// What one argument names. Paths are as the user typed them.
 enum Word {
@@ -33,8 +33,11 @@ enum Word {
 /// # Errors
 ///
 /// If an argument names nothing, or if `--changed` has no revision.
-pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Projects<'a>, Error> {
-    let mut projects = Projects::new(global)?;
+pub(super) fn resolve<'a>(
+    args: &mut Arguments,
+    global: &'a Global,
+) -> Result<OpenProjects<'a>, Error> {
+    let mut projects = OpenProjects::new(global)?;
     let root = root_of(&projects.here, &Disk);
 
     let has_old = args.git.is_some() || args.snapshot.is_some() || args.live.live;
@@ -61,7 +64,7 @@ pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Pr
 fn names_sides(
     args: &Arguments,
     root: &Path,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
 ) -> Result<bool, Error> {
     let ([word], [_, ..]) = (&args.sides[..], &args.stack.files[..]) else { return Ok(true) };
@@ -92,20 +95,20 @@ pub(super) fn open<'a>(
     source: &TreeSource,
     args: &Arguments,
     global: &'a Global,
-) -> Result<Projects<'a>, Error> {
+) -> Result<OpenProjects<'a>, Error> {
     let named = global.settings.iter().chain(&args.stack.nodes).chain(&args.stack.env_files);
     let tree = earlier::revision(&Checkout::WorkTree, root, source)?
         .with_unversioned(named.map(|it| full_path(it)).collect())
         .into_shown()
         .map_err(|it| Error::usage(it.to_string()))?;
-    Projects::of(Checkout::Side(tree), global)
+    OpenProjects::of(Checkout::Side(tree), global)
 }
 
 /// Moves the old side to its field of the arguments. Returns the new side, unless that is on the disk where it belongs.
 fn take_sides(
     args: &mut Arguments,
     root: &Path,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Option<TreeSource>, Error> {
     let typed = std::mem::take(&mut args.sides);
     let words =
@@ -127,7 +130,7 @@ fn take_sides(
         // A path outside Git has no revisions, so it is the other side.
         [Word::Revision(old), Word::Directory(new)] if is_outside_git(new) => {
             args.git = Some(old.clone());
-            return Ok(Some(TreeSource::Directory(Overlay::new(&full_path(new), &here))));
+            return Ok(Some(TreeSource::Directory(DirectoryOverlay::new(&full_path(new), &here))));
         }
         [Word::Revision(old), Word::File(new)] if is_outside_git(new) => {
             args.git = Some(old.clone());
@@ -172,7 +175,7 @@ fn take_sides(
             let file = full_path(new);
             let directory = deploy::directory_of(Some(&file))?;
             // The old side is searched as a whole, so the new one must be too.
-            projects.around(&directory, Reach::Whole)?;
+            projects.around(&directory, SearchDepth::Whole)?;
             args.path_side = Some(old_directory(old, &directory));
             args.sides.push(deploy::relative(file));
         }
@@ -188,7 +191,7 @@ fn take_sides(
 fn old_directory(old: &Path, new: &Path) -> PathSide {
     PathSide::OldDirectory {
         name: old.display().to_string(),
-        overlay: Overlay::new(&full_path(old), new),
+        overlay: DirectoryOverlay::new(&full_path(old), new),
     }
 }
 
@@ -207,7 +210,7 @@ fn end_of_range(root: &Path, range: &str) -> Option<TreeSource> {
         .then_some(TreeSource::Commit(commit))
 }
 
-fn unknown_name(name: &str, root: &Path, projects: &mut Projects) -> Error {
+fn unknown_name(name: &str, root: &Path, projects: &mut OpenProjects) -> Error {
     let help = match history::similar_branch(root, name) {
         Some(branch) => format!("did you mean `{branch}`?"),
         None => match choose::instead_of(name, projects) {
@@ -220,7 +223,7 @@ fn unknown_name(name: &str, root: &Path, projects: &mut Projects) -> Error {
 
 impl Word {
     /// Prefers a path or a stack to a revision of the same name. Fails for a snapshot, and for `REVISION:FILE`.
-    fn read(word: &Path, root: &Path, projects: &mut Projects) -> Result<Self, Error> {
+    fn read(word: &Path, root: &Path, projects: &mut OpenProjects) -> Result<Self, Error> {
         let name = word.to_string_lossy();
         if word.is_dir() {
             return Ok(Self::Directory(word.to_owned()));

@@ -17,7 +17,7 @@ use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
@@ -49,12 +49,12 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     // `directory_of` takes the path of a file, so any name in the folder serves.
     let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
-    let mut projects = Projects::new(global)?;
+    let mut projects = OpenProjects::new(global)?;
     let mut deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
     let workspace = Workspace::disk();
     let swarms = swarms_without_inventory(&mut deploys, &workspace);
 
-    let project = projects.around(&folder, Reach::Whole)?;
+    let project = projects.around(&folder, SearchDepth::Whole)?;
     let list = proposal::propose(project, &folder, global)?;
     let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
     // With discovery on, the variables of a listed stack that no command deploys are unset unless `given` has them.

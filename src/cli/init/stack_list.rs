@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::cli::init::trial::StackPaths;
 use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
-use crate::deployers::{Method, ResolveImage, Tool};
+use crate::deployers::{DeployMethod, ResolveImage, Tool};
 use crate::output::escaped;
 use crate::repository::discovery::{Deployment, Origin, Project, looks_like_mark, name_of};
 
@@ -136,7 +136,7 @@ impl StackList<'_> {
 }
 
 /// Returns the keys in which a deploy differs from a plain `docker stack deploy`.
-fn flags(method: &Method) -> Vec<String> {
+fn flags(method: &DeployMethod) -> Vec<String> {
     let mut keys = Vec::new();
     let is_plain = method.tool() == Tool::Docker;
     if !is_plain {

@@ -8,11 +8,11 @@ use swarm_plan_core::source::Files;
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;
-use crate::cli::project::{Projects, Reach, indexes_below};
-use crate::deploy::report::{Options, Stacks};
+use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
+use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::deployers::command::SwarmSelection;
-use crate::deployers::{Flags, Method, ResolveImage};
+use crate::deployers::{DeployFlags, DeployMethod, ResolveImage};
 use crate::repository::discovery::NAME;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -37,8 +37,8 @@ impl SettingsTrial {
     /// Checks the stacks below the absolute `folder` as if its settings file had this `text`.
     pub(super) fn run(text: &str, folder: &Path, global: &Global) -> Result<Self, Error> {
         let settings = ProposedSettings { path: folder.join(NAME), text };
-        let mut projects = Projects::with_settings_from(&settings, folder, global)?;
-        let project = projects.around(folder, Reach::Whole)?;
+        let mut projects = OpenProjects::with_settings_from(&settings, folder, global)?;
+        let project = projects.around(folder, SearchDepth::Whole)?;
         let root = project.root.clone();
         let indexes = indexes_below(project, folder).into_iter();
         let stacks: Vec<_> = indexes.map(|it| (it, project.stacks[it].files.clone())).collect();
@@ -56,8 +56,9 @@ impl SettingsTrial {
 
     fn check(&mut self, workspace: Workspace) {
         let chosen = self.deploys.iter().map(|(_, it)| it.clone()).collect();
-        let mut stacks = Stacks { chosen, others: Vec::new(), baselines: Vec::new(), workspace };
-        let report = stacks.report(|_| true, Options::default());
+        let mut stacks =
+            StacksToCheck { chosen, others: Vec::new(), baselines: Vec::new(), workspace };
+        let report = stacks.report(|_| true, ReportOptions::default());
 
         for (index, _) in report.unreadable {
             let (paths, _) = &self.deploys[index];
@@ -112,15 +113,15 @@ fn keeps_facts(old: &StackDeploy, new: &StackDeploy) -> bool {
 }
 
 /// Returns a method without the defaults that a command states and a list omits.
-fn normalized(method: &Method) -> Method {
-    let Flags { prune, with_registry_auth, resolve_image } = method.flags();
-    let flags = Flags {
+fn normalized(method: &DeployMethod) -> DeployMethod {
+    let DeployFlags { prune, with_registry_auth, resolve_image } = method.flags();
+    let flags = DeployFlags {
         prune: prune.filter(|it| *it),
         with_registry_auth: with_registry_auth.filter(|it| *it),
         resolve_image: resolve_image.filter(|it| *it != ResolveImage::Always),
     };
     let swarm = method.swarm.clone().filter(|it| **it != *SwarmSelection::DEFAULT);
-    Method { tool: Some(method.tool()), flags, swarm, ..method.clone() }
+    DeployMethod { tool: Some(method.tool()), flags, swarm, ..method.clone() }
 }
 
 /// A file system that has only a settings file.

@@ -48,7 +48,7 @@ pub(in crate::cli) struct Arguments {
     pub show: Vec<Section>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
-    pub format: args::PlanFormat,
+    pub format: args::PlanFormatArg,
 }
 
 impl Arguments {

@@ -12,16 +12,16 @@ use crate::cli::args::Global;
 use crate::cli::check::no_stacks;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::plan::named_nodes::{Failures, with_named_nodes};
-use crate::cli::plan::planner::{Planner, Target};
-use crate::cli::project::Projects;
-use crate::cli::swarm::Joining;
+use crate::cli::plan::named_nodes::{UnavailableNodes, with_named_nodes};
+use crate::cli::plan::planner::{PlanDestination, PlanRunner};
+use crate::cli::project::OpenProjects;
+use crate::cli::swarm::ReportJoining;
 use crate::cli::terminal::Terminal;
 use crate::cli::{choose, running_stacks, swarm};
 use crate::deploy::StackDeploy;
-use crate::deploy::chosen::Deploys;
+use crate::deploy::chosen::SwarmDeploys;
 use crate::output::PlanFormat;
-use crate::output::views::pages::Pages;
+use crate::output::views::pages::SwarmPages;
 use crate::repository::phase::Phase;
 
 /// Groups the stacks by swarm, and prints the plan of each swarm. Fails if an input cannot be read.
@@ -30,13 +30,13 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut projects = Projects::new(global)?;
+    let mut projects = OpenProjects::new(global)?;
     let deploys = choose_stacks(args, global, &mut projects)?;
 
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
     let (swarms, failures): (Vec<_>, Vec<_>) = with_named_nodes(swarms, args)?.into_iter().unzip();
 
-    let mut planner = Planner { args, global, projects, width: terminal.room() };
+    let mut planner = PlanRunner { args, global, projects, width: terminal.room() };
     let succeeds = if PlanFormat::from(args.format) == PlanFormat::Html && swarms.len() > 1 {
         plan_on_one_page(swarms, &failures, &mut planner, terminal)?
     } else {
@@ -49,7 +49,7 @@ pub(super) fn run(
 fn choose_stacks(
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let _phase = Phase::start("choosing the stacks");
 
@@ -77,7 +77,7 @@ fn choose_stacks(
 fn from_what_runs(
     chosen: Vec<StackDeploy>,
     args: &Arguments,
-    projects: &mut Projects,
+    projects: &mut OpenProjects,
     global: &Global,
 ) -> Result<Vec<StackDeploy>, Error> {
     let is_whole =
@@ -99,15 +99,16 @@ fn from_what_runs(
 
 /// Writes one HTML page with the plans of all swarms. Returns whether all deploys succeed.
 fn plan_on_one_page(
-    swarms: Vec<Deploys>,
-    failures: &[Failures],
-    planner: &mut Planner,
+    swarms: Vec<SwarmDeploys>,
+    failures: &[UnavailableNodes],
+    planner: &mut PlanRunner,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
-    let mut pages = Pages::new(&swarms);
+    let mut pages = SwarmPages::new(&swarms);
     let mut succeeds = true;
     for (index, deploys) in swarms.into_iter().enumerate() {
-        succeeds &= planner.plan(deploys, &failures[index], Target::Page(&mut pages, index))?;
+        succeeds &=
+            planner.plan(deploys, &failures[index], PlanDestination::Page(&mut pages, index))?;
     }
 
     pages.write(terminal.out())?;
@@ -116,21 +117,25 @@ fn plan_on_one_page(
 
 /// Writes the plan of one swarm after another. Returns whether all deploys succeed.
 fn plan_in_turn(
-    swarms: Vec<Deploys>,
-    failures: &[Failures],
-    planner: &mut Planner,
+    swarms: Vec<SwarmDeploys>,
+    failures: &[UnavailableNodes],
+    planner: &mut PlanRunner,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
     let joining = match PlanFormat::from(planner.args.format) {
-        PlanFormat::Human => Joining::Text,
-        PlanFormat::Markdown | PlanFormat::Html => Joining::Markdown,
-        PlanFormat::Json => Joining::Json,
+        PlanFormat::Human => ReportJoining::Text,
+        PlanFormat::Markdown | PlanFormat::Html => ReportJoining::Markdown,
+        PlanFormat::Json => ReportJoining::Json,
     };
 
     let mut next = 0;
     swarm::report_each(swarms, joining, terminal, |deploys, out| {
         let own = &failures[next];
         next += 1;
-        planner.plan(deploys, own, Target::Stream { out, is_followed: next < failures.len() })
+        planner.plan(
+            deploys,
+            own,
+            PlanDestination::Stream { out, is_followed: next < failures.len() },
+        )
     })
 }

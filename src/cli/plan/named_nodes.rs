@@ -7,17 +7,17 @@ use crate::analysis::settings;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::swarm::{self, NodeSource};
-use crate::deploy::chosen::Deploys;
+use crate::deploy::chosen::SwarmDeploys;
 use crate::output::few;
 use crate::rules;
 
 /// The names in `--down` and `--drain` that are meant for one swarm.
-pub(super) struct Failures {
+pub(super) struct UnavailableNodes {
     down: Vec<String>,
     drain: Vec<String>,
 }
 
-impl Failures {
+impl UnavailableNodes {
     /// Takes the names that the `cluster` has, or all if it is unknown.
     fn new(args: &Arguments, cluster: Option<&Cluster>) -> Self {
         let own =
@@ -41,13 +41,13 @@ impl Failures {
 /// Returns the swarms that have a node of `--down` or `--drain`, each with its own such nodes. Without these
 /// options, returns all swarms.
 pub(super) fn with_named_nodes(
-    swarms: Vec<Deploys>,
+    swarms: Vec<SwarmDeploys>,
     args: &Arguments,
-) -> Result<Vec<(Deploys, Failures)>, Error> {
+) -> Result<Vec<(SwarmDeploys, UnavailableNodes)>, Error> {
     // With `--add`, a name can stand for a node that no swarm has yet.
     let is_choice = swarms.len() > 1 && args.names_nodes() && args.add.is_empty();
     if !is_choice {
-        return Ok(swarms.into_iter().map(|it| (it, Failures::new(args, None))).collect());
+        return Ok(swarms.into_iter().map(|it| (it, UnavailableNodes::new(args, None))).collect());
     }
 
     let clusters: Vec<_> = swarms.iter().map(swarm::peek_at_nodes).collect();
@@ -58,7 +58,7 @@ pub(super) fn with_named_nodes(
         }
     }
 
-    let failures = clusters.iter().map(|it| Failures::new(args, it.as_deref()));
+    let failures = clusters.iter().map(|it| UnavailableNodes::new(args, it.as_deref()));
     Ok(swarms.into_iter().zip(failures).filter(|(_, failures)| !failures.is_empty()).collect())
 }
 

@@ -4,39 +4,39 @@ use swarm_plan_core::plan::{self, Plan};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::{self, DeploySign, PlanBasis};
+use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
 use crate::analysis::simulation;
 use crate::cli::args::Global;
 use crate::cli::error::{Error, shown};
 use crate::cli::maintenance;
 use crate::cli::plan::arguments::{Arguments, assumptions};
-use crate::cli::plan::named_nodes::Failures;
-use crate::cli::plan::prepare::{Prepared, prepare};
-use crate::cli::project::Projects;
-use crate::deploy::chosen::Deploys;
-use crate::output::views::pages::Pages;
+use crate::cli::plan::named_nodes::UnavailableNodes;
+use crate::cli::plan::prepare::{PreparedSwarm, prepare};
+use crate::cli::project::OpenProjects;
+use crate::deploy::chosen::SwarmDeploys;
+use crate::output::views::pages::SwarmPages;
 use crate::output::{PlanExtras, PlanFormat, ReportedFinding, few};
-use crate::remote::progress::Bar;
+use crate::remote::progress::TransientProgressBar;
 use crate::repository::phase::Phase;
 
 /// Where the plan of one swarm goes.
-pub(super) enum Target<'a> {
+pub(super) enum PlanDestination<'a> {
     /// It `is_followed` if the plan of another swarm comes next.
     Stream { out: &'a mut dyn WriteColor, is_followed: bool },
     /// The page of several swarms, and the index of this one.
-    Page(&'a mut Pages, usize),
+    Page(&'a mut SwarmPages, usize),
 }
 
 /// Makes the plans of one run.
-pub(super) struct Planner<'a> {
+pub(super) struct PlanRunner<'a> {
     pub args: &'a Arguments,
     pub global: &'a Global,
-    pub projects: Projects<'a>,
+    pub projects: OpenProjects<'a>,
     /// The width of the output in columns.
     pub width: usize,
 }
 
-impl Planner<'_> {
+impl PlanRunner<'_> {
     /// Writes the plan of one swarm, and returns whether its deploys succeed.
     ///
     /// # Errors
@@ -44,9 +44,9 @@ impl Planner<'_> {
     /// If an input cannot be read, an option is invalid, or the swarm is too large.
     pub(super) fn plan(
         &mut self,
-        deploys: Deploys,
-        failures: &Failures,
-        target: Target,
+        deploys: SwarmDeploys,
+        failures: &UnavailableNodes,
+        target: PlanDestination,
     ) -> Result<bool, Error> {
         let prepared = prepare(deploys, failures, self.args, self.global, &mut self.projects)?;
         if prepared.planned.accepted.is_empty() {
@@ -68,12 +68,12 @@ impl Planner<'_> {
     }
 
     /// Returns the plan, and whether its failures are certain.
-    fn simulate<'p>(&self, prepared: &'p Prepared) -> Result<(Plan<'p>, bool), Error> {
+    fn simulate<'p>(&self, prepared: &'p PreparedSwarm) -> Result<(Plan<'p>, bool), Error> {
         let _phase = Phase::start("simulating");
-        let bar = Bar::new(label(plan::Stage::Placing), 0, self.global.quiet);
+        let bar = TransientProgressBar::new(label(plan::Stage::Placing), 0, self.global.quiet);
         let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
 
-        let Prepared { planned, what_if, .. } = prepared;
+        let PreparedSwarm { planned, what_if, .. } = prepared;
         let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
         Ok(planned.swarm.plan(&accepted, what_if, assumptions(&self.args.assume)?, &show))
     }
@@ -83,11 +83,11 @@ impl Planner<'_> {
         &self,
         plan: &Plan,
         verdict: &Verdict,
-        prepared: &Prepared,
-        target: Target,
+        prepared: &PreparedSwarm,
+        target: PlanDestination,
     ) -> Result<bool, Error> {
         let _phase = Phase::start("printing");
-        let Prepared { planned, source, selection, .. } = prepared;
+        let PreparedSwarm { planned, source, selection, .. } = prepared;
 
         let stacks = planned.names();
         let half_read = source.half_read().map(shown);
@@ -121,7 +121,7 @@ impl Planner<'_> {
             concerns_by_stack: &planned.concerns_by_stack(),
             broken: &planned.broken(),
             recovery_varies: verdict.recovery_varies,
-            is_followed: matches!(target, Target::Stream { is_followed: true, .. }),
+            is_followed: matches!(target, PlanDestination::Stream { is_followed: true, .. }),
             connections: &planned.connections,
             entrances,
             advice: advice.as_deref(),
@@ -131,11 +131,11 @@ impl Planner<'_> {
             return self.print_maintenance(plan, extras, prepared, target);
         }
         match target {
-            Target::Stream { out, .. } => {
+            PlanDestination::Stream { out, .. } => {
                 let view = self.args.view(self.global, self.width);
                 self.format().write_with(plan, selection, &view, Some(extras), out)?;
             }
-            Target::Page(pages, index) => pages.set(index, plan, selection, extras)?,
+            PlanDestination::Page(pages, index) => pages.set(index, plan, selection, extras)?,
         }
         Ok(verdict.succeeds())
     }
@@ -144,8 +144,8 @@ impl Planner<'_> {
         &self,
         plan: &Plan,
         extras: PlanExtras,
-        prepared: &Prepared,
-        target: Target,
+        prepared: &PreparedSwarm,
+        target: PlanDestination,
     ) -> Result<bool, Error> {
         let format = self.format();
         let facts = prepared.planned.swarm.whole().facts();
@@ -153,7 +153,7 @@ impl Planner<'_> {
             maintenance::report(plan, &prepared.selection, facts, extras, &self.args.live, format)?;
 
         let is_silent = self.is_brief() && report.succeeds();
-        if !is_silent && let Target::Stream { out, .. } = target {
+        if !is_silent && let PlanDestination::Stream { out, .. } = target {
             report.write(format, self.width, out)?;
         }
         Ok(report.succeeds())
@@ -171,7 +171,7 @@ impl Planner<'_> {
 
 /// The sign of a plan, and the facts that decide it.
 struct Verdict {
-    sign: DeploySign,
+    sign: DeployStatus,
     /// Whether the failures of the plan rest on no assumption.
     is_certain: bool,
     /// The unknown values that decide how many tasks run, or where.
@@ -184,8 +184,8 @@ struct Verdict {
 
 impl Verdict {
     /// Judges a plan. A failure is certain only if the nodes are known, and not only doubted services fail.
-    fn new(plan: &Plan, is_simulation_certain: bool, prepared: &Prepared) -> Self {
-        let Prepared { planned, refused, source, .. } = prepared;
+    fn new(plan: &Plan, is_simulation_certain: bool, prepared: &PreparedSwarm) -> Self {
+        let PreparedSwarm { planned, refused, source, .. } = prepared;
 
         let mut unknown = planned.unknown_placement();
         if source.half_read().is_some() {
@@ -214,14 +214,14 @@ impl Verdict {
         let has_closed_ports = planned.closed_ports().is_some();
         if has_closed_ports {
             let fails = false;
-            sign = sign.max(DeploySign::of_concern(fails));
+            sign = sign.max(DeployStatus::of_concern(fails));
         }
 
         Self { sign, is_certain, unknown, recovery_varies, concerns, has_closed_ports }
     }
 
     fn succeeds(&self) -> bool {
-        self.sign < DeploySign::Fails
+        self.sign < DeployStatus::Fails
     }
 }
 

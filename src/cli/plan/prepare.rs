@@ -8,21 +8,21 @@ use swarm_plan_core::plan::{self, WhatIf};
 use crate::cli::args::Global;
 use crate::cli::error::{Error, shown};
 use crate::cli::plan::arguments::Arguments;
-use crate::cli::plan::named_nodes::{Failures, check_policy};
-use crate::cli::project::Projects;
+use crate::cli::plan::named_nodes::{UnavailableNodes, check_policy};
+use crate::cli::project::OpenProjects;
 use crate::cli::swarm::{self, NodeSource};
 use crate::cli::terminal;
-use crate::deploy::chosen::Deploys;
+use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::{StackDeploy, Workspace, lookups};
 use crate::deployers::command::SwarmSelection;
 use crate::output::PlanFormat;
-use crate::output::views::planned::Planned;
+use crate::output::views::planned::PlannedSwarm;
 use crate::repository::discovery::SkippedInventory;
 use crate::repository::phase::Phase;
 
 /// A swarm that is ready for its plan.
-pub(super) struct Prepared {
-    pub planned: Planned,
+pub(super) struct PreparedSwarm {
+    pub planned: PlannedSwarm,
     /// The names of the stacks that Docker refuses.
     pub refused: Vec<String>,
     pub source: NodeSource,
@@ -37,12 +37,12 @@ pub(super) struct Prepared {
 
 /// Reads the nodes, applies the options that name them, and judges the deploys on them.
 pub(super) fn prepare(
-    mut deploys: Deploys,
-    failures: &Failures,
+    mut deploys: SwarmDeploys,
+    failures: &UnavailableNodes,
     args: &Arguments,
     global: &Global,
-    projects: &mut Projects,
-) -> Result<Prepared, Error> {
+    projects: &mut OpenProjects,
+) -> Result<PreparedSwarm, Error> {
     let _phase = Phase::start("judging");
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
     let inventory = deploys.chosen().find_map(|it| it.nodes.as_deref()).map(shown);
@@ -71,7 +71,7 @@ pub(super) fn prepare(
     deploys.accepts_missing_objects =
         PlanFormat::from(args.format) != PlanFormat::Json && !args.maintenance;
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
-    Ok(Prepared { planned, refused, source, what_if, inventory, draft_inventory, selection })
+    Ok(PreparedSwarm { planned, refused, source, what_if, inventory, draft_inventory, selection })
 }
 
 fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
@@ -83,7 +83,7 @@ fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
 
 /// Lets the chosen deploys look up their images.
 fn enable_lookups(
-    deploys: &mut Deploys,
+    deploys: &mut SwarmDeploys,
     cluster: &Cluster,
     args: &Arguments,
     global: &Global,

@@ -3,7 +3,7 @@
 use swarm_plan_core::secret;
 
 use crate::deploy::StackDeploy;
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
 /// Returns `None` if it would show a secret or wait for its input, or if only a script or a tool can repeat the deploy.
@@ -16,12 +16,12 @@ pub(super) fn command(
     if !words.is_empty() {
         let reads_input = words.iter().any(|it| it == "-" || it.ends_with("=-"));
         return (!reads_input && !has_secret(words))
-            .then(|| Command::local("").words(words).into());
+            .then(|| SuggestedCommand::local("").words(words).into());
     }
 
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
-    let command = Command::deploy(swarm, deploy.flags()).stack_files(&deploy.files);
+    let command = SuggestedCommand::deploy(swarm, deploy.flags()).stack_files(&deploy.files);
     Some(command.argument(stack).into())
 }
 

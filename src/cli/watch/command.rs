@@ -11,7 +11,7 @@ use crate::repository::phase::Phase;
 
 /// The arguments of a `docker stack deploy` command.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct DeployCommand {
+pub(super) struct WatchedCommand {
     pub name: Option<String>,
     pub files: Vec<PathBuf>,
     pub host: Option<String>,
@@ -21,7 +21,7 @@ pub(super) struct DeployCommand {
     pub waits: bool,
 }
 
-impl DeployCommand {
+impl WatchedCommand {
     /// Reads `docker [OPTIONS] stack deploy [OPTIONS] NAME`. Returns `None` for any other command, such as a script.
     pub(super) fn read(words: &[String]) -> Option<Self> {
         let is_docker = |word: &String| {
@@ -149,10 +149,10 @@ pub(super) fn run(words: &[String], is_json: bool) -> Result<bool, Error> {
 
 #[cfg(test)]
 mod tests {
-    use super::DeployCommand;
+    use super::WatchedCommand;
 
-    fn read(text: &str) -> Option<DeployCommand> {
-        DeployCommand::read(&text.split(' ').map(str::to_owned).collect::<Vec<_>>())
+    fn read(text: &str) -> Option<WatchedCommand> {
+        WatchedCommand::read(&text.split(' ').map(str::to_owned).collect::<Vec<_>>())
     }
 
     #[test]

@@ -8,16 +8,16 @@ use swarm_plan_core::watch::Service;
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Engine;
 use crate::cli::watch::again;
 use crate::cli::watch::arguments::Arguments;
-use crate::cli::watch::command::DeployCommand;
+use crate::cli::watch::command::WatchedCommand;
 use crate::cli::watch::files::DeclaredState;
-use crate::cli::watch::scope::Scope;
-use crate::cli::watch::versions::Versions;
+use crate::cli::watch::scope::WatchScope;
+use crate::cli::watch::versions::ServicesSnapshot;
 use crate::deploy::StackDeploy;
-use crate::output::Release;
+use crate::output::WatchedRelease;
 use crate::repository::phase::Phase;
 
 /// The facts about a deploy that are known before its command runs.
@@ -37,7 +37,7 @@ impl<'a> WatchedDeploy<'a> {
     /// Fails if the command can wait forever, or if its stack files cannot be found.
     pub(super) fn new(args: &'a Arguments, global: &'a Global) -> Result<Self, Error> {
         let _phase = Phase::start("choosing the stacks");
-        let command_line = DeployCommand::read(&args.command).unwrap_or_default();
+        let command_line = WatchedCommand::read(&args.command).unwrap_or_default();
         if command_line.waits {
             return Err(Error::usage(
                 "`docker stack deploy --detach=false` might wait forever; omit `--detach`, \
@@ -68,13 +68,13 @@ impl<'a> WatchedDeploy<'a> {
     }
 
     /// Tells from the services `before` and `after` the command which belong to the deploy.
-    pub(super) fn scope(&self, before: &Versions, after: &Versions) -> Scope {
+    pub(super) fn scope(&self, before: &ServicesSnapshot, after: &ServicesSnapshot) -> WatchScope {
         if let Some(name) = &self.name {
-            return Scope::of_stack(name, before, after);
+            return WatchScope::of_stack(name, before, after);
         }
 
         let changed = after.services.iter().filter(|it| after.is_written_since(before, it));
-        Scope::new(changed.cloned().collect(), &self.args.command, self.global)
+        WatchScope::new(changed.cloned().collect(), &self.args.command, self.global)
     }
 
     /// Returns the name of the stack, or else those of the stacks of the followed `services`.
@@ -99,14 +99,19 @@ impl<'a> WatchedDeploy<'a> {
     }
 
     /// Describes what the command did to the followed `services`, and how to repeat it.
-    pub(super) fn release(&self, scope: Scope, services: &[Service], before: &Versions) -> Release {
+    pub(super) fn release(
+        &self,
+        scope: WatchScope,
+        services: &[Service],
+        before: &ServicesSnapshot,
+    ) -> WatchedRelease {
         let was_run = self.has_command();
         let created = services.iter().filter(|it| !before.has(it));
         let paused = before.services.iter().filter(|it| was_run && it.update == "paused");
         let swarm = self.engine.selection();
         let title = self.title(services);
 
-        Release {
+        WatchedRelease {
             created: created.map(|it| it.name.clone()).collect(),
             untouched: if was_run { scope.untouched } else { BTreeSet::new() },
             unattributed: scope.unattributed.into_iter().map(|it| it.name).collect(),
@@ -140,7 +145,7 @@ impl<'a> WatchedDeploy<'a> {
             nodes: None,
             show_secrets: false,
         };
-        match choose::one(&[], &stack, &mut Projects::new(self.global)?) {
+        match choose::one(&[], &stack, &mut OpenProjects::new(self.global)?) {
             Ok(stack) => Ok(Some(stack)),
             Err(Error::Usage(_)) if files.is_empty() => Ok(None),
             Err(error) => Err(error),

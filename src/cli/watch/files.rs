@@ -6,24 +6,24 @@ use std::sync::Arc;
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::plan::diff::{Change, Remark};
 
-use crate::analysis::Rules;
-use crate::analysis::{PlanRequest, Scope, judge, prepare};
+use crate::analysis::RulesToRun;
+use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
 use crate::cli::{live, refusal};
-use crate::deploy::drift::{self, Differences};
-use crate::deploy::{Inputs, LiveSwarm, StackDeploy};
+use crate::deploy::drift::{self, DriftedKeys};
+use crate::deploy::{DeployInputs, LiveSwarm, StackDeploy};
 use crate::repository::disk::clean;
 
 /// The stack files of a deploy, and the current state of the swarm.
 pub(super) struct DeclaredState {
-    inputs: Inputs,
+    inputs: DeployInputs,
 }
 
 /// How the running services compare with the stack files.
-pub(super) struct Match {
-    pub differences: Differences,
+pub(super) struct StackFileMatch {
+    pub differences: DriftedKeys,
     /// Whether every task runs, and no unknown value could hide a difference.
     pub is_exact: bool,
     /// Whether the manager allows listing networks. If not, those of the services are not compared.
@@ -67,7 +67,8 @@ impl DeclaredState {
         let mut sources = self.inputs.sources.clone();
         let prepared = prepare(&mut sources, self.inputs.context());
         let simulation = Some(PlanRequest { assumptions: Assumptions::default(), is_brief: false });
-        let outcome = judge(&prepared, &sources, Scope { rules: Rules::Verdict, simulation });
+        let outcome =
+            judge(&prepared, &sources, JudgmentScope { rules: RulesToRun::Verdict, simulation });
 
         let Some(plan) = outcome.plan else { return BTreeMap::new() };
         let updates = plan.updates.iter().filter_map(|update| {
@@ -78,7 +79,7 @@ impl DeclaredState {
     }
 
     /// Compares the running services with the stack files. Returns `None` if Docker refuses the files.
-    pub(super) fn compare(&self) -> Option<Match> {
+    pub(super) fn compare(&self) -> Option<StackFileMatch> {
         let prepared = prepare(&mut self.inputs.sources.clone(), self.inputs.context());
         let diff = prepared.diff()?;
         let is_exact = |change: &Change| {
@@ -86,7 +87,7 @@ impl DeclaredState {
                 && !change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
         };
 
-        Some(Match {
+        Some(StackFileMatch {
             differences: drift::differences(&diff),
             is_exact: diff.changes().all(is_exact),
             sees_networks: !diff.running.unseen.networks,

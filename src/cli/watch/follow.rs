@@ -9,16 +9,16 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 use swarm_plan_core::plan::moved::{MovedTask, moved_tasks};
 use swarm_plan_core::watch::{
-    Answers, Context, Details, Log, LogSecrets, Progress, Service, State, Task, Watch,
-    unreadable_driver,
+    Answers, LogSecrets, Progress, ProgressDetails, Service, State, Task, TaskLogTail, Watch,
+    WatchContext, unreadable_driver,
 };
 
 use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
-use crate::cli::watch::versions::Versions;
-use crate::output::{Evidence, SwarmState, TaskLog, WatchEnd, has_log};
+use crate::cli::watch::versions::ServicesSnapshot;
+use crate::output::{SwarmState, TaskLog, WatchEnd, WatchEvidence, has_log};
 use crate::remote::engine::{List, Session, Target};
 use crate::repository::phase::Phase;
 
@@ -48,7 +48,7 @@ const LAST_POLL: Duration = Duration::from_secs(1);
 /// Fails if the manager does not respond for 30 seconds, or not at all before `timeout`.
 pub(super) fn follow(
     services: &[Service],
-    manager: &mut Manager,
+    manager: &mut ManagerSession,
     timeout: Option<Duration>,
     printer: &mut ProgressPrinter,
     terminal: &mut Terminal,
@@ -152,15 +152,15 @@ impl Silence {
 }
 
 /// Whether every service that has not converged has stalled for too long.
-fn is_hopeless(reports: &[(Progress, Details)]) -> bool {
+fn is_hopeless(reports: &[(Progress, ProgressDetails)]) -> bool {
     let mut unfinished = reports.iter().filter(|(progress, _)| progress.state != State::Converged);
     unfinished.all(|(_, details)| details.stall.as_ref().is_some_and(|it| it.is_hopeless))
 }
 
 /// A connection to a manager, with the nodes and services from its latest responses.
-pub(super) struct Manager<'a> {
+pub(super) struct ManagerSession<'a> {
     session: Session<'a>,
-    context: Context,
+    context: WatchContext,
     /// Host names by node id. Empty if access to the nodes is forbidden.
     node_names: BTreeMap<String, String>,
     nodes_read_at: Option<Instant>,
@@ -175,11 +175,11 @@ pub(super) struct Manager<'a> {
     forgotten_tasks: Vec<Value>,
 }
 
-impl<'a> Manager<'a> {
+impl<'a> ManagerSession<'a> {
     /// Fails if the Engine cannot be reached or is not a manager.
     pub(super) fn connect(target: &'a Target) -> Result<Self, Error> {
         let session = Session::open(target)?;
-        let context = Context::default();
+        let context = WatchContext::default();
         Ok(Self {
             session,
             context,
@@ -199,8 +199,8 @@ impl<'a> Manager<'a> {
     }
 
     /// Lists all services of the swarm.
-    pub(super) fn services(&mut self) -> Result<Versions, Error> {
-        Ok(Versions::read(&self.session.need(List::Services)?))
+    pub(super) fn services(&mut self) -> Result<ServicesSnapshot, Error> {
+        Ok(ServicesSnapshot::read(&self.session.need(List::Services)?))
     }
 
     /// Returns the followed services as they were at the latest response. `with_objects` also asks for the configs,
@@ -296,7 +296,7 @@ impl<'a> Manager<'a> {
     pub(super) fn logs(
         &mut self,
         end: &WatchEnd,
-        evidence: &Evidence,
+        evidence: &WatchEvidence,
         files: &[String],
         count: usize,
     ) -> Vec<TaskLog> {
@@ -313,7 +313,8 @@ impl<'a> Manager<'a> {
 
         let mut logs = Vec::new();
         for (task, body) in failed.iter().zip(bodies) {
-            let log = body.map(|it| Log::read(&it, LogSecrets { specs: task.specs, files }, count));
+            let log = body
+                .map(|it| TaskLogTail::read(&it, LogSecrets { specs: task.specs, files }, count));
             let problem = match &log {
                 Ok(log) => self.problem_of(log, task.id),
                 Err(error) => Some(error.to_string()),
@@ -329,7 +330,7 @@ impl<'a> Manager<'a> {
     }
 
     /// Returns why the log of the task with this id is empty or incomplete.
-    fn problem_of(&self, log: &Log, id: &str) -> Option<String> {
+    fn problem_of(&self, log: &TaskLogTail, id: &str) -> Option<String> {
         let task = self.tasks.iter().find(|it| it["ID"] == id);
         match task.and_then(|it| unreadable_driver(&it["Spec"]["LogDriver"])) {
             Some(driver) if log.lines.is_empty() => {

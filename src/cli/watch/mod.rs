@@ -19,7 +19,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::watch::deploy::WatchedDeploy;
 use crate::cli::watch::files::DeclaredState;
-use crate::cli::watch::follow::{Manager, follow};
+use crate::cli::watch::follow::{ManagerSession, follow};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::remote::engine::may_hide_objects;
 
@@ -32,7 +32,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = WatchedDeploy::new(args, global)?;
     let target = deploy.engine.target()?;
-    let mut manager = Manager::connect(&target)?;
+    let mut manager = ManagerSession::connect(&target)?;
 
     // These need the swarm as it is before the deploy.
     let before = manager.services()?;

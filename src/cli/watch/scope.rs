@@ -7,12 +7,12 @@ use swarm_plan_core::watch::Service;
 
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
-use crate::cli::project::Projects;
-use crate::cli::watch::versions::Versions;
+use crate::cli::project::OpenProjects;
+use crate::cli::watch::versions::ServicesSnapshot;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::kind::is_program;
 use crate::repository::discovery::mentions_rollout;
-use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::programs::ProgramAction;
 
 /// The size in bytes above which a file is not taken for a script.
 const MAX_SCRIPT: u64 = 256 * 1024;
@@ -22,7 +22,7 @@ const MAX_SCRIPTS: usize = 50;
 
 /// The services that changed while a command ran.
 #[derive(Default)]
-pub(super) struct Scope {
+pub(super) struct WatchScope {
     /// Those that the command is known to deploy.
     pub own: Vec<Service>,
     /// Those that it may deploy.
@@ -33,10 +33,14 @@ pub(super) struct Scope {
     pub untouched: BTreeSet<String>,
 }
 
-impl Scope {
+impl WatchScope {
     /// Chooses the services of a stack that were written to. If there are none, it takes all: the deploy
     /// is over, or the command has only asked a tool for one.
-    pub(super) fn of_stack(name: &str, before: &Versions, after: &Versions) -> Self {
+    pub(super) fn of_stack(
+        name: &str,
+        before: &ServicesSnapshot,
+        after: &ServicesSnapshot,
+    ) -> Self {
         let all = after.services.iter().filter(|it| it.stack.as_deref() == Some(name)).cloned();
         let (own, rest): (Vec<_>, Vec<_>) = all.partition(|it| after.is_written_since(before, it));
         let untouched = rest.iter().map(|it| it.name.clone()).collect();
@@ -51,7 +55,7 @@ impl Scope {
     /// Sorts the `changed` services by what the command, its scripts and the repository say.
     pub(super) fn new(changed: Vec<Service>, command: &[String], global: &Global) -> Self {
         let scripts = Scripts::read(command);
-        let mut deploys = Projects::new(global)
+        let mut deploys = OpenProjects::new(global)
             .and_then(|mut it| choose::all(&[], &Stack::default(), &mut it))
             .unwrap_or_default();
         if scripts.has_deploy || deploys.iter().any(|it| scripts.run(it)) {
@@ -113,7 +117,7 @@ impl Scripts {
 
     /// Returns the directory and the text of the script that a word names, unless it has been read.
     fn open(&mut self, word: &str, directory: &Path) -> Option<(PathBuf, String)> {
-        let mut files = Action::of(word).command_files().iter().copied();
+        let mut files = ProgramAction::of(word).command_files().iter().copied();
         let of_runner = files.find(|it| Path::new(it).is_file() || directory.join(it).is_file());
         let written = Path::new(of_runner.unwrap_or(word));
         let is_script = of_runner.is_some() || is_program(word);

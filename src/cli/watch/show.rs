@@ -5,13 +5,13 @@ use std::io::{IsTerminal, stderr, stdout};
 use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
-use swarm_plan_core::watch::{Details, Earlier, Progress, Service, State};
+use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, Service, State};
 
 use crate::cli::args::ListFormat;
 use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::watch::deploy::WatchedDeploy;
-use crate::output::{Evidence, WatchEnd, WatchNote, WatchView, abbreviated, escaped};
+use crate::output::{WatchEnd, WatchEvidence, WatchNote, WatchView, abbreviated, escaped};
 use crate::repository::phase::Phase;
 
 pub(super) struct ProgressPrinter {
@@ -23,7 +23,7 @@ pub(super) struct ProgressPrinter {
     /// The last printed state and text of each service.
     last: BTreeMap<String, (Progress, String)>,
     /// The evidence, which is printed with the verdict.
-    pub(super) evidence: Evidence,
+    pub(super) evidence: WatchEvidence,
 }
 
 impl ProgressPrinter {
@@ -33,7 +33,8 @@ impl ProgressPrinter {
         services: &[Service],
         expected: BTreeMap<String, u64>,
     ) -> Self {
-        let mut evidence = Evidence { swarm: deploy.engine.selection(), ..Evidence::default() };
+        let mut evidence =
+            WatchEvidence { swarm: deploy.engine.selection(), ..WatchEvidence::default() };
         evidence.release.was_run = deploy.has_command();
 
         let format = deploy.args.format;
@@ -57,7 +58,7 @@ impl ProgressPrinter {
     pub(super) fn progress(
         &mut self,
         now: Duration,
-        reports: &[(Progress, Details)],
+        reports: &[(Progress, ProgressDetails)],
         nodes: &BTreeMap<String, String>,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
@@ -103,7 +104,7 @@ impl ProgressPrinter {
     }
 
     /// Remembers the state of a service. Returns whether it differs from the last printed one.
-    fn record(&mut self, progress: &Progress, details: &Details) -> bool {
+    fn record(&mut self, progress: &Progress, details: &ProgressDetails) -> bool {
         let description = self.view.describe(progress, Some(details));
         // JSON also reports changes that the text does not show.
         let is_unchanged = self.last.get(&progress.service).is_some_and(|(last, printed)| {
@@ -118,12 +119,12 @@ impl ProgressPrinter {
     }
 
     /// Whether a service needs no line: the command has sent the same spec, and its tasks have run ever since.
-    fn is_idle(&self, progress: &Progress, details: &Details) -> bool {
+    fn is_idle(&self, progress: &Progress, details: &ProgressDetails) -> bool {
         let has_line = self.last.contains_key(&progress.service)
             || self.bars.as_ref().is_some_and(|(_, bars)| bars.contains_key(&progress.service));
         self.format == ListFormat::Human
             && self.evidence.release.was_run
-            && details.earlier == Earlier::Same
+            && details.earlier == PreviousSpecState::Same
             && matches!(progress.state, State::Watched | State::Converged)
             && !has_line
     }

@@ -11,15 +11,15 @@ use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::swarm_args::Engine;
 use crate::cli::watch::deploy::WatchedDeploy;
-use crate::cli::watch::files::{DeclaredState, Match, secret_contents};
-use crate::cli::watch::follow::Manager;
-use crate::cli::watch::scope::{Scope, owners};
+use crate::cli::watch::files::{DeclaredState, StackFileMatch, secret_contents};
+use crate::cli::watch::follow::ManagerSession;
+use crate::cli::watch::scope::{WatchScope, owners};
 use crate::deploy::StackDeploy;
-use crate::deployers::command::Command;
-use crate::output::{Evidence, NodeRefusal, WatchEnd, WatchNote, node_refusals};
+use crate::deployers::command::SuggestedCommand;
+use crate::output::{NodeRefusal, WatchEnd, WatchEvidence, WatchNote, node_refusals};
 use crate::remote::engine;
 use crate::repository::phase::Phase;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 
 /// A program that exits with 0 after more milliseconds than this may be a server.
 const LONG_LIFE: u64 = 10 * 60_000;
@@ -62,14 +62,18 @@ fn rolled_back(end: &WatchEnd) -> Vec<String> {
 
 /// Compares the running services with the files of all `stacks`. Returns `None` if those of any stack are unknown or
 /// invalid.
-fn compare(stacks: &[StackDeploy], deploy: &WatchedDeploy) -> Result<Option<Match>, Error> {
+fn compare(
+    stacks: &[StackDeploy],
+    deploy: &WatchedDeploy,
+) -> Result<Option<StackFileMatch>, Error> {
     let _phase = Phase::start("comparing");
     if stacks.is_empty() || stacks.iter().any(|it| it.files.is_empty()) {
         return Ok(None);
     }
 
     let quiet = Global { quiet: true, ..deploy.global.clone() };
-    let mut all = Match { differences: BTreeMap::new(), is_exact: true, sees_networks: true };
+    let mut all =
+        StackFileMatch { differences: BTreeMap::new(), is_exact: true, sees_networks: true };
     for stack in stacks {
         let declared = DeclaredState::read(stack, &deploy.engine, &quiet)?;
         let Some(found) = declared.and_then(|it| it.compare()) else { return Ok(None) };
@@ -83,11 +87,11 @@ fn compare(stacks: &[StackDeploy], deploy: &WatchedDeploy) -> Result<Option<Matc
 
 /// Adds the last state of the swarm, the logs of failed tasks, and why tasks are pending.
 pub(super) fn add_evidence(
-    evidence: &mut Evidence,
+    evidence: &mut WatchEvidence,
     end: &WatchEnd,
     stacks: &[StackDeploy],
     deploy: &WatchedDeploy,
-    manager: &mut Manager,
+    manager: &mut ManagerSession,
 ) {
     let _phase = Phase::start("collecting the evidence");
     evidence.state = manager.last_state(!end.unconverged().is_empty());
@@ -124,9 +128,9 @@ fn read_cluster(engine: &Engine) -> Option<Cluster> {
 /// Returns the notes on what has happened around the deploy.
 pub(super) fn remarks(
     end: &WatchEnd,
-    scope: &Scope,
-    manager: &Manager,
-    evidence: &Evidence,
+    scope: &WatchScope,
+    manager: &ManagerSession,
+    evidence: &WatchEvidence,
 ) -> Vec<WatchNote> {
     let mut notes = Vec::new();
     if end.is_good() {
@@ -142,8 +146,8 @@ pub(super) fn remarks(
     }
 
     for (name, details) in evidence.details.iter().filter(|(_, it)| it.may_be_forgotten) {
-        let restart = Action::Restart(Workload::of_spec(&details.spec))
-            .advise(format!("run `{}`", Command::restart_service(&evidence.swarm, name)));
+        let restart = SuggestedAction::Restart(Workload::of_spec(&details.spec))
+            .advise(format!("run `{}`", SuggestedCommand::restart_service(&evidence.swarm, name)));
         notes.push(WatchNote::Forgotten { service: name.clone(), restart });
     }
 

@@ -7,7 +7,7 @@ use serde_json::Value;
 use swarm_plan_core::watch::Service;
 
 /// The services of a swarm at one moment.
-pub(super) struct Versions {
+pub(super) struct ServicesSnapshot {
     pub services: Vec<Service>,
     by_id: FxHashMap<String, Version>,
 }
@@ -18,7 +18,7 @@ struct Version {
     update_started_at: Option<String>,
 }
 
-impl Versions {
+impl ServicesSnapshot {
     /// Reads the items of `GET /services`.
     pub(super) fn read(values: &[Value]) -> Self {
         let mut services = Vec::new();

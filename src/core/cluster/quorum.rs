@@ -6,12 +6,12 @@ use crate::source::Spanned;
 /// A kind of place whose nodes can fail together.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Domain {
+pub enum FailureDomain {
     Zone,
     Host,
 }
 
-impl Domain {
+impl FailureDomain {
     /// Returns the zone or the host of a node, if the inventory names it.
     pub fn of(self, node: &Node) -> Option<&Spanned<String>> {
         match self {
@@ -33,7 +33,7 @@ impl Domain {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct WeakSpot<'a> {
-    pub domain: Domain,
+    pub domain: FailureDomain,
     pub name: &'a str,
     /// The node indices of its managers, of which there are at least two.
     pub managers: &'a [u32],

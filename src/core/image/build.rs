@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::image::dockerfile::Variables;
+use crate::image::dockerfile::DockerfileVariables;
 use crate::image::{repository, tag};
 
 /// One name that a build gives to its image.
@@ -22,7 +22,7 @@ pub struct Recipe {
     pub dockerfile: PathBuf,
     /// The stage, if it is not the last one.
     pub target: Option<String>,
-    pub arguments: Variables,
+    pub arguments: DockerfileVariables,
 }
 
 /// What the scripts of a repository prepare for one stack, mainly its images.

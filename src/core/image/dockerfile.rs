@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::image::absent_programs;
 use crate::image::facts::{HealthCheck, ImageConfig};
-use crate::shell::{CommandLine, Invocation, Target, leading_signs};
+use crate::shell::{CommandLine, ProgramInvocation, WrapperTarget, leading_signs};
 use crate::value::{duration, shlex};
 
 /// The maximum number of build stages. Each stage copies the settings of its base.
@@ -14,21 +14,25 @@ const MAX_STAGES: usize = 200;
 const MAX_VALUE: usize = 4096;
 
 /// Variables by name. `None` is a variable whose value is unknown.
-pub type Variables = BTreeMap<String, Option<String>>;
+pub type DockerfileVariables = BTreeMap<String, Option<String>>;
 
 #[derive(Clone, Default)]
 struct Stage {
     name: String,
     config: ImageConfig,
-    variables: Variables,
+    variables: DockerfileVariables,
     /// The names that `ENV` has set. A later `ARG` does not change them.
     environment: BTreeSet<String>,
 }
 
 /// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build
 /// arguments. Returns `None` if the Dockerfile has no such stage.
-pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<ImageConfig> {
-    let mut globals = Variables::new();
+pub fn read(
+    text: &str,
+    target: Option<&str>,
+    arguments: &DockerfileVariables,
+) -> Option<ImageConfig> {
+    let mut globals = DockerfileVariables::new();
     let mut stages: Vec<Stage> = Vec::new();
 
     for line in instructions(text) {
@@ -38,7 +42,9 @@ pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<I
                 let stage = Stage::from(rest, &stages, &globals);
                 stages.push(stage);
             }
-            ("ARG", None) => declare(words(rest), arguments, &Variables::new(), &mut globals),
+            ("ARG", None) => {
+                declare(words(rest), arguments, &DockerfileVariables::new(), &mut globals)
+            }
             ("ARG", Some(stage)) => {
                 // `ARG` does not replace a variable that `ENV` has set.
                 let is_free = |word: &String| {
@@ -64,7 +70,7 @@ pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<I
 
 impl Stage {
     /// Starts a stage from the arguments of `FROM`.
-    fn from(arguments: &str, earlier: &[Self], globals: &Variables) -> Self {
+    fn from(arguments: &str, earlier: &[Self], globals: &DockerfileVariables) -> Self {
         let mut words = arguments.split_whitespace().filter(|it| !it.starts_with("--"));
         let base = words.next().and_then(|it| expand(it, globals)).unwrap_or_default();
         let name = words.nth(1).unwrap_or_default().to_owned();
@@ -182,9 +188,9 @@ fn runs_script(mut arguments: &str) -> bool {
     line.is_incomplete || line.commands.iter().any(is_script)
 }
 
-fn is_script(command: &Invocation) -> bool {
+fn is_script(command: &ProgramInvocation) -> bool {
     let program = command.words.first().map_or("", |it| &it.text);
-    matches!(command.target, Target::ScriptFile | Target::Input)
+    matches!(command.target, WrapperTarget::ScriptFile | WrapperTarget::Input)
         || program.contains(['/', '$'])
         || program.rsplit('.').next() == Some("sh")
         || program.starts_with("install-")
@@ -194,9 +200,9 @@ fn is_script(command: &Invocation) -> bool {
 /// Declares the variables of an `ARG` instruction.
 fn declare(
     words: Vec<String>,
-    arguments: &Variables,
-    globals: &Variables,
-    variables: &mut Variables,
+    arguments: &DockerfileVariables,
+    globals: &DockerfileVariables,
+    variables: &mut DockerfileVariables,
 ) {
     for word in words {
         let (name, default) = match word.split_once('=') {
@@ -234,7 +240,7 @@ fn health_check(arguments: &str) -> Option<HealthCheck> {
 }
 
 /// Expands `$NAME`, `${NAME}` and `${NAME:-default}`. Returns `None` if a value is unknown.
-fn expand(word: &str, variables: &Variables) -> Option<String> {
+fn expand(word: &str, variables: &DockerfileVariables) -> Option<String> {
     let mut parts = word.split('$');
     let mut expanded = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -306,12 +312,13 @@ fn heredoc_delimiters(instruction: &str) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Variables, read};
+    use super::{DockerfileVariables, read};
 
     #[test]
     fn a_program_is_absent_unless_the_last_stage_may_add_it() {
         let lacks_curl = |lines: &str| {
-            let config = read(&format!("FROM debian:13 AS a\n{lines}\n"), None, &Variables::new());
+            let config =
+                read(&format!("FROM debian:13 AS a\n{lines}\n"), None, &DockerfileVariables::new());
             config.is_some_and(|it| it.absent_programs.contains(&"curl"))
         };
         for lines in [
@@ -345,7 +352,8 @@ mod tests {
             "RUN echo \"a <<word\"\nUSER app",
             "ENV NAME=app\nARG NAME=root\nUSER $NAME",
         ] {
-            let config = read(&format!("FROM scratch\n{lines}\n"), None, &Variables::new());
+            let config =
+                read(&format!("FROM scratch\n{lines}\n"), None, &DockerfileVariables::new());
             assert_eq!(config.map(|it| it.user).as_deref(), Some("app"), "{lines}");
         }
     }

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::image::mirror::{is_release, possible_originals};
 use crate::image::program::{Program, Role, is_before};
-use crate::image::table::{self, Row, Rows};
+use crate::image::table::{self, ImageRow, ImageVariants};
 use crate::image::{tag, upstream, version};
 
 /// A well-known product and its images. The values come from the Dockerfile and entrypoint script
@@ -73,7 +73,7 @@ pub struct Known<'a> {
     /// Whether only its name and version suggest that the image is a copy of that one.
     is_copy: bool,
     /// All variants, if a variable or a bare digest hides which of them the image is.
-    open_variants: Option<&'static Rows>,
+    open_variants: Option<&'static ImageVariants>,
 }
 
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
@@ -106,7 +106,7 @@ fn look_up(image: &str) -> Option<Known<'static>> {
     let tag = tag(image);
     let public = table::named(written);
     let (name, rows) = public.or_else(|| possible_originals(written).find_map(table::named))?;
-    let Row { program, product } = rows.for_tag(tag);
+    let ImageRow { program, product } = rows.for_tag(tag);
 
     let is_copy = public.is_none();
     if is_copy && !name.contains('/') {
@@ -173,11 +173,11 @@ pub fn recognized(folder: &str, variables: &[&str]) -> Option<Known<'static>> {
 
 /// Returns a copy of the first single-writer product that stores its data in `folder`, and that `fits`.
 fn copy_with_data(folder: &str, fits: &dyn Fn(&Program) -> bool) -> Option<Known<'static>> {
-    let keeps = |row: &Row| {
+    let keeps = |row: &ImageRow| {
         row.product.single_writer && row.product.data.iter().any(|(_, path)| *path == folder)
     };
     let mut rows = table::with_path(folder).map(|it| it.usual);
-    let Row { program, product } = rows.find(|it| keeps(it) && fits(it.program))?;
+    let ImageRow { program, product } = rows.find(|it| keeps(it) && fits(it.program))?;
 
     let name = product.names.first()?;
     Some(Known {

@@ -18,16 +18,16 @@ const OF_PROGRAM: [&str; 7] = ["boot", "kind", "one-writer", "ports", "speaks", 
 
 /// A row of the table, in its two forms.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Row {
+pub(super) struct ImageRow {
     pub(super) program: &'static Program,
     pub(super) product: &'static Product,
 }
 
 /// A row and its variants.
 #[derive(Debug)]
-pub(super) struct Rows {
-    pub(super) usual: Row,
-    variants: Vec<(When, Row)>,
+pub(super) struct ImageVariants {
+    pub(super) usual: ImageRow,
+    variants: Vec<(When, ImageRow)>,
 }
 
 /// The tags that a variant is for. All conditions must hold.
@@ -51,9 +51,9 @@ impl When {
     }
 }
 
-impl Rows {
+impl ImageVariants {
     /// Returns the variant for a tag, or else the row itself.
-    pub(super) fn for_tag(&self, tag: Option<&str>) -> Row {
+    pub(super) fn for_tag(&self, tag: Option<&str>) -> ImageRow {
         let variant = tag.and_then(|tag| self.variants.iter().find(|(when, _)| when.fits(tag)));
         variant.map_or(self.usual, |(_, row)| *row)
     }
@@ -66,7 +66,7 @@ impl Rows {
 
 struct Entry {
     text: &'static str,
-    rows: OnceLock<Option<Rows>>,
+    rows: OnceLock<Option<ImageVariants>>,
 }
 
 static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
@@ -89,11 +89,11 @@ impl Entry {
     }
 
     /// Returns `None` for a row with a mistake, which a test rules out.
-    fn rows(&self) -> Option<&Rows> {
+    fn rows(&self) -> Option<&ImageVariants> {
         self.rows.get_or_init(|| self.parse().ok()).as_ref()
     }
 
-    fn parse(&self) -> Result<Rows, toml::de::Error> {
+    fn parse(&self) -> Result<ImageVariants, toml::de::Error> {
         let mut own: Table = toml::from_str(&self.text.replace("[[program.", "[["))?;
         let written: Vec<Table> = own.remove("variant").map_or(Ok(Vec::new()), Value::try_into)?;
         let usual = completed(own, &Table::new())?;
@@ -102,7 +102,7 @@ impl Entry {
             let when = variant.remove("when").map_or(Ok(When::default()), Value::try_into)?;
             variants.push((when, row(completed(variant, &usual)?)?));
         }
-        Ok(Rows { usual: row(usual)?, variants })
+        Ok(ImageVariants { usual: row(usual)?, variants })
     }
 }
 
@@ -135,9 +135,9 @@ fn completed(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
     Ok(fields)
 }
 
-fn row(fields: Table) -> Result<Row, toml::de::Error> {
+fn row(fields: Table) -> Result<ImageRow, toml::de::Error> {
     let program: &Program = Box::leak(Box::new(Value::Table(fields).try_into::<Program>()?));
-    Ok(Row { program, product: Box::leak(Box::new(product(program))) })
+    Ok(ImageRow { program, product: Box::leak(Box::new(product(program))) })
 }
 
 /// Returns the part of a row that the released API has.
@@ -158,7 +158,7 @@ fn product(program: &'static Program) -> Product {
 }
 
 /// Returns the row that has an image name, and that name.
-pub(super) fn named(name: &str) -> Option<(&'static str, &'static Rows)> {
+pub(super) fn named(name: &str) -> Option<(&'static str, &'static ImageVariants)> {
     let pattern = || PATTERNS.iter().find(|it| name.starts_with(it.trim_end_matches('*')));
     let (name, entry) =
         BY_NAME.get_key_value(name).or_else(|| BY_NAME.get_key_value(pattern()?))?;
@@ -171,12 +171,12 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the rows that mention a path, in the order of the table.
-pub(super) fn with_path(path: &str) -> impl Iterator<Item = &'static Rows> {
+pub(super) fn with_path(path: &str) -> impl Iterator<Item = &'static ImageVariants> {
     ENTRIES.iter().filter(move |it| it.text.contains(path)).filter_map(Entry::rows)
 }
 
 /// Returns all rows, without their variants.
-pub(super) fn all() -> impl Iterator<Item = Row> {
+pub(super) fn all() -> impl Iterator<Item = ImageRow> {
     ENTRIES.iter().filter_map(Entry::rows).map(|it| it.usual)
 }
 

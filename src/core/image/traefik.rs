@@ -6,14 +6,14 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 /// The major, minor and patch number of a release. `u32::MAX` stands for the newest.
-pub type Release = [u32; 3];
+pub type TraefikRelease = [u32; 3];
 
 /// The last release in the table of each series that still gets patches, which can add keys. The newest is last.
-pub const CHECKED: [Release; 3] = [[2, 11, 53], [3, 6, 24], [3, 7, 9]];
+pub const CHECKED: [TraefikRelease; 3] = [[2, 11, 53], [3, 6, 24], [3, 7, 9]];
 
 /// The type of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Type {
+pub enum TraefikKeyType {
     /// It has keys, and no value.
     #[default]
     Section,
@@ -32,7 +32,7 @@ pub enum Type {
 
 /// What a text, or each item of a list, stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meaning {
+pub enum TraefikValueKind {
     EntryPoint,
     Middleware,
     Service,
@@ -57,7 +57,7 @@ pub enum Meaning {
 
 /// Where a key can be written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Scope {
+pub enum TraefikKeyScope {
     #[default]
     Anywhere,
     /// `in-labels`: files do not have it.
@@ -70,14 +70,14 @@ pub enum Scope {
 
 /// A key, with the keys below it.
 #[derive(Debug, Default)]
-pub struct Key {
+pub struct TraefikKey {
     /// The name in lowercase, or `*` if the user chooses it.
     pub name: &'static str,
-    pub kind: Type,
-    pub meaning: Option<Meaning>,
-    pub scope: Scope,
+    pub kind: TraefikKeyType,
+    pub meaning: Option<TraefikValueKind>,
+    pub scope: TraefikKeyScope,
     /// The first and last release of each range that has it. Empty if all releases have it.
-    pub releases: Vec<[Release; 2]>,
+    pub releases: Vec<[TraefikRelease; 2]>,
     /// `~`: it may have come later than its range starts.
     pub is_start_vague: bool,
     /// `open`: it has more keys than the table lists.
@@ -90,21 +90,25 @@ pub struct Key {
     pub is_text_in_2: bool,
     /// `offered`: it is an option that matters in a swarm.
     is_offered: bool,
-    pub children: Vec<Key>,
+    pub children: Vec<TraefikKey>,
     /// The names of the children that are not only for files.
     pub names: Vec<&'static str>,
 }
 
-static ROOTS: LazyLock<Vec<Key>> = LazyLock::new(|| {
+static ROOTS: LazyLock<Vec<TraefikKey>> = LazyLock::new(|| {
     let lines = include_str!("traefik_keys.txt").lines().filter(|it| !it.starts_with('#'));
     read_keys(&mut lines.peekable(), 0)
 });
 
-fn read_keys(lines: &mut Peekable<impl Iterator<Item = &'static str>>, indent: usize) -> Vec<Key> {
+fn read_keys(
+    lines: &mut Peekable<impl Iterator<Item = &'static str>>,
+    indent: usize,
+) -> Vec<TraefikKey> {
     let mut keys = Vec::new();
     while let Some(line) = lines.next_if(|it| it.len() - it.trim_ascii_start().len() == indent) {
         let mut words = line[indent..].split_ascii_whitespace();
-        let mut key = Key { name: words.next().unwrap_or_default(), ..Key::default() };
+        let mut key =
+            TraefikKey { name: words.next().unwrap_or_default(), ..TraefikKey::default() };
         words.for_each(|it| key.read_word(it));
         key.children = read_keys(lines, indent + 2);
         key.names = key.children.iter().filter(|it| !it.is_for_files()).map(|it| it.name).collect();
@@ -114,11 +118,11 @@ fn read_keys(lines: &mut Peekable<impl Iterator<Item = &'static str>>, indent: u
 }
 
 /// Completes the numbers of a release with `missing`.
-pub fn release(numbers: &[u32], missing: u32) -> Release {
+pub fn release(numbers: &[u32], missing: u32) -> TraefikRelease {
     std::array::from_fn(|at| numbers.get(at).copied().unwrap_or(missing))
 }
 
-impl Meaning {
+impl TraefikValueKind {
     fn read(word: &'static str) -> Self {
         match word {
             "entry-point" => Self::EntryPoint,
@@ -140,7 +144,7 @@ impl Meaning {
     }
 }
 
-impl Key {
+impl TraefikKey {
     /// The root of Traefik's own options.
     pub fn options() -> &'static Self {
         &ROOTS[0]
@@ -164,34 +168,37 @@ impl Key {
 
     /// Whether it takes a value, and has no keys.
     pub fn is_value(&self) -> bool {
-        !matches!(self.kind, Type::Section | Type::Switch | Type::Items)
+        !matches!(
+            self.kind,
+            TraefikKeyType::Section | TraefikKeyType::Switch | TraefikKeyType::Items
+        )
     }
 
     fn is_for_files(&self) -> bool {
-        matches!(self.scope, Scope::Files | Scope::NotLabels)
+        matches!(self.scope, TraefikKeyScope::Files | TraefikKeyScope::NotLabels)
     }
 
     /// Applies one word from the key's line in the table: a type, a scope, a flag, `=MEANING` or `@RELEASES`.
     fn read_word(&mut self, word: &'static str) {
         match word {
-            "section" => self.kind = Type::Section,
-            "switch" => self.kind = Type::Switch,
-            "items" => self.kind = Type::Items,
-            "text" => self.kind = Type::Text,
-            "list" => self.kind = Type::List,
-            "boolean" => self.kind = Type::Boolean,
-            "integer" => self.kind = Type::Integer,
-            "number" => self.kind = Type::Number,
-            "duration" => self.kind = Type::Duration,
-            "in-labels" => self.scope = Scope::Labels,
-            "not-in-labels" => self.scope = Scope::NotLabels,
-            "in-files" => self.scope = Scope::Files,
+            "section" => self.kind = TraefikKeyType::Section,
+            "switch" => self.kind = TraefikKeyType::Switch,
+            "items" => self.kind = TraefikKeyType::Items,
+            "text" => self.kind = TraefikKeyType::Text,
+            "list" => self.kind = TraefikKeyType::List,
+            "boolean" => self.kind = TraefikKeyType::Boolean,
+            "integer" => self.kind = TraefikKeyType::Integer,
+            "number" => self.kind = TraefikKeyType::Number,
+            "duration" => self.kind = TraefikKeyType::Duration,
+            "in-labels" => self.scope = TraefikKeyScope::Labels,
+            "not-in-labels" => self.scope = TraefikKeyScope::NotLabels,
+            "in-files" => self.scope = TraefikKeyScope::Files,
             "open" => self.is_open = true,
             "required" => self.is_required = true,
             "has-default" => self.has_default = true,
             "text-in-2" => self.is_text_in_2 = true,
             "offered" => self.is_offered = true,
-            _ if word.starts_with('=') => self.meaning = Some(Meaning::read(&word[1..])),
+            _ if word.starts_with('=') => self.meaning = Some(TraefikValueKind::read(&word[1..])),
             _ => self.read_releases(word),
         }
     }
@@ -211,7 +218,7 @@ impl Key {
     fn paths(&self, is_wanted: fn(&Self) -> bool) -> Vec<String> {
         let mut paths = Vec::new();
         for key in self.children.iter().filter(|it| !it.is_for_files()) {
-            let index = if key.kind == Type::Items { "[0]" } else { "" };
+            let index = if key.kind == TraefikKeyType::Items { "[0]" } else { "" };
             paths.extend(is_wanted(key).then(|| key.name.to_owned()));
             paths.extend(key.paths(is_wanted).iter().map(|it| format!("{}{index}.{it}", key.name)));
         }
@@ -222,15 +229,15 @@ impl Key {
 /// Returns every label that Traefik reads, without the `traefik.` prefix. A `*` is a name that the
 /// user chooses.
 pub fn labels() -> impl Iterator<Item = String> {
-    Key::routes()
-        .paths(|it| it.name != "*" && (it.is_value() || it.kind == Type::Switch))
+    TraefikKey::routes()
+        .paths(|it| it.name != "*" && (it.is_value() || it.kind == TraefikKeyType::Switch))
         .into_iter()
 }
 
 /// The options that Traefik reads on its command line, without `--`, as far as they matter in a swarm. A
 /// `*` is a name that the user chooses.
 pub fn options() -> impl Iterator<Item = String> {
-    Key::options().paths(|it| it.is_offered).into_iter()
+    TraefikKey::options().paths(|it| it.is_offered).into_iter()
 }
 
 /// An option that Traefik does not have.
@@ -250,7 +257,7 @@ pub fn unknown_option(label: &str) -> Option<Unknown> {
         return None;
     }
 
-    let mut key = Key::routes();
+    let mut key = TraefikKey::routes();
     let mut start = root.len() + 1;
     for word in rest.split('.') {
         let Some(child) = key.child(word).filter(|it| !it.is_for_files()) else {

@@ -36,7 +36,7 @@ pub struct Series {
 
 /// A change of the version that the data does not survive.
 #[derive(Debug)]
-pub struct Jump {
+pub struct VersionJump {
     pub from: Series,
     pub to: Series,
     /// The first series that it skips. `None` if only a dump gets the data there.
@@ -45,21 +45,21 @@ pub struct Jump {
 
 impl Upgrade {
     /// Returns why version `new` certainly does not start with the data of version `old`. Both are the numbers of tags.
-    pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<Jump> {
+    pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<VersionJump> {
         let from = self.series_of(old)?;
         let written = self.series_of(new)?;
         // The tag `8` now means the last series of 8. What runs under that tag can be any of them.
         let to = self.last_of(written);
         let latest_old = self.last_of(from);
         if to < from || self.by == Method::Dump && latest_old < to {
-            return Some(Jump { from, to, skipped: None });
+            return Some(VersionJump { from, to, skipped: None });
         }
 
         let next_major = Series { major: from.major.saturating_add(1), minor: None };
         let is_step = self.by == Method::Major && !self.divides(next_major.major);
         let steps = self.listed().chain(is_step.then_some(next_major));
         let skipped = steps.filter(|it| latest_old < *it && *it < to).min()?;
-        Some(Jump { from, to, skipped: Some(skipped) })
+        Some(VersionJump { from, to, skipped: Some(skipped) })
     }
 
     fn listed(&self) -> impl Iterator<Item = Series> {

@@ -6,7 +6,7 @@
 
 use crate::cluster::{Cluster, Network};
 use crate::plan::service::{Service, is_running};
-use crate::plan::subnet::{self, AddressPool};
+use crate::plan::subnet::{self, SubnetCapacity};
 use crate::scheduler::Schedule;
 use crate::source::Named;
 use crate::swarm::spec::{PortConfig, ServiceSpec, Specs};
@@ -187,7 +187,7 @@ fn subnet_of(
 
     let subnets = match (existing, declared) {
         (Some(network), _) => {
-            network.subnet.iter().filter_map(|it| AddressPool::of(&it.value)).collect()
+            network.subnet.iter().filter_map(|it| SubnetCapacity::of(&it.value)).collect()
         }
         (None, Some(spec)) => subnet::of_network(spec),
         (None, None) => Vec::new(),

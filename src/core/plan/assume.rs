@@ -10,7 +10,7 @@ use crate::stack::placeholder::Placeholders;
 use crate::swarm::convert::id_of;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Data, ServiceSpec, Specs};
-use crate::swarm::unknown::{Part, Unknowns, fill, is_within, may_equal};
+use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, may_equal};
 
 /// Replaces each unknown value in `specs` by that of `running`, if it can have that value. The facts of
 /// a service keep what was written. `earlier` has the facts of `running`, if it comes from stack files.
@@ -125,10 +125,10 @@ fn assume_networks(specs: &mut Specs, names: &Placeholders, running: &Running, n
 /// Returns the spec with the values of `old`, and what is still unknown. `None` if nothing is assumed.
 fn assume_service(
     spec: &ServiceSpec,
-    written: &Unknowns,
+    written: &ServiceUnknowns,
     old: &ServiceSpec,
-    old_unknown: &Unknowns,
-) -> Option<(ServiceSpec, Unknowns)> {
+    old_unknown: &ServiceUnknowns,
+) -> Option<(ServiceSpec, ServiceUnknowns)> {
     let names = written.names.and(&old_unknown.names);
     let before = to_json(spec);
     let old = to_json(&comparable(old, spec));
@@ -154,11 +154,16 @@ fn assume_service(
     let container = &mut spec.task_template.container_spec;
     container.secrets.iter_mut().for_each(|it| it.id = id_of(&it.name));
     container.configs.iter_mut().for_each(|it| it.id = id_of(&it.name));
-    Some((spec, Unknowns { parts: still_unknown, ..written.clone() }))
+    Some((spec, ServiceUnknowns { parts: still_unknown, ..written.clone() }))
 }
 
 /// Gives an unknown part of `json` the value that it has in `old`. Returns `false` if it cannot have that value.
-fn assume_part(part: &Part, old: &Value, names: &Placeholders, json: &mut Value) -> bool {
+fn assume_part(
+    part: &UnknownSpecPart,
+    old: &Value,
+    names: &Placeholders,
+    json: &mut Value,
+) -> bool {
     let value = old.pointer(part.pointer);
     if part.is_item {
         return assume_item(part, items(value), names, json);
@@ -173,7 +178,12 @@ fn assume_part(part: &Part, old: &Value, names: &Placeholders, json: &mut Value)
 }
 
 /// Like [`assume_part`] for an item of a list: takes an old item that the list lacks, and restores the old order.
-fn assume_item(part: &Part, old_items: &[Value], names: &Placeholders, json: &mut Value) -> bool {
+fn assume_item(
+    part: &UnknownSpecPart,
+    old_items: &[Value],
+    names: &Placeholders,
+    json: &mut Value,
+) -> bool {
     let own_items = items(json.pointer(part.pointer));
     let mut free = old_items.iter().filter(|old| !own_items.iter().any(|own| is_within(own, old)));
     let Some(item) = free.find(|old| may_equal(&part.value, old, names)) else { return false };

@@ -1,7 +1,7 @@
 //! Assumed durations for pulling, starting and stopping containers.
 
 use crate::rollout::Behaviour;
-use crate::scheduler::Trial;
+use crate::scheduler::SchedulingTrial;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{HealthConfig, PortConfig, ServiceSpec};
 
@@ -31,22 +31,22 @@ impl Default for Assumptions {
 
 /// Returns the timing of a container of this service that does not fail.
 pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
-    Conditions::new(it, SpecFacts::NONE).usual(spec)
+    TaskConditions::new(it, SpecFacts::NONE).usual(spec)
 }
 
 /// Everything besides their specs that decides how the tasks of a deploy behave.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Conditions<'a> {
+pub(super) struct TaskConditions<'a> {
     pub(super) assumptions: Assumptions,
     pub(super) facts: &'a SpecFacts,
     /// The order of the services, and the choices between equally good nodes.
-    pub(super) trial: &'a Trial,
+    pub(super) trial: &'a SchedulingTrial,
 }
 
-impl<'a> Conditions<'a> {
+impl<'a> TaskConditions<'a> {
     /// Returns the conditions of a deploy in the default order.
     pub(super) fn new(assumptions: Assumptions, facts: &'a SpecFacts) -> Self {
-        Self { assumptions, facts, trial: Trial::DEFAULT }
+        Self { assumptions, facts, trial: SchedulingTrial::DEFAULT }
     }
 
     /// Like [`usual`], with the health check of the image.

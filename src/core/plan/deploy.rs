@@ -6,7 +6,7 @@
 //! runs the whole deploy through [`rollout`] and reads the final tasks from the timeline.
 
 use crate::cluster::{self, Cluster, TaskState};
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::existing::{self, ExistingService};
 use crate::plan::service::{Service, is_pending, is_running};
 use crate::rollout::{self, Containers, Course, Effect, Left, Place, Scenario, Timeline};
@@ -80,7 +80,7 @@ pub(super) struct DeployInput<'d> {
     /// The cluster before the deploy.
     pub(super) cluster: &'d Cluster,
     pub(super) options: &'d Options,
-    pub(super) conditions: Conditions<'d>,
+    pub(super) conditions: TaskConditions<'d>,
 }
 
 impl DeployInput<'_> {

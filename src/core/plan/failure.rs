@@ -4,7 +4,7 @@
 //! Without a quorum, no task moves. Tasks do not move back when a node returns.
 
 use crate::cluster::{Cluster, NodeStatus};
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::local_data::left_behind;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum};
@@ -140,7 +140,7 @@ pub(super) struct FailureSimulator<'t, 'a> {
     settled: &'t Cluster,
     services: &'t [Service<'a>],
     quorum: &'t Quorum,
-    conditions: Conditions<'t>,
+    conditions: TaskConditions<'t>,
     standing: Standing<'t>,
     /// The running tasks of each node, as pairs of service index and task index.
     tasks: Vec<Vec<(usize, usize)>>,
@@ -250,7 +250,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         services: &'t [Service<'a>],
         options: &'t Options,
         quorum: &'t Quorum,
-        conditions: Conditions<'t>,
+        conditions: TaskConditions<'t>,
     ) -> Self {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let tasks = running_tasks_by_node(services, settled.nodes.len());

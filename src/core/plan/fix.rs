@@ -1,7 +1,7 @@
 //! Finds small changes that let pending tasks be placed, and verifies them by simulation.
 
 use crate::cluster::{Availability, Cluster, Node};
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
 use crate::plan::service::Service;
@@ -59,7 +59,7 @@ pub(super) struct PendingFixes<'a> {
     wanted: &'a [&'a ServiceSpec],
     empty: EmptyCluster<'a>,
     options: &'a Options,
-    conditions: Conditions<'a>,
+    conditions: TaskConditions<'a>,
 }
 
 /// The granularity of a suggested CPU reservation: 0.01 CPUs, in nano-CPUs.
@@ -73,7 +73,7 @@ impl<'a> PendingFixes<'a> {
         wanted: &'a [&'a ServiceSpec],
         cluster: &'a Cluster,
         options: &'a Options,
-        conditions: Conditions<'a>,
+        conditions: TaskConditions<'a>,
     ) -> Self {
         Self {
             wanted,

@@ -8,7 +8,7 @@ use crate::rollout::{Course, DeadEnd, Left, Stuck};
 
 /// Returns a new copy of a value on each call.
 #[doc(hidden)]
-pub type Frozen<'a, T> = Box<dyn Fn() -> T + Send + Sync + 'a>;
+pub type FrozenValue<'a, T> = Box<dyn Fn() -> T + Send + Sync + 'a>;
 
 /// Freezes a struct. The fields before the semicolon are cloned, and each other is frozen by its function.
 macro_rules! freeze {
@@ -22,7 +22,7 @@ macro_rules! freeze {
 impl<'a> Plan<'a> {
     /// Turns the plan into a form that is `Send` and `Sync`.
     #[doc(hidden)]
-    pub fn freeze(self) -> Frozen<'a, Self> {
+    pub fn freeze(self) -> FrozenValue<'a, Self> {
         freeze!(self, Self {
             stack, cluster, services, loads, pending, order, order_waits, order_remedies, quorum,
             failures, failures_left_out, what_if, addresses, capacities, jobs, assumptions,
@@ -32,8 +32,8 @@ impl<'a> Plan<'a> {
     }
 }
 
-fn update(it: Update) -> Frozen<'static, Update> {
-    let dead_end = |it| -> Frozen<_> { freeze!(it, DeadEnd { kind, task; message: text }) };
+fn update(it: Update) -> FrozenValue<'static, Update> {
+    let dead_end = |it| -> FrozenValue<_> { freeze!(it, DeadEnd { kind, task; message: text }) };
     freeze!(it, Update {
         service, start_first, is_deploy, at_once, steps, tracks, crash, reasons, remedies,
         less_is_no_help, shared;
@@ -41,16 +41,16 @@ fn update(it: Update) -> Frozen<'static, Update> {
     })
 }
 
-fn course(it: Course) -> Frozen<'static, Course> {
-    let state = |(state, image): (TaskState, _)| -> Frozen<_> {
+fn course(it: Course) -> FrozenValue<'static, Course> {
+    let state = |(state, image): (TaskState, _)| -> FrozenValue<_> {
         let image = text(image);
         Box::new(move || (state, image()))
     };
-    let left_task = |it| -> Frozen<_> {
+    let left_task = |it| -> FrozenValue<_> {
         freeze!(it, Left { task, place, node, state, desired, is_current; message: text })
     };
     let stuck_task =
-        |it| -> Frozen<_> { freeze!(it, Stuck { task, state, refused; message: text }) };
+        |it| -> FrozenValue<_> { freeze!(it, Stuck { task, state, refused; message: text }) };
     freeze!(it, Course {
         service, update, done_at, initial_running, min_running, max_running, end_running,
         max_alive, tasks_created, below_initial;
@@ -58,15 +58,15 @@ fn course(it: Course) -> Frozen<'static, Course> {
     })
 }
 
-fn text(it: Rc<str>) -> Frozen<'static, Rc<str>> {
+fn text(it: Rc<str>) -> FrozenValue<'static, Rc<str>> {
     let text = String::from(&*it);
     drop(it);
     Box::new(move || Rc::from(text.as_str()))
 }
 
 fn each<T: 'static>(
-    one: impl Fn(T) -> Frozen<'static, T>,
-) -> impl Fn(Vec<T>) -> Frozen<'static, Vec<T>> {
+    one: impl Fn(T) -> FrozenValue<'static, T>,
+) -> impl Fn(Vec<T>) -> FrozenValue<'static, Vec<T>> {
     move |all| {
         let all: Vec<_> = all.into_iter().map(&one).collect();
         Box::new(move || all.iter().map(|it| it()).collect())

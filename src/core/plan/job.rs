@@ -1,7 +1,7 @@
 //! Simulates the stack's jobs, whose tasks start as earlier ones complete.
 
 use crate::cluster::TaskState;
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::Service;
 use crate::rollout::{Behaviour, Containers, Fault, FaultKind, Settled, What};
 use crate::swarm::spec::Mode;
@@ -25,14 +25,23 @@ pub struct Job {
 const MAX_TASKS: u64 = 2_000;
 
 /// Simulates each job of the stack while all other services are running.
-pub(super) fn jobs(services: &[Service], settled: &Settled, conditions: Conditions) -> Vec<Job> {
+pub(super) fn jobs(
+    services: &[Service],
+    settled: &Settled,
+    conditions: TaskConditions,
+) -> Vec<Job> {
     let own = services.iter().enumerate();
     let own = own.filter(|(_, it)| it.key.is_some() && it.spec.mode.is_job());
     own.filter_map(|(index, it)| job(index, it, settled, conditions)).collect()
 }
 
 /// Simulates a job to find how many of its tasks complete, and when. Returns `None` if it is too large.
-fn job(index: usize, service: &Service, settled: &Settled, conditions: Conditions) -> Option<Job> {
+fn job(
+    index: usize,
+    service: &Service,
+    settled: &Settled,
+    conditions: TaskConditions,
+) -> Option<Job> {
     let (at_once, total) = if let Mode::ReplicatedJob(mode) = &service.spec.mode {
         let at_once = mode.max_concurrent.unwrap_or(1);
         (at_once, mode.total_completions.unwrap_or(at_once))

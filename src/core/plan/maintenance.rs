@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::{Availability, Cluster, NodeStatus};
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::failure::FailureSimulator;
 use crate::plan::{Failure, Lost, Move, Outcome, Plan, Quorum, Service, budget, is_running, place};
 use crate::scheduler::{self, Fate, Options};
@@ -18,17 +18,17 @@ use crate::value::constraint::Role;
 const MAX_WORK: usize = 10_000_000;
 
 /// The number of running tasks of a service on each node, by the index of the node.
-pub type Placement = BTreeMap<u32, usize>;
+pub type TasksPerNode = BTreeMap<u32, usize>;
 
 /// The maintenance of all nodes. Services are indices into those of the plan.
 #[derive(Clone, Debug)]
 pub struct Maintenance {
     /// One step for each node that is ready: those that are drained and needed, the workers, the managers,
     /// and the leader.
-    pub steps: Vec<Step>,
+    pub steps: Vec<MaintenanceStep>,
     /// The placement of each service before the first step, and after the last.
-    pub before: Vec<Placement>,
-    pub after: Vec<Placement>,
+    pub before: Vec<TasksPerNode>,
+    pub after: Vec<TasksPerNode>,
     /// The services that end on fewer nodes.
     pub uneven: Vec<usize>,
     /// The services that move, and use one of their `max_attempts` each time.
@@ -39,7 +39,7 @@ pub struct Maintenance {
 
 /// The maintenance of one node.
 #[derive(Clone, Debug)]
-pub struct Step {
+pub struct MaintenanceStep {
     pub node: u32,
     /// The effect of draining it on all services but one-shots, which run to completion.
     pub drain: Failure,
@@ -67,7 +67,7 @@ impl Plan<'_> {
             restarts: BTreeMap::new(),
             given_up: BTreeSet::new(),
         };
-        let conditions = Conditions::new(self.assumptions, facts);
+        let conditions = TaskConditions::new(self.assumptions, facts);
 
         // An interrupted maintenance continues with the node that it has drained.
         let mut nodes = order(self.cluster, leader);
@@ -82,8 +82,8 @@ impl Plan<'_> {
         }
 
         // Swarm does not move tasks back, so a service can end up crowded on fewer nodes.
-        let before: Vec<Placement> = self.services.iter().map(placement).collect();
-        let after: Vec<Placement> = swarm.services.iter().map(placement).collect();
+        let before: Vec<TasksPerNode> = self.services.iter().map(placement).collect();
+        let after: Vec<TasksPerNode> = swarm.services.iter().map(placement).collect();
         let is_uneven = |index: &usize| {
             let spec = self.services[*index].spec;
             matches!(spec.mode, Mode::Replicated(_))
@@ -103,8 +103,8 @@ fn order(cluster: &Cluster, leader: Option<u32>) -> Vec<u32> {
     nodes.into_iter().map(|(index, _)| index).collect()
 }
 
-fn placement(service: &Service) -> Placement {
-    let mut counts = Placement::new();
+fn placement(service: &Service) -> TasksPerNode {
+    let mut counts = TasksPerNode::new();
     for node in service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node) {
         *counts.entry(node).or_default() += 1;
     }
@@ -112,7 +112,7 @@ fn placement(service: &Service) -> Placement {
 }
 
 /// Returns a number that grows when the same tasks run on fewer nodes.
-fn crowding(placement: &Placement) -> usize {
+fn crowding(placement: &TasksPerNode) -> usize {
     placement.values().map(|it| it * it).sum()
 }
 
@@ -134,7 +134,7 @@ type Slot = (usize, Option<u64>);
 
 impl Swarm<'_> {
     /// Returns the effect of draining a node on all services but one-shots.
-    fn simulate_drain(&self, node: u32, quorum: &Quorum, conditions: Conditions) -> Failure {
+    fn simulate_drain(&self, node: u32, quorum: &Quorum, conditions: TaskConditions) -> Failure {
         let Self { services, settled, options, .. } = self;
         let mut simulator = FailureSimulator::new(settled, services, options, quorum, conditions);
         let mut drain = simulator.lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
@@ -146,7 +146,7 @@ impl Swarm<'_> {
     }
 
     /// Drains a node and makes it active again.
-    fn apply_step(&mut self, node: u32, drain: Failure) -> Step {
+    fn apply_step(&mut self, node: u32, drain: Failure) -> MaintenanceStep {
         self.drain_and_restore(&drain.moves);
 
         let mut awaited_by = Vec::new();
@@ -156,7 +156,7 @@ impl Swarm<'_> {
         }
 
         let restored = drain.hits.iter().map(|it| self.services[it.service].running()).collect();
-        Step { node, drain, restored, awaited_by }
+        MaintenanceStep { node, drain, restored, awaited_by }
     }
 
     /// Returns the swarm after a drained node is made active, and the services that wait for that, each with its

@@ -70,7 +70,7 @@ pub use deploy::replaces_all_tasks;
 pub use failure::{Failure, Hit, Lost, Move, Outcome};
 pub use fix::{Fix, Remedy};
 #[doc(hidden)]
-pub use frozen::Frozen;
+pub use frozen::FrozenValue;
 pub use job::Job;
 pub use load::{Load, Share};
 #[doc(hidden)]
@@ -82,16 +82,16 @@ pub use problem::{Cause, Problem};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
 #[doc(hidden)]
-pub use stacks::{Stacks, can_compete, reserves};
+pub use stacks::{DeployedStacks, can_compete, reserves};
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};
 
 use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::matching_nodes;
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::planner::Planner;
-use crate::scheduler::{self, OrderMatters, PlacementSearch, Trial};
+use crate::scheduler::{self, OrderMatters, PlacementSearch, SchedulingTrial};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 
@@ -157,7 +157,7 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 
 /// Like [`plan`], but reports its progress to `watch`.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
-    let stacks = Stacks::one(request.specs);
+    let stacks = DeployedStacks::one(request.specs);
     let search = stacks.search(request.specs, request.cluster, SpecFacts::NONE);
     full(request, SpecFacts::NONE, &stacks, &search, &|_| true, watch)
 }
@@ -168,7 +168,7 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
 pub fn full<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
-    stacks: &Stacks<'a>,
+    stacks: &DeployedStacks<'a>,
     search: &PlacementSearch,
     is_shown: &dyn Fn(&str) -> bool,
     watch: &dyn Fn(Progress),
@@ -194,14 +194,14 @@ pub fn full<'a>(
 
 /// Returns the cluster as it is after deploying `specs`.
 pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
-    after_deploys(&Stacks::one(specs), specs, cluster, &[])
+    after_deploys(&DeployedStacks::one(specs), specs, cluster, &[])
 }
 
 /// Like [`deployed`] for several stacks. `specs` has their networks. If possible, the tasks are
 /// placed so that the `upcoming` services of a later deploy fit too.
 #[doc(hidden)]
 pub fn after_deploys(
-    stacks: &Stacks,
+    stacks: &DeployedStacks,
     specs: &Specs,
     cluster: Cluster,
     upcoming: &[ServiceSpec],
@@ -209,8 +209,8 @@ pub fn after_deploys(
     let wanted = stacks.specs();
     let options = stacks.options(specs, &cluster);
     let facts = SpecFacts::NONE;
-    let place_as_in = |trial: &Trial| {
-        let conditions = Conditions { assumptions: Assumptions::default(), facts, trial };
+    let place_as_in = |trial: &SchedulingTrial| {
+        let conditions = TaskConditions { assumptions: Assumptions::default(), facts, trial };
         place::place(&wanted, &cluster, &options, conditions)
     };
 
@@ -270,7 +270,7 @@ impl<'a> Plan<'a> {
 /// order. Unlike [`plan`], it skips node failures, remedies, future updates and crash
 /// simulations.
 pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
-    let stacks = Stacks::one(request.specs);
+    let stacks = DeployedStacks::one(request.specs);
     let search = stacks.search(request.specs, request.cluster, SpecFacts::NONE);
     brief_with(request, SpecFacts::NONE, &stacks, &search)
 }
@@ -280,7 +280,7 @@ pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
 pub fn brief_with<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
-    stacks: &Stacks<'a>,
+    stacks: &DeployedStacks<'a>,
     search: &PlacementSearch,
 ) -> Plan<'a> {
     let planner = Planner::new(request, facts, stacks, search);

@@ -2,7 +2,7 @@
 
 use crate::plan::budget::max_fixed_services;
 use crate::plan::fix::{self, PendingFixes, Remedy};
-use crate::plan::place::Placed;
+use crate::plan::place::PlacedServices;
 use crate::plan::service::{Service, is_pending, is_running};
 use crate::scheduler::{FILTERS, Lack, Refusal, Schedule, Scheduled, Verdict};
 use crate::sentence::Sentence;
@@ -46,7 +46,7 @@ pub struct Reason {
 
 /// Explains each service that has pending tasks. Also finds remedies if `fixes` is given.
 pub(super) fn pending(
-    placed: &Placed,
+    placed: &PlacedServices,
     schedule: &Schedule,
     fixes: Option<&PendingFixes>,
 ) -> Vec<Pending> {

@@ -2,8 +2,8 @@
 
 use crate::cluster::running::{RunningService, Shortfall};
 use crate::cluster::{Cluster, Service as Running, Task, TaskState};
-use crate::plan::Stacks;
-use crate::plan::assumptions::Conditions;
+use crate::plan::DeployedStacks;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::budget;
 use crate::plan::deploy::{self, DeployInput, ExistingServices};
 use crate::plan::existing::OutdatedTasks;
@@ -16,7 +16,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 
 /// The services with their final tasks, and the resulting cluster.
-pub(super) struct Placed<'a> {
+pub(super) struct PlacedServices<'a> {
     pub(super) services: Vec<Service<'a>>,
     pub(super) settled: Cluster,
     /// The deployed services that were already running.
@@ -27,7 +27,7 @@ pub(super) struct Placed<'a> {
     pub(super) random_timelines: Vec<Timeline>,
 }
 
-impl Placed<'_> {
+impl PlacedServices<'_> {
     /// Returns the specs of all services, in order.
     pub(super) fn specs(&self) -> Vec<&ServiceSpec> {
         self.services.iter().map(|it| it.spec).collect()
@@ -46,12 +46,12 @@ impl Placed<'_> {
 
 /// Places the services of the stacks and sets the stack file key of each.
 pub(super) fn of_stacks<'a>(
-    stacks: &Stacks<'a>,
+    stacks: &DeployedStacks<'a>,
     cluster: &'a Cluster,
     wanted: &[&'a ServiceSpec],
     options: &Options,
-    conditions: Conditions,
-) -> Placed<'a> {
+    conditions: TaskConditions,
+) -> PlacedServices<'a> {
     let mut placed = place(wanted, cluster, options, conditions);
     for (service, (key, _)) in placed.services.iter_mut().zip(stacks.services.iter().flatten()) {
         service.key = Some(key);
@@ -64,8 +64,8 @@ pub(super) fn place<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &Options,
-    conditions: Conditions,
-) -> Placed<'a> {
+    conditions: TaskConditions,
+) -> PlacedServices<'a> {
     place_on(None, wanted, cluster, options, conditions)
 }
 
@@ -76,8 +76,8 @@ pub(super) fn place_on<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &Options,
-    conditions: Conditions,
-) -> Placed<'a> {
+    conditions: TaskConditions,
+) -> PlacedServices<'a> {
     let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
     let first = match empty {
         Some(it) => it.replay(&wanted, options, conditions.trial).finish(),
@@ -88,7 +88,7 @@ pub(super) fn place_on<'a>(
     let (services, timeline) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
     let settled = settled_cluster(&services, cluster, &old);
-    Placed { services, settled, existing, timeline, random_timelines: Vec::new() }
+    PlacedServices { services, settled, existing, timeline, random_timelines: Vec::new() }
 }
 
 /// Returns the numbers of pending tasks of service `name` and of all other services, without building
@@ -98,7 +98,7 @@ pub(super) fn waiting(
     wanted: &[&ServiceSpec],
     empty: &EmptyCluster,
     options: &Options,
-    conditions: Conditions,
+    conditions: TaskConditions,
 ) -> (usize, usize) {
     let cluster = empty.cluster;
     let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
@@ -137,7 +137,7 @@ pub(super) fn blocked_tasks(deploy: &DeployInput) -> Vec<(usize, usize)> {
 pub(super) fn accepted_specs<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
-    conditions: Conditions,
+    conditions: TaskConditions,
 ) -> (Vec<&'a ServiceSpec>, ExistingServices) {
     let existing = deploy::existing_services(wanted, cluster, conditions.facts);
     let kept = |it: &&'a ServiceSpec| {
@@ -275,7 +275,7 @@ pub(super) fn varies(
     wanted: &[&ServiceSpec],
     cluster: &Cluster,
     options: &Options,
-    conditions: Conditions,
+    conditions: TaskConditions,
     services: &mut [Service],
 ) {
     let schedule = EmptyCluster::new(cluster).replay(wanted, options, conditions.trial).finish();

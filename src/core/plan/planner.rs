@@ -1,13 +1,13 @@
 //! The steps that fill in a plan.
 
-use crate::plan::assumptions::Conditions;
+use crate::plan::assumptions::TaskConditions;
 use crate::plan::deploy::{DeployInput, ExistingServices};
 use crate::plan::failure::{self, FailureSimulator};
 use crate::plan::fix::PendingFixes;
-use crate::plan::place::{self, Placed};
+use crate::plan::place::{self, PlacedServices};
 use crate::plan::{
-    Plan, Progress, Request, Stacks, Stage, address, capacity, job, load, order, pending, rejected,
-    update_simulation, why,
+    DeployedStacks, Plan, Progress, Request, Stage, address, capacity, job, load, order, pending,
+    rejected, update_simulation, why,
 };
 use crate::rollout::Settled;
 use crate::scheduler::{EmptyCluster, Options, PlacementSearch};
@@ -18,26 +18,26 @@ use crate::swarm::spec::ServiceSpec;
 const MAX_FULL_PLAN_SIZE: usize = 20_000;
 
 /// Whether there are too many nodes and tasks for the slower simulations.
-pub(super) fn is_too_large(placed: &Placed) -> bool {
+pub(super) fn is_too_large(placed: &PlacedServices) -> bool {
     placed.size() > MAX_FULL_PLAN_SIZE
 }
 
 /// The inputs that all steps share.
 pub(super) struct Planner<'p, 'a> {
     request: &'p Request<'a>,
-    stacks: &'p Stacks<'a>,
+    stacks: &'p DeployedStacks<'a>,
     search: &'p PlacementSearch,
     /// The specs that the deploy sends.
     wanted: Vec<&'a ServiceSpec>,
     pub(super) options: Options,
-    conditions: Conditions<'p>,
+    conditions: TaskConditions<'p>,
 }
 
 impl<'p, 'a> Planner<'p, 'a> {
     pub(super) fn new(
         request: &'p Request<'a>,
         facts: &'p SpecFacts,
-        stacks: &'p Stacks<'a>,
+        stacks: &'p DeployedStacks<'a>,
         search: &'p PlacementSearch,
     ) -> Self {
         Self {
@@ -46,7 +46,7 @@ impl<'p, 'a> Planner<'p, 'a> {
             search,
             wanted: stacks.specs(),
             options: stacks.options(request.specs, request.cluster),
-            conditions: Conditions {
+            conditions: TaskConditions {
                 assumptions: request.assumptions,
                 facts,
                 trial: search.best_trial(),
@@ -55,13 +55,13 @@ impl<'p, 'a> Planner<'p, 'a> {
     }
 
     /// Places the tasks as in the best trial of the search.
-    pub(super) fn place(&self) -> Placed<'a> {
+    pub(super) fn place(&self) -> PlacedServices<'a> {
         let cluster = self.request.cluster;
         place::of_stacks(self.stacks, cluster, &self.wanted, &self.options, self.conditions)
     }
 
     /// Marks the services that Swarm could put on other nodes.
-    pub(super) fn mark_varying_services(&self, placed: &mut Placed) {
+    pub(super) fn mark_varying_services(&self, placed: &mut PlacedServices) {
         let replaces_tasks = placed.timeline.is_some();
         if replaces_tasks {
             let size = placed.size();
@@ -76,7 +76,7 @@ impl<'p, 'a> Planner<'p, 'a> {
     /// Adds an order in which more tasks stay pending, if the search found one, and ways to avoid it.
     pub(super) fn explain_order(
         &self,
-        placed: &Placed,
+        placed: &PlacedServices,
         plan: &mut Plan,
         is_shown: &dyn Fn(&str) -> bool,
     ) {
@@ -99,7 +99,7 @@ impl<'p, 'a> Planner<'p, 'a> {
     /// its updates, its jobs, and the reasons for each placement.
     pub(super) fn analyze_placement(
         &self,
-        placed: &mut Placed,
+        placed: &mut PlacedServices,
         plan: &mut Plan,
         is_shown: &dyn Fn(&str) -> bool,
         watch: &dyn Fn(Progress),
@@ -138,7 +138,7 @@ impl<'p, 'a> Planner<'p, 'a> {
     }
 
     /// Marks the services whose new tasks the nodes reject.
-    pub(super) fn record_rejections(&self, placed: &mut Placed, plan: &mut Plan) {
+    pub(super) fn record_rejections(&self, placed: &mut PlacedServices, plan: &mut Plan) {
         for service in &mut placed.services {
             rejected::record(service, self.request.cluster, self.conditions.facts);
         }
@@ -150,7 +150,7 @@ impl<'p, 'a> Planner<'p, 'a> {
     /// Adds the result of each loss of nodes, including the one that the user asked about.
     pub(super) fn simulate_losses(
         &self,
-        placed: &Placed,
+        placed: &PlacedServices,
         plan: &mut Plan,
         watch: &dyn Fn(Progress),
     ) {
@@ -158,7 +158,7 @@ impl<'p, 'a> Planner<'p, 'a> {
         let (candidates, left_out) = failure::candidates(cluster, placed.size(), policy);
         plan.failures_left_out = left_out;
 
-        let Placed { settled, services, .. } = placed;
+        let PlacedServices { settled, services, .. } = placed;
         let mut simulator =
             FailureSimulator::new(settled, services, &self.options, &plan.quorum, self.conditions);
         let of = candidates.len();

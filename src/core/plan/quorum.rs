@@ -1,7 +1,7 @@
 //! Raft quorum: more than half of all managers must be reachable.
 
 use crate::cluster::Cluster;
-use crate::cluster::quorum::{Domain, WeakSpot};
+use crate::cluster::quorum::{FailureDomain, WeakSpot};
 use crate::value::constraint::Role;
 use std::collections::BTreeMap;
 
@@ -88,7 +88,9 @@ impl Quorum {
     #[doc(hidden)]
     pub fn weak_spots(&self) -> Vec<WeakSpot<'_>> {
         let mut spots = Vec::new();
-        for (domain, all) in [(Domain::Zone, &self.zones), (Domain::Host, &self.hosts)] {
+        for (domain, all) in
+            [(FailureDomain::Zone, &self.zones), (FailureDomain::Host, &self.hosts)]
+        {
             for (name, managers) in all {
                 if managers.len() > 1 && self.decide(managers) {
                     spots.push(WeakSpot { domain, name, managers });

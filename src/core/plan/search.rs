@@ -1,16 +1,16 @@
 //! Runs the placement search for the stacks of a swarm.
 
 use crate::cluster::Cluster;
-use crate::plan::assumptions::{Assumptions, Conditions};
+use crate::plan::assumptions::{Assumptions, TaskConditions};
 use crate::plan::deploy::DeployInput;
-use crate::plan::{Stacks, place};
+use crate::plan::{DeployedStacks, place};
 use crate::scheduler::{
-    Deploy, DeployPosition, Options, PlacementSearch, Schedule, SearchSpace, Trial,
+    Deploy, DeployPosition, Options, PlacementSearch, Schedule, SchedulingTrial, SearchSpace,
 };
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
 
-impl<'a> Stacks<'a> {
+impl<'a> DeployedStacks<'a> {
     /// Searches for an order of the services, and a choice of nodes, with which all tasks can run.
     /// `specs` has the networks of all stacks.
     pub fn search(&self, specs: &Specs, cluster: &Cluster, facts: &SpecFacts) -> PlacementSearch {
@@ -35,14 +35,14 @@ impl<'a> Stacks<'a> {
         upcoming: &[ServiceSpec],
         cluster: &Cluster,
         options: &Options,
-    ) -> Option<Trial> {
+    ) -> Option<SchedulingTrial> {
         if upcoming.is_empty() {
             return None;
         }
 
         let mut services: Vec<Vec<(&str, &ServiceSpec)>> = self.services.clone();
         services.push(upcoming.iter().map(|spec| (spec.name.as_str(), spec)).collect());
-        let all = Stacks { sequences: vec![0; services.len()], services };
+        let all = DeployedStacks { sequences: vec![0; services.len()], services };
         let options = Options { deploy: Deploy::Sequential, ..options.clone() };
         let found = search(&all.specs(), &all.positions(), cluster, &options, SpecFacts::NONE);
         if !found.best_pending().is_empty() || !found.has_worse_trial() {
@@ -73,7 +73,7 @@ pub(super) fn search(
         return PlacementSearch::default();
     }
 
-    let conditions = Conditions::new(Assumptions::default(), facts);
+    let conditions = TaskConditions::new(Assumptions::default(), facts);
     let (wanted, existing) = place::accepted_specs(wanted, cluster, conditions);
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let updated = deploy.simulated_updates();
@@ -83,7 +83,7 @@ pub(super) fn search(
 
     space.search_with_updates(&updated, &|trial| {
         place::blocked_tasks(&DeployInput {
-            conditions: Conditions { trial, ..conditions },
+            conditions: TaskConditions { trial, ..conditions },
             ..deploy
         })
     })

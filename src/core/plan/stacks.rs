@@ -10,14 +10,14 @@ use crate::swarm::spec::{ServiceSpec, Specs};
 /// The services that are deployed to a swarm.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct Stacks<'a> {
+pub struct DeployedStacks<'a> {
     /// The services of each stack with their keys. An earlier stack takes its room before a later one.
     pub services: Vec<Vec<(&'a str, &'a ServiceSpec)>>,
     /// A number for each stack. Only stacks with the same number are known to be deployed in this order.
     pub sequences: Vec<usize>,
 }
 
-impl<'a> Stacks<'a> {
+impl<'a> DeployedStacks<'a> {
     /// The services of one stack.
     pub fn one(specs: &'a Specs) -> Self {
         let services = specs.services.iter().map(|(key, spec)| (key.as_str(), spec));

@@ -6,14 +6,14 @@ use std::net::Ipv4Addr;
 
 /// The addresses that an IPv4 subnet has for tasks and services.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct AddressPool {
+pub(super) struct SubnetCapacity {
     /// The subnet as the user wrote it.
     pub(super) text: String,
     /// The number of assignable addresses, or `None` if the subnet is invalid.
     pub(super) size: Option<u64>,
 }
 
-impl AddressPool {
+impl SubnetCapacity {
     pub(super) fn of(text: &str) -> Option<Self> {
         if text.contains(':') {
             return None;
@@ -24,17 +24,17 @@ impl AddressPool {
 }
 
 /// Returns the configured IPv4 subnets of a network. IPv6 subnets are too large to run out.
-pub(super) fn of_network(network: &NetworkSpec) -> Vec<AddressPool> {
+pub(super) fn of_network(network: &NetworkSpec) -> Vec<SubnetCapacity> {
     let ipam = network.ipam.as_ref().and_then(|it| it.config.as_ref());
     ipam.into_iter().flatten().filter_map(of_config).collect()
 }
 
-fn of_config(config: &IpamConfig) -> Option<AddressPool> {
+fn of_config(config: &IpamConfig) -> Option<SubnetCapacity> {
     if config.subnet.is_empty() {
         return None;
     }
 
-    let subnet = AddressPool::of(&config.subnet)?;
+    let subnet = SubnetCapacity::of(&config.subnet)?;
     let within = range(&config.ip_range).zip(range(&config.subnet));
     let Some(((low, high, _), (first, last, _))) = within else { return Some(subnet) };
 
@@ -45,7 +45,7 @@ fn of_config(config: &IpamConfig) -> Option<AddressPool> {
     let gateway = gateway.map_or(low, |it| u64::from(it.to_bits()));
     let others = (high + 1).saturating_sub(low);
     let size = others.saturating_sub(u64::from((low..=high).contains(&gateway)));
-    Some(AddressPool { size: Some(size), ..subnet })
+    Some(SubnetCapacity { size: Some(size), ..subnet })
 }
 
 /// Returns the number of assignable addresses for a prefix length: all except the first, the last
@@ -64,19 +64,19 @@ fn range(text: &str) -> Option<(u64, u64, u32)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{AddressPool, of_config};
+    use super::{SubnetCapacity, of_config};
     use crate::swarm::spec::IpamConfig;
 
     #[test]
     fn subnet_reserves_three_addresses() {
-        let size = |text| AddressPool::of(text).and_then(|it| it.size);
+        let size = |text| SubnetCapacity::of(text).and_then(|it| it.size);
         assert_eq!(size("10.0.3.0/24"), Some(253));
         assert_eq!(size("10.0.0.0/22"), Some(1021));
         assert_eq!(size("10.0.0.0/30"), Some(1));
         assert_eq!(size("10.0.0.0/32"), Some(0));
         assert_eq!(size("0.0.0.0/0"), Some((1 << 32) - 3));
         assert_eq!(size("10.0.0.0"), None);
-        assert_eq!(AddressPool::of("fd00::/64"), None);
+        assert_eq!(SubnetCapacity::of("fd00::/64"), None);
     }
 
     #[test]

@@ -9,7 +9,7 @@ use crate::plan::crash::{Crash, crash, crashing};
 use crate::plan::deploy::{DeployInput, random_order_count};
 use crate::plan::existing::ExistingService;
 use crate::plan::pending;
-use crate::plan::place::Placed;
+use crate::plan::place::PlacedServices;
 use crate::plan::service::Service;
 use crate::plan::timeline_index::TimelineIndex;
 use crate::plan::update::Update;
@@ -32,7 +32,7 @@ const NEXT_IMAGE: &str = "next-version";
 /// Returns an update for each service of the stack except jobs: the one that the deploy makes, or
 /// else the next one.
 pub(super) fn updates(
-    placed: &Placed,
+    placed: &PlacedServices,
     deploy: &DeployInput,
     schedule: &Schedule,
     settled: &Settled,
@@ -77,7 +77,7 @@ pub(super) fn updates(
 }
 
 /// Returns the updates that the deploy makes, in the default order and without crash simulations.
-pub(super) fn of_deploy(placed: &Placed) -> Vec<Update> {
+pub(super) fn of_deploy(placed: &PlacedServices) -> Vec<Update> {
     let Some(usual) = placed.timeline.as_ref().map(TimelineIndex::new) else { return Vec::new() };
     let is_updated = |it: &Service| {
         let is_running = placed.existing.contains_key(it.name) && !it.is_refused();
@@ -93,7 +93,7 @@ pub(super) fn of_deploy(placed: &Placed) -> Vec<Update> {
 
 /// The shared input for simulating the update of each service.
 struct UpdateSimulator<'p> {
-    placed: &'p Placed<'p>,
+    placed: &'p PlacedServices<'p>,
     deploy: &'p DeployInput<'p>,
     /// The number of nodes and tasks.
     size: usize,

@@ -5,15 +5,15 @@
 use crate::cluster::{NodeStatus, TaskState};
 use crate::rollout::clock::Timer;
 use crate::rollout::container::{Behaviour, FaultKind};
-use crate::rollout::run::Run;
-use crate::rollout::task::Task;
+use crate::rollout::run::RolloutRun;
+use crate::rollout::task::RolloutTask;
 
 /// The interval at which the agent of a node that is down retries a task, in milliseconds.
 const POLL_INTERVAL: u64 = 100;
 
 /// The agent's state for one task.
 #[derive(Debug, Default)]
-pub(super) struct Agent {
+pub(super) struct AgentState {
     /// The token of the current timer. Timers with another token are stale.
     turn: u64,
     is_stopping: bool,
@@ -24,11 +24,11 @@ pub(super) struct Agent {
 }
 
 /// Whether a task still exists and holds its place on a node.
-fn is_with_agent(task: &Task) -> bool {
+fn is_with_agent(task: &RolloutTask) -> bool {
     !task.is_deleted && task.occupies()
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Starts the next step for a task, after the task or its node has changed.
     pub(super) fn drive_task(&mut self, task: u32) {
         let record = &self.world.tasks[task as usize];

@@ -3,7 +3,7 @@
 //! Freed capacity goes to the first tasks that fit. If the smaller tasks ahead of a service are
 //! enough to use all of it, that service does not have to be simulated.
 
-use crate::scheduler::{Demand, Live, Vacated};
+use crate::scheduler::{Demand, Live, VacatedNodes};
 
 /// CPU in billionths, and memory in bytes.
 type Amounts = [i64; 2];
@@ -15,8 +15,8 @@ const MEMORY: usize = 1;
 
 /// The pending services selected so far, with the share of the freed capacity that each one takes
 /// before a later service gets any.
-pub(super) struct Claims<'c> {
-    vacated: &'c Vacated<'c>,
+pub(super) struct CapacityClaims<'c> {
+    vacated: &'c VacatedNodes<'c>,
     /// The free capacity of all vacated nodes together. `most` is the maximum on a single node.
     total: Amounts,
     most: Amounts,
@@ -36,8 +36,8 @@ struct Claim<'c> {
     of_node: Option<[f64; 2]>,
 }
 
-impl<'c> Claims<'c> {
-    pub(super) fn new(vacated: &'c Vacated<'c>) -> Self {
+impl<'c> CapacityClaims<'c> {
+    pub(super) fn new(vacated: &'c VacatedNodes<'c>) -> Self {
         let mut total = [0_i64; 2];
         let mut most = [0; 2];
         for (_, node) in &vacated.nodes {

@@ -52,13 +52,13 @@ pub(super) enum Timer {
 
 /// The current time in milliseconds, and the pending timers.
 #[derive(Debug, Default)]
-pub(super) struct Clock {
+pub(super) struct SimulationClock {
     pub(super) now: u64,
     timers: BinaryHeap<Reverse<(u64, Timer)>>,
     turns: u64,
 }
 
-impl Clock {
+impl SimulationClock {
     /// Schedules `timer` to fire after `wait` milliseconds.
     pub(super) fn after(&mut self, wait: u64, timer: Timer) {
         self.timers.push(Reverse((self.now.saturating_add(wait), timer)));

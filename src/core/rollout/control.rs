@@ -3,14 +3,14 @@
 //! `SwarmKit`: `manager/controlapi/service.go`.
 
 use crate::cluster::TaskState;
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::rollout::scenario::Action;
 use crate::rollout::timeline::{Status, UpdateState, What};
 use crate::rollout::world::Notification;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::validate;
 
-impl<'a> Run<'a> {
+impl<'a> RolloutRun<'a> {
     /// Applies the scenario's step with this index, and records it and any refusal in the timeline.
     pub(super) fn apply_step(&mut self, step: usize) {
         let scenario = self.scenario;

@@ -2,7 +2,7 @@
 //! simulation can stop early.
 
 use crate::cluster::TaskState;
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::rollout::timeline::UpdateState;
 
 /// Watches one service. Assumes that only its newest version fails, and that nodes and specs do not
@@ -21,7 +21,7 @@ impl CrashLoop {
 
     /// Whether the update state, the surviving old tasks and the minimum number of running tasks
     /// can no longer change. Call this once per simulated instant.
-    pub(super) fn has_begun(&mut self, run: &Run) -> bool {
+    pub(super) fn has_begun(&mut self, run: &RolloutRun) -> bool {
         let service = &run.world.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
         let has_update_ended = matches!(state, Some(UpdateState::Paused | UpdateState::Completed));

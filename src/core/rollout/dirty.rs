@@ -2,7 +2,7 @@
 //!
 //! `SwarmKit`: `manager/orchestrator/task.go`.
 
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::constraint::{self, Constraint};
 
@@ -36,7 +36,7 @@ pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
     Effect::Keep
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Whether `task` must be replaced to reach `version` of its service.
     pub(super) fn is_dirty(&mut self, task: u32, version: u32) -> bool {
         let record = &self.world.tasks[task as usize];

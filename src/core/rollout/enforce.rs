@@ -3,11 +3,11 @@
 //! `SwarmKit`: `manager/orchestrator/constraintenforcer/constraint_enforcer.go`.
 
 use crate::cluster::{Amount, Availability, Node, TaskState};
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::scheduler::Demand;
 use std::collections::BTreeMap;
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Checks the tasks of an active node against constraints and reservations. Ports, platforms
     /// and the limit per node are not checked again. Swarm visits the tasks in random order.
     ///

@@ -4,9 +4,9 @@
 
 use crate::cluster::{Availability, TaskState};
 use crate::rollout::replicated::is_lost;
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::rollout::timeline::Place;
-use crate::rollout::updater::Slot;
+use crate::rollout::updater::UpdateSlot;
 
 /// What a node means for a global service.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -20,7 +20,7 @@ enum Standing {
     Eligible,
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Creates, updates and shuts down tasks so that a global service matches its spec.
     pub(super) fn reconcile_global(&mut self, service: u32) {
         let describe =
@@ -39,7 +39,7 @@ impl Run<'_> {
                     self.world.create(service, place, TaskState::Running);
                 }
                 (Standing::Eligible, tasks) => {
-                    slots.push(Slot { place, tasks: self.snapshot(tasks) });
+                    slots.push(UpdateSlot { place, tasks: self.snapshot(tasks) });
                 }
             }
         }

@@ -3,12 +3,12 @@
 //! `SwarmKit`: `manager/orchestrator/jobs/orchestrator.go`.
 
 use crate::cluster::TaskState;
-use crate::rollout::run::{MOST_TASKS, Run};
+use crate::rollout::run::{MOST_TASKS, RolloutRun};
 use crate::rollout::timeline::Place;
 use crate::swarm::spec::{JobMode, Mode};
 use rustc_hash::FxHashSet;
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Creates, restarts and removes the tasks of a job. Each update of the service starts a new
     /// run.
     pub(super) fn reconcile_job(&mut self, service: u32) {

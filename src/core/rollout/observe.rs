@@ -2,12 +2,12 @@
 
 use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::replicated::is_lost;
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::rollout::timeline::Place;
 use crate::rollout::world::Notification;
 use crate::swarm::spec::Mode;
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Notifies every component that is interested in `change`.
     pub(super) fn observe(&mut self, change: Notification) {
         match change {

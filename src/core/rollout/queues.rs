@@ -1,15 +1,15 @@
 //! Selects the pending services that can affect an update. An update frees little capacity, which
 //! goes to the services at the head of each queue. The others need not be simulated.
 
-use crate::rollout::claims::Claims;
+use crate::rollout::claims::CapacityClaims;
 use crate::rollout::settled::Settled;
-use crate::scheduler::{Choice, Demand, Vacated};
+use crate::scheduler::{Choice, Demand, VacatedNodes};
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
 /// The replicated services and jobs that fit on no node, with one queue per distinct demand.
 #[derive(Debug, Default)]
-pub(super) struct Queues<'a> {
+pub(super) struct PendingQueues<'a> {
     all: Vec<Queue<'a>>,
     /// Maps the fingerprint of a demand to the index of the queue that services with this demand
     /// share.
@@ -34,7 +34,7 @@ struct Queued {
     waiting: usize,
 }
 
-impl<'a> Queues<'a> {
+impl<'a> PendingQueues<'a> {
     /// Appends a service to its queue. `waiting` of its `replicas` are pending.
     pub(super) fn add(
         &mut self,
@@ -76,8 +76,8 @@ impl<'a> Queues<'a> {
 
         let Settled { services, state, .. } = settled;
         let gone = services[own].tasks.iter().map(|(_, held)| held).collect();
-        let vacated = Vacated::of(state, &services[own].demand, gone);
-        let mut claims = Claims::new(&vacated);
+        let vacated = VacatedNodes::of(state, &services[own].demand, gone);
+        let mut claims = CapacityClaims::new(&vacated);
         let turn_of = |service: usize| turn(choice, service, services.len());
 
         let mut heads = Vec::new();

@@ -5,8 +5,8 @@
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::restart::attempt_limit;
-use crate::rollout::run::Run;
-use crate::rollout::task::Task;
+use crate::rollout::run::RolloutRun;
+use crate::rollout::task::RolloutTask;
 use crate::rollout::timeline::Place;
 use std::collections::BTreeSet;
 
@@ -35,7 +35,7 @@ enum Stage {
 }
 
 impl Stage {
-    fn of(task: &Task) -> Self {
+    fn of(task: &RolloutTask) -> Self {
         match task.desired {
             it if it <= TaskState::Running && !task.is_over() => Self::Live,
             _ if task.occupies() => Self::Stopping,
@@ -44,7 +44,7 @@ impl Stage {
     }
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Queues the slot or node of a newly created task.
     pub(super) fn reap_place(&mut self, task: u32) {
         let record = &self.world.tasks[task as usize];

@@ -3,9 +3,9 @@
 //! `SwarmKit`: `manager/orchestrator/replicated/services.go`.
 
 use crate::cluster::{Availability, Node, NodeStatus, TaskState};
-use crate::rollout::run::{MOST_TASKS, Run};
+use crate::rollout::run::{MOST_TASKS, RolloutRun};
 use crate::rollout::timeline::{Place, UpdateState};
-use crate::rollout::updater::Slot;
+use crate::rollout::updater::UpdateSlot;
 use crate::scheduler::{Replica, by_priority};
 
 /// Whether a node is removed, drained or down.
@@ -18,16 +18,16 @@ pub(super) fn is_lost(node: Option<&Node>) -> bool {
 /// The changes that bring a service to its number of replicas.
 struct Scaling {
     /// The occupied slots that remain.
-    kept: Vec<Slot>,
+    kept: Vec<UpdateSlot>,
     /// The occupied slots that are too many.
-    surplus: Vec<Slot>,
+    surplus: Vec<UpdateSlot>,
     /// The free slots that get a task, which are those with the lowest numbers.
     added: Vec<Place>,
     /// The ended tasks of the slots that remain free.
     leftovers: Vec<u32>,
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Creates, updates and removes tasks so that a replicated service matches its spec.
     pub(super) fn reconcile_replicated(&mut self, service: u32) {
         let Scaling { mut kept, surplus, added, leftovers } = self.scaling(service);
@@ -53,9 +53,9 @@ impl Run<'_> {
     fn scaling(&self, service: u32) -> Scaling {
         let places = &self.world.services[service as usize].places;
         let occupy = |(&place, tasks): (&Place, &Vec<u32>)| {
-            Some(Slot { place, tasks: self.snapshot(&self.updatable(service, tasks)?) })
+            Some(UpdateSlot { place, tasks: self.snapshot(&self.updatable(service, tasks)?) })
         };
-        let mut kept: Vec<Slot> = places.iter().filter_map(occupy).collect();
+        let mut kept: Vec<UpdateSlot> = places.iter().filter_map(occupy).collect();
         let is_free = |place: &Place| kept.binary_search_by_key(place, |it| it.place).is_err();
 
         // Scaling up takes the lowest free slots.
@@ -77,7 +77,7 @@ impl Run<'_> {
         Scaling { kept, surplus, added, leftovers }
     }
 
-    fn replica(&self, slot: &Slot) -> Replica {
+    fn replica(&self, slot: &UpdateSlot) -> Replica {
         let task = |id: u32| &self.world.tasks[id as usize];
         Replica {
             node: if let [only] = slot.tasks[..] { task(only.id).node } else { None },

@@ -5,8 +5,8 @@
 use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::PATIENCE;
-use crate::rollout::run::Run;
-use crate::rollout::task::Task;
+use crate::rollout::run::RolloutRun;
+use crate::rollout::task::RolloutTask;
 use crate::rollout::timeline::Place;
 use crate::rollout::world::Notification;
 use crate::swarm::spec::RestartPolicy;
@@ -18,7 +18,7 @@ const DEFAULT_DELAY: u64 = 5_000;
 
 /// The state of the restart supervisor.
 #[derive(Debug, Default)]
-pub(super) struct Restarts {
+pub(super) struct RestartSupervisor {
     /// The delayed starts, keyed by the task that will be started.
     pub(super) delays: BTreeMap<u32, Delay>,
     /// Maps a stopping task to the tasks that are waiting for it.
@@ -51,7 +51,7 @@ pub(super) fn attempt_limit(policy: &RestartPolicy) -> Option<usize> {
     policy.max_attempts.filter(|it| *it > 0).map(|it| usize::try_from(it).unwrap_or(usize::MAX))
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Shuts down a task, and creates its replacement if the restart policy allows it.
     pub(super) fn restart(&mut self, task: u32) {
         if let Some(delay) = self.restarts.delays.get_mut(&task) {
@@ -90,7 +90,7 @@ impl Run<'_> {
         if self.policy(task).and_then(attempt_limit).is_none() {
             return;
         }
-        let Task { service, place, version, created, .. } = self.world.tasks[task as usize];
+        let RolloutTask { service, place, version, created, .. } = self.world.tasks[task as usize];
         let charges = self.restarts.charges.entry((service, place)).or_default();
         if charges.version != version {
             *charges = Charges { version, times: Vec::new() };
@@ -101,7 +101,7 @@ impl Run<'_> {
     /// Returns the number of restarts that count against `task`. If `window` is above 0, a restart
     /// counts for only that many milliseconds.
     fn attempts(&self, task: u32, window: u64) -> usize {
-        let Task { service, place, version, .. } = self.world.tasks[task as usize];
+        let RolloutTask { service, place, version, .. } = self.world.tasks[task as usize];
         let charges = self.restarts.charges.get(&(service, place));
         let Some(Charges { times, .. }) = charges.filter(|it| it.version == version) else {
             return 0;

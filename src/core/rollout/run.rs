@@ -4,13 +4,13 @@ use crate::cluster::Cluster;
 use crate::rollout::clock::Timer;
 use crate::rollout::dirty::Effect;
 use crate::rollout::reaper::Reaper;
-use crate::rollout::restart::Restarts;
+use crate::rollout::restart::RestartSupervisor;
 use crate::rollout::scenario::{Action, Older, Scenario, Step};
 use crate::rollout::scheduling::SchedulerQueue;
-use crate::rollout::task::{Service, Task};
+use crate::rollout::task::{RolloutService, RolloutTask};
 use crate::rollout::timeline::{Course, Left, Stuck, Timeline};
 use crate::rollout::updater::Updater;
-use crate::rollout::world::{Notification, World};
+use crate::rollout::world::{Notification, RolloutState};
 use crate::scheduler::Choice;
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,7 +43,7 @@ pub fn play_on(scenario: &Scenario, older: &[Older], choice: Choice) -> Timeline
     let copies = scenario.steps.iter().any(changes_node).then(|| clusters(scenario));
     let clusters = copies.as_deref().unwrap_or(std::slice::from_ref(scenario.cluster));
 
-    let mut run = Run::new(scenario, World::new(scenario, older, clusters));
+    let mut run = RolloutRun::new(scenario, RolloutState::new(scenario, older, clusters));
     run.choice = choice;
     run.play();
     run.finish()
@@ -80,11 +80,12 @@ pub(super) fn clusters(scenario: &Scenario) -> Vec<Cluster> {
 }
 
 /// Returns the tasks that a service has at the end of the simulation.
-fn left(tasks: &[Task], service: &Service) -> Vec<Left> {
+fn left(tasks: &[RolloutTask], service: &RolloutService) -> Vec<Left> {
     let all = service.places.values().flatten();
     let all = all.map(|&task| (task, &tasks[task as usize]));
     // The ended tasks of a job count too, because they are meant to end.
-    let is_left = |it: &Task| it.is_wanted() && (!it.is_over() || service.spec.mode.is_job());
+    let is_left =
+        |it: &RolloutTask| it.is_wanted() && (!it.is_over() || service.spec.mode.is_job());
     let left = all.filter(|(_, it)| is_left(it));
 
     left.map(|(task, it)| Left {
@@ -99,11 +100,11 @@ fn left(tasks: &[Task], service: &Service) -> Vec<Left> {
     .collect()
 }
 
-pub(super) struct Run<'a> {
+pub(super) struct RolloutRun<'a> {
     pub(super) scenario: &'a Scenario<'a>,
-    pub(super) world: World<'a>,
+    pub(super) world: RolloutState<'a>,
     pub(super) waiting: SchedulerQueue,
-    pub(super) restarts: Restarts,
+    pub(super) restarts: RestartSupervisor,
     pub(super) updaters: BTreeMap<u32, Box<Updater<'a>>>,
     /// The services whose updaters may have work to do.
     pub(super) due: BTreeSet<u32>,
@@ -121,13 +122,13 @@ pub(super) struct Run<'a> {
     pub(super) is_cut: bool,
 }
 
-impl<'a> Run<'a> {
-    pub(super) fn new(scenario: &'a Scenario<'a>, world: World<'a>) -> Self {
+impl<'a> RolloutRun<'a> {
+    pub(super) fn new(scenario: &'a Scenario<'a>, world: RolloutState<'a>) -> Self {
         Self {
             scenario,
             world,
             waiting: SchedulerQueue::default(),
-            restarts: Restarts::default(),
+            restarts: RestartSupervisor::default(),
             updaters: BTreeMap::new(),
             due: BTreeSet::new(),
             reaper: Reaper::default(),
@@ -233,11 +234,12 @@ impl<'a> Run<'a> {
 
         // In a settled cluster, skip copying the node names unless a global service needs them.
         let world = self.world;
-        let nodes = if world.settled.is_none() || world.services.iter().any(Service::is_on_nodes) {
-            world.nodes.iter().map(|it| it.name.to_owned()).collect()
-        } else {
-            Vec::new()
-        };
+        let nodes =
+            if world.settled.is_none() || world.services.iter().any(RolloutService::is_on_nodes) {
+                world.nodes.iter().map(|it| it.name.to_owned()).collect()
+            } else {
+                Vec::new()
+            };
 
         Timeline {
             events: world.events,
@@ -252,7 +254,7 @@ impl<'a> Run<'a> {
     /// Completes the summary of a service with its state at the time `end`.
     fn take_course(&mut self, index: u32, end: u64) -> Course {
         let stuck = self.stuck_tasks(index);
-        let World { services, tasks, names, .. } = &mut self.world;
+        let RolloutState { services, tasks, names, .. } = &mut self.world;
         let service = &mut services[index as usize];
         service.count_time(end);
 

@@ -1,6 +1,6 @@
 //! The input of a simulation: a cluster, its services, and timed actions.
 
-use crate::cluster::running::Activity;
+use crate::cluster::running::TaskActivity;
 use crate::cluster::{Cluster, Node, NodeStatus, TaskState};
 use crate::rollout::clock::millis;
 use crate::rollout::container::Containers;
@@ -100,7 +100,7 @@ fn mark_ended_tasks(tasks: &mut [Start], cluster: &Cluster) {
     for task in tasks.iter_mut().filter(|it| it.state <= TaskState::Running) {
         let node = cluster.nodes.get(task.node as usize);
         let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
-        if Activity::new(task.state, task.desired, is_node_down) == Activity::Ended {
+        if TaskActivity::new(task.state, task.desired, is_node_down) == TaskActivity::Ended {
             task.state = TaskState::Shutdown;
         }
     }

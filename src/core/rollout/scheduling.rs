@@ -4,8 +4,8 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
-use crate::rollout::run::Run;
-use crate::rollout::world::World;
+use crate::rollout::run::RolloutRun;
+use crate::rollout::world::RolloutState;
 use crate::scheduler::{FILTERS, GroupResult, Held, RejectionCounts, no_suitable_node, place};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,7 +41,7 @@ struct Group {
     reported: Option<RejectionCounts>,
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Adds a changed task to the scheduler's queues or removes it from them.
     pub(super) fn queue(&mut self, task: u32) {
         let record = &self.world.tasks[task as usize];
@@ -169,7 +169,7 @@ impl Run<'_> {
 }
 
 /// Shuts down those of the pending `tasks` that should no longer run.
-fn shut_down_unwanted(world: &mut World, tasks: BTreeSet<u32>) {
+fn shut_down_unwanted(world: &mut RolloutState, tasks: BTreeSet<u32>) {
     for task in tasks {
         if !world.tasks[task as usize].is_wanted() {
             world.set(task, TaskState::Shutdown, "");
@@ -178,7 +178,7 @@ fn shut_down_unwanted(world: &mut World, tasks: BTreeSet<u32>) {
 }
 
 /// Gives a task the node and the resources that the scheduler has reserved.
-fn assign<'a>(world: &mut World<'a>, task: u32, held: Held<'a>) {
+fn assign<'a>(world: &mut RolloutState<'a>, task: u32, held: Held<'a>) {
     let node = world.node_id_at(held.node);
     let record = &mut world.tasks[task as usize];
     if !record.is_wanted() {

@@ -7,12 +7,12 @@ use crate::cluster::{Availability, Cluster};
 use crate::rollout::conflict_index::ConflictIndex;
 use crate::rollout::container::Containers;
 use crate::rollout::crash_loop::CrashLoop;
-use crate::rollout::queues::Queues;
+use crate::rollout::queues::PendingQueues;
 use crate::rollout::replicated::is_lost;
-use crate::rollout::run::Run;
+use crate::rollout::run::RolloutRun;
 use crate::rollout::scenario::{Action, Scenario, Step, horizon};
 use crate::rollout::timeline::Timeline;
-use crate::rollout::world::World;
+use crate::rollout::world::RolloutState;
 use crate::scheduler::{
     Choice, Demand, Fate, Held, Live, NetworkDrivers, Schedule, Scheduled, State,
 };
@@ -36,7 +36,7 @@ pub struct Settled<'a> {
     /// The services that may change while another one is updated.
     unsettled: BTreeSet<usize>,
     /// The services that only wait for capacity. Used if there are many unsettled services.
-    queues: Queues<'a>,
+    queues: PendingQueues<'a>,
     /// Prefix sums of the random numbers that shuffling each settled service's slots would consume.
     /// Skipping these numbers keeps random orders the same as in a full simulation.
     skipped_draws: Vec<usize>,
@@ -74,7 +74,7 @@ impl<'a> Settled<'a> {
             services: Vec::new(),
             places: BTreeMap::new(),
             unsettled: BTreeSet::new(),
-            queues: Queues::default(),
+            queues: PendingQueues::default(),
             skipped_draws: vec![0],
             conflicts: ConflictIndex::default(),
         };
@@ -185,7 +185,7 @@ impl<'a> Settled<'a> {
         action: Action,
         containers: Containers,
         choice: Choice,
-        go: impl FnOnce(&mut Run),
+        go: impl FnOnce(&mut RolloutRun),
     ) -> Timeline {
         let Some(&own) = self.places.get(spec.name.as_str()) else { return Timeline::default() };
         let scenario = Scenario {
@@ -199,7 +199,8 @@ impl<'a> Settled<'a> {
             steps: vec![Step { at: 0, action }],
         };
 
-        let mut run = Run::new(&scenario, World::from_settled(&scenario, self, own, &choice));
+        let mut run =
+            RolloutRun::new(&scenario, RolloutState::from_settled(&scenario, self, own, &choice));
         run.choice = choice;
         go(&mut run);
         run.finish()

@@ -1,7 +1,7 @@
 //! The managers' records of tasks and services.
 
 use crate::cluster::TaskState;
-use crate::rollout::agent::Agent;
+use crate::rollout::agent::AgentState;
 use crate::rollout::timeline::{Course, Place, Status};
 use crate::scheduler::{Demand, Held, Live};
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 #[derive(Debug)]
-pub(super) struct Task<'a> {
+pub(super) struct RolloutTask<'a> {
     pub(super) service: u32,
     pub(super) place: Place,
     /// The index of the version from which the task was created.
@@ -25,11 +25,11 @@ pub(super) struct Task<'a> {
     pub(super) created: u64,
     /// The resources that the task holds on its node.
     pub(super) held: Option<Held<'a>>,
-    pub(super) agent: Agent,
+    pub(super) agent: AgentState,
     pub(super) is_deleted: bool,
 }
 
-impl Task<'_> {
+impl RolloutTask<'_> {
     /// Whether the desired state is at most `Running`, or `Complete` for a job.
     pub(super) fn is_wanted(&self) -> bool {
         self.desired <= TaskState::Complete
@@ -46,14 +46,14 @@ impl Task<'_> {
 
 /// One spec of a service, with the values derived from it.
 #[derive(Debug)]
-pub(super) struct Version<'a> {
+pub(super) struct SpecVersion<'a> {
     pub(super) spec: &'a ServiceSpec,
     pub(super) demand: Arc<Demand<'a>>,
     pub(super) image: Rc<str>,
 }
 
 #[derive(Debug)]
-pub(super) struct Service<'a> {
+pub(super) struct RolloutService<'a> {
     pub(super) spec: &'a ServiceSpec,
     /// The index of the current version. Newer versions have higher indexes.
     pub(super) version: u32,
@@ -74,7 +74,7 @@ pub(super) struct Service<'a> {
     pub(super) skipped_draws: usize,
 }
 
-impl Service<'_> {
+impl RolloutService<'_> {
     pub(super) fn is_global(&self) -> bool {
         matches!(self.spec.mode, Mode::Global(_))
     }

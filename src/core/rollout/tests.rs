@@ -1,8 +1,8 @@
 //! Property tests for rollouts, and an example of each dead end.
 
 use crate::cluster::{Availability, Cluster, Node, NodeStatus, TaskState};
-use crate::rollout::run::{Run, clusters};
-use crate::rollout::world::World;
+use crate::rollout::run::{RolloutRun, clusters};
+use crate::rollout::world::RolloutState;
 use crate::rollout::{
     Action, Behaviour, Containers, DeadEndKind, Effect, Fault, FaultKind, Scenario, Step, Timeline,
     UpdateState, dead_ends, effect, play,
@@ -316,7 +316,7 @@ fn check_timeline(scenario: &Scenario) -> Result<(), TestCaseError> {
 /// Checks that the incrementally tracked resources match a recount from the tasks.
 fn check_accounting(scenario: &Scenario) -> Result<(), TestCaseError> {
     let clusters = clusters(scenario);
-    let mut run = Run::new(scenario, World::new(scenario, &[], &clusters));
+    let mut run = RolloutRun::new(scenario, RolloutState::new(scenario, &[], &clusters));
     run.play();
     let world = &mut run.world;
     for service in &world.services {

@@ -4,8 +4,8 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::{Timer, millis};
-use crate::rollout::run::Run;
-use crate::rollout::task::Service;
+use crate::rollout::run::RolloutRun;
+use crate::rollout::task::RolloutService;
 use crate::rollout::timeline::{Place, Status, UpdateState};
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -19,7 +19,7 @@ const MONITOR_MARGIN: u64 = 1_000;
 
 /// A slot or node of a service, with a snapshot of its tasks from the start of the update.
 #[derive(Clone, Debug)]
-pub(super) struct Slot {
+pub(super) struct UpdateSlot {
     pub(super) place: Place,
     pub(super) tasks: Vec<TaskSnapshot>,
 }
@@ -86,7 +86,7 @@ pub(super) struct Updater<'a> {
     turn: u64,
     phase: UpdatePhase,
     pub(super) is_stopped: bool,
-    pub(super) slots: Vec<Slot>,
+    pub(super) slots: Vec<UpdateSlot>,
     next: usize,
     pub(super) idle: BTreeSet<usize>,
     pub(super) worker_states: Vec<Option<WorkerState>>,
@@ -99,15 +99,15 @@ pub(super) struct Updater<'a> {
     pub(super) failed: FxHashSet<u32>,
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     pub(super) fn snapshot(&self, tasks: &[u32]) -> Vec<TaskSnapshot> {
         let desired = |id: u32| self.world.tasks[id as usize].desired;
         tasks.iter().map(|&id| TaskSnapshot { id, desired: desired(id) }).collect()
     }
 
     /// Starts an update, unless one to the same spec is already in progress.
-    pub(super) fn update(&mut self, service: u32, mut slots: Vec<Slot>) {
-        let Service { spec, version, .. } = self.world.services[service as usize];
+    pub(super) fn update(&mut self, service: u32, mut slots: Vec<UpdateSlot>) {
+        let RolloutService { spec, version, .. } = self.world.services[service as usize];
         if self.updaters.get(&service).is_some_and(|it| it.spec == spec) {
             return;
         }
@@ -273,7 +273,7 @@ impl<'a> Updater<'a> {
         version: u32,
         spec: &'a ServiceSpec,
         is_rollback: bool,
-        slots: Vec<Slot>,
+        slots: Vec<UpdateSlot>,
         turn: u64,
     ) -> Self {
         let config = if is_rollback { &spec.rollback_config } else { &spec.update_config };
@@ -340,7 +340,7 @@ impl<'a> Updater<'a> {
     }
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Reports the outcome of an update, which the task `failed` may have caused. A rollback also
     /// restores the previous spec, and does not happen without one.
     fn conclude(&mut self, service: u32, outcome: Outcome, failed: Option<u32>) {
@@ -369,19 +369,19 @@ impl Run<'_> {
 #[derive(Debug)]
 pub(super) enum WorkerState {
     /// The new task is allowed to start.
-    Start { task: u32, slot: Slot },
+    Start { task: u32, slot: UpdateSlot },
     /// The new task is running or has failed.
-    Running { task: u32, slot: Slot },
+    Running { task: u32, slot: UpdateSlot },
     /// An existing, up-to-date task is allowed to start.
     Adopt { task: u32 },
     /// The update delay has passed.
     Pause,
 }
 
-impl Run<'_> {
+impl RolloutRun<'_> {
     /// Assigns a slot to a worker, which leaves one up-to-date task in it. That is a new task, unless
     /// the slot already has one.
-    pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
+    pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: UpdateSlot) {
         let kept = self.current_task(updater, &slot);
         let is_old = |task: &TaskSnapshot| kept.is_none_or(|it| it.id != task.id);
         let stops_first = kept.is_some() || !updater.is_start_first;
@@ -413,7 +413,7 @@ impl Run<'_> {
     }
 
     /// Finds an up-to-date task in the slot, preferring one whose desired state is `Running`.
-    fn current_task(&mut self, updater: &Updater, slot: &Slot) -> Option<TaskSnapshot> {
+    fn current_task(&mut self, updater: &Updater, slot: &UpdateSlot) -> Option<TaskSnapshot> {
         let mut tasks = slot.tasks.clone();
         tasks.retain(|it| {
             it.desired <= TaskState::Running && !self.is_dirty(it.id, updater.version)

@@ -1,12 +1,12 @@
 //! The managers' state: services, specs, tasks and nodes, and every operation that changes it.
 
 use crate::cluster::{Cluster, Node, TaskState};
-use crate::rollout::agent::Agent;
-use crate::rollout::clock::Clock;
+use crate::rollout::agent::AgentState;
+use crate::rollout::clock::SimulationClock;
 use crate::rollout::conflict_index::ConflictIndex;
 use crate::rollout::scenario::{Action, Older, Scenario, Start};
 use crate::rollout::settled::{Settled, SettledService};
-use crate::rollout::task::{Service, Task, Version};
+use crate::rollout::task::{RolloutService, RolloutTask, SpecVersion};
 use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState, What};
 use crate::scheduler::{Choice, Demand, Live, NetworkDrivers, State};
 use crate::source::Named;
@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A change to the [`World`] that the simulated components have not seen yet.
+/// A change to the [`RolloutState`] that the simulated components have not seen yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Notification {
     Created(u32),
@@ -32,18 +32,18 @@ pub(super) enum Notification {
 
 /// The state of the simulated swarm.
 #[derive(Debug)]
-pub(super) struct World<'a> {
-    pub(super) clock: Clock,
+pub(super) struct RolloutState<'a> {
+    pub(super) clock: SimulationClock,
     /// The current cluster, followed by the cluster after each future change to a node.
     clusters: &'a [Cluster],
     pub(super) nodes: Vec<NodeHandle<'a>>,
     networks: &'a NetworkDrivers,
     others: &'a [u32],
     pub(super) state: State<'a>,
-    pub(super) services: Vec<Service<'a>>,
+    pub(super) services: Vec<RolloutService<'a>>,
     pub(super) conflicts: ConflictIndex,
-    pub(super) versions: Vec<Version<'a>>,
-    pub(super) tasks: Vec<Task<'a>>,
+    pub(super) versions: Vec<SpecVersion<'a>>,
+    pub(super) tasks: Vec<RolloutTask<'a>>,
     pub(super) changes: VecDeque<Notification>,
     pub(super) events: Vec<Event>,
     pub(super) names: Vec<TaskName>,
@@ -65,7 +65,7 @@ pub(super) struct NodeHandle<'a> {
     pub(super) at: Option<u32>,
 }
 
-impl<'a> World<'a> {
+impl<'a> RolloutState<'a> {
     pub(super) fn new(
         scenario: &'a Scenario,
         older: &[Older<'a>],
@@ -160,7 +160,7 @@ impl<'a> World<'a> {
     ) -> Self {
         let handle = |(it, at): (&'a Named<Node>, u32)| NodeHandle { name: &it.name, at: Some(at) };
         Self {
-            clock: Clock::default(),
+            clock: SimulationClock::default(),
             clusters,
             nodes: clusters[0].nodes.iter().zip(0..).map(handle).collect(),
             networks,
@@ -249,7 +249,7 @@ impl<'a> World<'a> {
 
     fn add_version_with(&mut self, spec: &'a ServiceSpec, demand: Arc<Demand<'a>>) -> u32 {
         let image = Rc::from(spec.task_template.container_spec.image.as_str());
-        self.versions.push(Version { spec, demand, image });
+        self.versions.push(SpecVersion { spec, demand, image });
         self.versions.len() as u32 - 1
     }
 
@@ -263,7 +263,7 @@ impl<'a> World<'a> {
     /// Adds a service without indexing its name or ports.
     fn add_service_of(&mut self, version: u32) -> u32 {
         let spec = self.versions[version as usize].spec;
-        self.services.push(Service {
+        self.services.push(RolloutService {
             spec,
             version,
             previous: None,
@@ -286,7 +286,7 @@ impl<'a> World<'a> {
 
     /// Returns the index of the service called `name`, unless it was removed.
     pub(super) fn service(&self, name: &str) -> Option<u32> {
-        let is = |it: &Service| !it.is_removed && it.spec.name == name;
+        let is = |it: &RolloutService| !it.is_removed && it.spec.name == name;
         let mut same = self.conflicts.named(name).iter().copied();
         same.find(|it| is(&self.services[*it as usize]))
     }
@@ -375,7 +375,7 @@ impl<'a> World<'a> {
     }
 }
 
-impl World<'_> {
+impl RolloutState<'_> {
     /// Creates a task from the current spec of `service`. A global task is bound to its node.
     pub(super) fn create(&mut self, service: u32, place: Place, desired: TaskState) -> u32 {
         let node = match place {
@@ -406,7 +406,7 @@ impl World<'_> {
         let image = self.versions[record.version as usize].image.clone();
         self.names.push(TaskName { service, place, number: *number, image });
 
-        self.tasks.push(Task {
+        self.tasks.push(RolloutTask {
             service,
             place,
             version: record.version,
@@ -416,7 +416,7 @@ impl World<'_> {
             message: Rc::default(),
             created: self.clock.now,
             held: None,
-            agent: Agent::default(),
+            agent: AgentState::default(),
             is_deleted: false,
         });
         task

@@ -3,9 +3,9 @@
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
-use crate::scheduler::run::Run;
+use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::schedule::{Options, Schedule};
-use crate::scheduler::search::Trial;
+use crate::scheduler::search::SchedulingTrial;
 use crate::scheduler::state::State;
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::FxHashMap;
@@ -73,9 +73,9 @@ impl<'a> EmptyCluster<'a> {
         &self,
         services: &[&'a ServiceSpec],
         options: &'a Options,
-        trial: &Trial,
-    ) -> Run<'a> {
-        let mut run = Run::new(services, self.clone(), options, Choice::ByName);
+        trial: &SchedulingTrial,
+    ) -> SchedulerRun<'a> {
+        let mut run = SchedulerRun::new(services, self.clone(), options, Choice::ByName);
         run.counts_ties = false;
         run.replay(trial, options)
     }
@@ -86,8 +86,8 @@ impl<'a> EmptyCluster<'a> {
         services: &[&'a ServiceSpec],
         options: &'a Options,
         choice: Choice,
-    ) -> Run<'a> {
-        let mut run = Run::new(services, self.clone(), options, choice);
+    ) -> SchedulerRun<'a> {
+        let mut run = SchedulerRun::new(services, self.clone(), options, choice);
         run.counts_ties = false;
         run.deploy(options)
     }

@@ -11,12 +11,12 @@ use crate::scheduler::demand::Demand;
 use crate::scheduler::explain::no_suitable_node;
 use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters};
 use crate::scheduler::filter_cache::FilterResults;
-use crate::scheduler::leaf::Leaf;
+use crate::scheduler::leaf::PreferenceLeaf;
 use crate::scheduler::load_index::LoadIndex;
 use crate::scheduler::node_set::NodeSet;
 use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::state::{Held, Live, State};
-use crate::scheduler::tree::{Fill, Tree, spread};
+use crate::scheduler::tree::{FillLeaves, PreferenceTree, spread};
 use crate::scheduler::{filters, group};
 use crate::sentence::Sentence;
 use std::collections::BTreeMap;
@@ -34,7 +34,7 @@ pub(crate) type RejectionCounts = [usize; filters::ALL.len()];
 /// The sort key of a node; lower is better. It holds the recent failures (0 below
 /// [`MANY_FAILURES`]), the tasks of this service, and the tasks of all services. Swarm ignores free
 /// resources, pulled images and roles.
-pub(super) type Key = (u32, u32, u32);
+pub(super) type NodeSortKey = (u32, u32, u32);
 
 /// The result of placing a group.
 #[derive(Debug, Default)]
@@ -56,7 +56,7 @@ impl GroupResult<'_> {
 }
 
 /// A group being placed.
-pub(super) struct Group<'g, 'a> {
+pub(super) struct TaskGroup<'g, 'a> {
     pub(super) state: &'g mut State<'a>,
     pub(super) demand: &'g Demand<'a>,
     live: &'g mut Live,
@@ -118,7 +118,7 @@ pub(crate) fn place<'a>(
         return GroupResult { placed, ..GroupResult::default() };
     }
 
-    let group = Group::new(state, demand, live, &many, count, choice);
+    let group = TaskGroup::new(state, demand, live, &many, count, choice);
     let sampling = group.sampling(counts_ties);
     group.run(sampling, counts_ties)
 }
@@ -139,10 +139,10 @@ fn skip_random_numbers<'a>(
     }
 }
 
-/// A [`Fill`] for which every branch is full.
+/// A [`FillLeaves`] for which every branch is full.
 struct AlwaysFull<'c>(&'c mut Choice);
 
-impl Fill for AlwaysFull<'_> {
+impl FillLeaves for AlwaysFull<'_> {
     fn fill(&mut self, _: usize, _: u64) -> u64 {
         0
     }
@@ -152,7 +152,7 @@ impl Fill for AlwaysFull<'_> {
     }
 }
 
-impl<'g, 'a> Group<'g, 'a> {
+impl<'g, 'a> TaskGroup<'g, 'a> {
     /// Creates a group of `count` pending tasks. `fails` lists the nodes with many recent failures
     /// of the service, as `(node, failures)`.
     pub(super) fn new(
@@ -222,7 +222,7 @@ impl<'g, 'a> Group<'g, 'a> {
     /// Assigns the tasks to `nodes`, or to a shortlist if `sampling` is given.
     fn fill(&mut self, nodes: Vec<u32>, sampling: Option<Sampling>, counts_ties: bool) {
         if self.demand.preferences.is_empty() {
-            let mut leaf = Leaf::default();
+            let mut leaf = PreferenceLeaf::default();
             leaf.nodes = sampling
                 .map_or(nodes, |mut it| self.shortlist(&self.filter_results.allowed, &mut it));
             leaf.place(self.size, self);
@@ -230,7 +230,8 @@ impl<'g, 'a> Group<'g, 'a> {
                 leaf.record_ties(0, self);
             }
         } else {
-            let mut tree = Tree::new(self.state.shape(&self.demand.preferences), self.live);
+            let mut tree =
+                PreferenceTree::new(self.state.shape(&self.demand.preferences), self.live);
             for node in nodes {
                 tree.leaf(node).nodes.push(node);
             }
@@ -296,7 +297,7 @@ impl<'g, 'a> Group<'g, 'a> {
         }
     }
 
-    pub(super) fn key(&self, node: u32) -> Key {
+    pub(super) fn key(&self, node: u32) -> NodeSortKey {
         let at = node as usize;
         let failures = self.failures.get(at).copied().unwrap_or_default();
         (failures, self.own[at], self.state.nodes[at].tasks)
@@ -338,7 +339,7 @@ pub(super) enum Sampling {
     Any(Numbers),
 }
 
-impl Group<'_, '_> {
+impl TaskGroup<'_, '_> {
     /// Returns how to build a shortlist of nodes, or `None` if all nodes must be evaluated.
     pub(super) fn sampling(&self, counts_ties: bool) -> Option<Sampling> {
         // Attaching a cluster volume on one node can change the result for all other nodes.
@@ -389,7 +390,7 @@ impl Group<'_, '_> {
 }
 
 struct Shortlist<'s, 'g, 'a> {
-    group: &'s Group<'g, 'a>,
+    group: &'s TaskGroup<'g, 'a>,
     /// The name ranks of the nodes selected so far.
     ranks: Vec<u32>,
     /// The number of nodes still needed on which the service has no tasks and no failures. Nodes

@@ -2,12 +2,12 @@
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
-use crate::scheduler::group::{Group, Key};
+use crate::scheduler::group::{NodeSortKey, TaskGroup};
 use std::collections::VecDeque;
 
 /// The nodes of one branch that can accept a task.
 #[derive(Debug, Default)]
-pub(super) struct Leaf {
+pub(super) struct PreferenceLeaf {
     pub(super) nodes: Vec<u32>,
     pub(super) visited: bool,
     /// The nodes with their keys at the first visit, best first.
@@ -20,23 +20,23 @@ pub(super) struct Leaf {
 /// A node with the key that it had before the group placed any task on it.
 #[derive(Debug)]
 struct RankedNode {
-    key: Key,
+    key: NodeSortKey,
     node: u32,
 }
 
 impl RankedNode {
     /// Returns the number of tasks that the node has received from the group.
-    fn gained(&self, group: &Group) -> u32 {
+    fn gained(&self, group: &TaskGroup) -> u32 {
         let (_, own_before, _) = self.key;
         group.own[self.node as usize] - own_before
     }
 }
 
-/// A [`Key`] and a list position packed into one integer for fast comparison. The position makes
+/// A [`NodeSortKey`] and a list position packed into one integer for fast comparison. The position makes
 /// the sort stable.
 type Rank = u128;
 
-fn rank(key: Key, at: u32) -> Rank {
+fn rank(key: NodeSortKey, at: u32) -> Rank {
     let (failures, own, all) = key;
     [failures, own, all, at].into_iter().fold(0, |rank, it| rank << 32 | Rank::from(it))
 }
@@ -77,9 +77,9 @@ fn sort_best(ranks: &mut [Rank], count: usize) {
 }
 
 /// Sorts the nodes, and makes only those decisions between equal ones that can change the placement.
-fn arrange_ties(nodes: &mut [u32], group: &mut Group) {
+fn arrange_ties(nodes: &mut [u32], group: &mut TaskGroup) {
     nodes.sort_by_key(|&node| group.key(node));
-    let keys: Vec<Key> = nodes.iter().map(|&node| group.key(node)).collect();
+    let keys: Vec<NodeSortKey> = nodes.iter().map(|&node| group.key(node)).collect();
     let mut wanted = usize::try_from(group.size).unwrap_or(usize::MAX);
     // If each selected node gets exactly one task, the order among them is irrelevant.
     let gets_one_each = wanted <= nodes.len()
@@ -100,9 +100,9 @@ fn arrange_ties(nodes: &mut [u32], group: &mut Group) {
     }
 }
 
-impl Leaf {
+impl PreferenceLeaf {
     /// Places up to `wanted` tasks and returns how many were placed.
-    pub(super) fn place(&mut self, wanted: u64, group: &mut Group) -> u64 {
+    pub(super) fn place(&mut self, wanted: u64, group: &mut TaskGroup) -> u64 {
         // On the first visit, the caller has just filtered the nodes.
         if self.visited {
             self.nodes.retain(|&node| group.admits(node));
@@ -136,7 +136,7 @@ impl Leaf {
     }
 
     /// Counts the tasks that the leaf received and its nodes that still have capacity.
-    pub(super) fn gain(&self, group: &Group) -> PlacementTotals {
+    pub(super) fn gain(&self, group: &TaskGroup) -> PlacementTotals {
         PlacementTotals {
             tasks: self.ranked.iter().map(|it| i64::from(it.gained(group))).sum(),
             with_room: self.ranked.iter().filter(|it| group.has_room(it.node)).count() as u32,
@@ -145,7 +145,7 @@ impl Leaf {
 
     /// Records which nodes received more tasks than equally good nodes that still have capacity.
     /// `others` is the number of such nodes in other leaves.
-    pub(super) fn record_ties(&self, others: u32, group: &mut Group) {
+    pub(super) fn record_ties(&self, others: u32, group: &mut TaskGroup) {
         if others > 0 {
             for ranked in &self.ranked {
                 if ranked.gained(group) > 0 {
@@ -163,7 +163,7 @@ impl Leaf {
 }
 
 /// Records the ties among nodes with the same key. `outside` more of them were never considered.
-fn record_ties_among(equals: &[RankedNode], outside: u32, group: &mut Group) {
+fn record_ties_among(equals: &[RankedNode], outside: u32, group: &mut TaskGroup) {
     let most = equals.iter().map(|it| it.gained(group)).max().unwrap_or_default();
     let behind = equals.iter().filter(|it| it.gained(group) < most && group.has_room(it.node));
     let behind = behind.count() as u32 + outside;
@@ -184,7 +184,7 @@ fn record_ties_among(equals: &[RankedNode], outside: u32, group: &mut Group) {
 /// The nodes wait in a queue, which a full node leaves. In its first turn, a node takes tasks until
 /// the next one is strictly better. The last node, and every later turn, gets one task. As in Swarm,
 /// this does not rebalance an unbalanced service.
-fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
+fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut TaskGroup) -> u64 {
     // Each turn is a node, and the node that it must not fall behind to keep the turn.
     let rivals = nodes.iter().skip(1).copied().map(Some).chain([None]);
     let mut queue: VecDeque<_> = nodes.iter().copied().zip(rivals).collect();

@@ -77,12 +77,12 @@ pub use node_state::NodeState;
 pub use preference::Preference;
 pub use run::schedule;
 pub use schedule::{Deploy, Failure, Fate, Options, Schedule, Scheduled, Task, network_drivers};
-pub(crate) use search::{DeployPosition, SearchSpace, Trial};
+pub(crate) use search::{DeployPosition, SchedulingTrial, SearchSpace};
 #[doc(hidden)]
 pub use search::{OrderCoverage, PlacementSearch, UnluckyDeploy};
 pub use search::{OrderMatters, order_matters};
 pub use sensitivity::{by_lot, varies};
 pub use state::{Held, Live, Own, State};
 pub(crate) use surplus::{Replica, by_priority};
-pub(crate) use vacated::Vacated;
+pub(crate) use vacated::VacatedNodes;
 pub use volumes::VolumeUse;

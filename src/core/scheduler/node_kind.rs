@@ -13,14 +13,14 @@ use std::sync::Arc;
 /// A partition of the nodes. Nodes of one kind are indistinguishable to preferences and static
 /// filters, except for constraints on the ID, hostname or address.
 #[derive(Clone, Debug)]
-pub(super) struct Kinds {
+pub(super) struct NodeKinds {
     /// The kind of each node.
     of: Arc<[u32]>,
     /// The first node of each kind.
     pub(super) first: Arc<[u32]>,
 }
 
-impl Kinds {
+impl NodeKinds {
     /// Expands one value per kind into one value per node.
     pub(super) fn expand<T: Copy>(&self, values: &[T]) -> Arc<[T]> {
         self.of.iter().map(|&kind| values[kind as usize]).collect()
@@ -77,7 +77,7 @@ impl<'a> State<'a> {
     }
 }
 
-/// Builds [`Kinds`] from one node at a time.
+/// Builds [`NodeKinds`] from one node at a time.
 #[derive(Default)]
 pub(super) struct KindsBuilder<'a> {
     known: FxHashMap<KindKey<'a>, u32>,
@@ -94,8 +94,8 @@ impl<'a> KindsBuilder<'a> {
         self.of.push(kind);
     }
 
-    pub(super) fn finish(self) -> Kinds {
-        Kinds { of: self.of.into(), first: self.first.into() }
+    pub(super) fn finish(self) -> NodeKinds {
+        NodeKinds { of: self.of.into(), first: self.first.into() }
     }
 }
 

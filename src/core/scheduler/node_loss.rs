@@ -7,7 +7,7 @@ use crate::scheduler::existing::{ExistingTask, MAX_TASKS, is_restarted};
 use crate::scheduler::explain::no_suitable_node;
 use crate::scheduler::filter::ADMITTED;
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::run::{NewTask, Run, Service};
+use crate::scheduler::run::{NewTask, SchedulerRun, SchedulerService};
 use crate::scheduler::schedule::Options;
 use crate::scheduler::state::Live;
 use crate::scheduler::volumes::Volumes;
@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A running cluster on which node losses are simulated. The state is restored after each loss, so
 /// the simulations are independent.
 pub struct Standing<'a> {
-    run: Run<'a>,
+    run: SchedulerRun<'a>,
     /// The state to restore after a loss, together with `volumes` and `live`.
     nodes: Vec<NodeState<'a>>,
     volumes: Volumes<'a>,
@@ -60,7 +60,7 @@ impl<'a> Standing<'a> {
         options: &'a Options,
         choice: Choice,
     ) -> Self {
-        let mut run = Run::new(services, EmptyCluster::new(cluster), options, choice);
+        let mut run = SchedulerRun::new(services, EmptyCluster::new(cluster), options, choice);
         let mut tasks = vec![Vec::new(); cluster.nodes.len()];
         for (service, entry) in run.services.iter().enumerate() {
             for (task, old) in entry.old.iter().enumerate().filter(|(_, old)| old.live) {
@@ -183,7 +183,7 @@ impl<'a> Standing<'a> {
     }
 
     fn reset(&mut self, service: usize) {
-        let Service { live, placed, old, surplus, .. } = &mut self.run.services[service];
+        let SchedulerService { live, placed, old, surplus, .. } = &mut self.run.services[service];
         let placed = std::mem::take(placed);
         let surplus = std::mem::take(surplus);
 
@@ -205,8 +205,8 @@ impl<'a> Standing<'a> {
 
 /// Whether a service may gain or lose tasks even if none of its nodes is lost. A loss frees no
 /// resources, so a task that every node rejects now stays pending.
-fn is_unsettled(run: &mut Run, index: usize) -> bool {
-    let Service { spec, demand, old, live, .. } = &run.services[index];
+fn is_unsettled(run: &mut SchedulerRun, index: usize) -> bool {
+    let SchedulerService { spec, demand, old, live, .. } = &run.services[index];
     let work = orchestrate::work(spec, demand, old, run.cluster, MAX_TASKS);
     if !work.slots.is_empty() {
         run.state.cache_rejections(demand);

@@ -7,13 +7,13 @@
 use crate::scheduler::choice::Choice;
 use crate::scheduler::filter::{ADMITTED, DynamicFilters};
 use crate::scheduler::group::MAX_SHUFFLED_WITH_MANY_SERVICES;
-use crate::scheduler::run::Service;
+use crate::scheduler::run::SchedulerService;
 use crate::scheduler::state::State;
 use std::sync::Arc;
 
 /// A service whose tasks go to the nodes in turn, with the data that all trials share.
 pub(super) struct RoundRobin<'s, 'a> {
-    service: &'s Service<'a>,
+    service: &'s SchedulerService<'a>,
     /// The result of the static filters for each node.
     first_failure: Arc<[u8]>,
     filters: DynamicFilters,
@@ -21,7 +21,7 @@ pub(super) struct RoundRobin<'s, 'a> {
 
 impl<'s, 'a> RoundRobin<'s, 'a> {
     /// Returns `None` if the service needs the general algorithm.
-    pub(super) fn new(service: &'s Service<'a>, state: &State<'a>) -> Option<Self> {
+    pub(super) fn new(service: &'s SchedulerService<'a>, state: &State<'a>) -> Option<Self> {
         let demand = &service.demand;
         let is_one_group =
             service.nodes.is_empty() && !service.one_by_one && !service.spec.mode.is_job();

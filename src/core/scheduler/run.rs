@@ -11,7 +11,7 @@ use crate::scheduler::existing::{self, ExistingTask, MAX_TASKS};
 use crate::scheduler::explain::{no_suitable_node, refused_by};
 use crate::scheduler::group::RejectionCounts;
 use crate::scheduler::schedule::{Deploy, Fate, Options, Schedule, Scheduled, Task};
-use crate::scheduler::search::Trial;
+use crate::scheduler::search::SchedulingTrial;
 use crate::scheduler::state::{Held, Live, State};
 use crate::scheduler::{group, orchestrate};
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -26,10 +26,10 @@ pub fn schedule<'a>(
     cluster: &'a Cluster,
     options: &'a Options,
 ) -> Schedule<'a> {
-    Trial::DEFAULT.schedule(services, cluster, options)
+    SchedulingTrial::DEFAULT.schedule(services, cluster, options)
 }
 
-impl Trial {
+impl SchedulingTrial {
     /// Like [`schedule`], with the order and the ties of this trial.
     pub(crate) fn schedule<'a>(
         &self,
@@ -37,7 +37,7 @@ impl Trial {
         cluster: &'a Cluster,
         options: &'a Options,
     ) -> Schedule<'a> {
-        let run = Run::new(services, EmptyCluster::new(cluster), options, Choice::ByName);
+        let run = SchedulerRun::new(services, EmptyCluster::new(cluster), options, Choice::ByName);
         run.replay(self, options).finish()
     }
 }
@@ -48,10 +48,10 @@ impl Trial {
 const MANY_SERVICES: usize = 50;
 
 /// A simulated deploy in progress.
-pub(crate) struct Run<'a> {
+pub(crate) struct SchedulerRun<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) state: State<'a>,
-    pub(super) services: Vec<Service<'a>>,
+    pub(super) services: Vec<SchedulerService<'a>>,
     /// The service indexes sorted by name. `ranks` is the inverse permutation.
     by_name: Vec<usize>,
     ranks: Vec<usize>,
@@ -66,7 +66,7 @@ pub(crate) struct Run<'a> {
     pub(super) room: u64,
 }
 
-impl<'a> Run<'a> {
+impl<'a> SchedulerRun<'a> {
     /// Prepares to deploy `services`: the cluster's existing tasks are on their nodes, but no new ones.
     pub(super) fn new(
         services: &[&'a ServiceSpec],
@@ -165,7 +165,7 @@ impl<'a> Run<'a> {
     }
 
     /// Like [`Self::deploy`], with the order and the ties of `trial`.
-    pub(super) fn replay(self, trial: &Trial, options: &Options) -> Self {
+    pub(super) fn replay(self, trial: &SchedulingTrial, options: &Options) -> Self {
         if trial.steps.is_empty() {
             return self.deploy(options);
         }
@@ -298,15 +298,16 @@ fn all_services<'a>(
     deployed: &[&'a ServiceSpec],
     empty: &EmptyCluster<'a>,
     options: &'a Options,
-) -> Vec<Service<'a>> {
+) -> Vec<SchedulerService<'a>> {
     let running = running_specs(empty.cluster);
-    let service =
-        |spec, is_deployed| Service::new(spec, empty.demand(spec, options), is_deployed, options);
+    let service = |spec, is_deployed| {
+        SchedulerService::new(spec, empty.demand(spec, options), is_deployed, options)
+    };
 
     let mut services = Vec::with_capacity(deployed.len());
     for &spec in deployed {
         let old_demand = running.get(spec.name.as_str()).map(|old| empty.demand(old, options));
-        services.push(Service { old_demand, ..service(spec, true) });
+        services.push(SchedulerService { old_demand, ..service(spec, true) });
     }
 
     // Other services can be simulated only if their tasks are known.
@@ -325,7 +326,7 @@ fn running_specs(cluster: &Cluster) -> BTreeMap<&str, &ServiceSpec> {
 
 /// Gives each service the tasks that the cluster lists for it. Returns the tasks of unknown services.
 fn assign_existing_tasks<'a>(
-    services: &mut [Service<'a>],
+    services: &mut [SchedulerService<'a>],
     cluster: &Cluster,
 ) -> Vec<ExistingTask<'a>> {
     if cluster.tasks.is_none() {
@@ -355,7 +356,7 @@ pub(super) struct NewTask<'a> {
 
 /// The state of one service during a simulated deploy.
 #[derive(Clone)]
-pub(super) struct Service<'a> {
+pub(super) struct SchedulerService<'a> {
     pub(super) spec: &'a ServiceSpec,
     pub(super) demand: Arc<Demand<'a>>,
     /// The demand of the running spec that the deploy replaces. The existing tasks were created
@@ -376,7 +377,7 @@ pub(super) struct Service<'a> {
     pub(super) beyond: u64,
 }
 
-impl<'a> Service<'a> {
+impl<'a> SchedulerService<'a> {
     /// Creates the state of a service that has no tasks yet.
     pub(super) fn new(
         spec: &'a ServiceSpec,

@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::empty_cluster::EmptyCluster;
-use crate::scheduler::run::Run;
+use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::schedule::{Options, Schedule};
 use crate::swarm::spec::ServiceSpec;
 
@@ -46,7 +46,7 @@ pub fn by_lot<'a>(
     options: &'a Options,
     seed: u64,
 ) -> Schedule<'a> {
-    Run::new(services, EmptyCluster::new(cluster), options, Choice::random(seed))
+    SchedulerRun::new(services, EmptyCluster::new(cluster), options, Choice::random(seed))
         .deploy(options)
         .finish()
 }

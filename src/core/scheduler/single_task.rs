@@ -6,7 +6,7 @@ use crate::scheduler::filter::{ADMITTED, DynamicFilters};
 use crate::scheduler::filter_cache::FilterResults;
 use crate::scheduler::node_set::NodeSet;
 use crate::scheduler::state::{Live, State};
-use crate::scheduler::tree::{Fill, TreeShape, spread};
+use crate::scheduler::tree::{FillLeaves, TreeShape, spread};
 
 /// A set of nodes is searched directly if it holds at most `1 / DENSE` of the cluster.
 const DENSE: usize = 8;
@@ -90,7 +90,7 @@ struct BranchSearch<'b, 's, 'a> {
     is_certain: bool,
 }
 
-impl Fill for BranchSearch<'_, '_, '_> {
+impl FillLeaves for BranchSearch<'_, '_, '_> {
     fn fill(&mut self, branch: usize, _: u64) -> u64 {
         // The only task has already been placed.
         if self.search.best_node.is_some() {

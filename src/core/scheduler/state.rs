@@ -8,10 +8,10 @@ use crate::scheduler::demand::Demand;
 use crate::scheduler::filter_cache::FilterCache;
 use crate::scheduler::generic::Named;
 use crate::scheduler::load_index::LoadIndex;
-use crate::scheduler::node_kind::{Kinds, KindsBuilder};
+use crate::scheduler::node_kind::{KindsBuilder, NodeKinds};
 use crate::scheduler::node_state::NodeState;
 use crate::scheduler::rejection_cache::RejectionCache;
-use crate::scheduler::volumes::{Attached, Volumes};
+use crate::scheduler::volumes::{AttachedVolume, Volumes};
 use crate::source;
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ pub struct State<'a> {
     pub(super) by_name: Arc<[u32]>,
     /// The name rank of each node. This is the inverse of `by_name`.
     pub(super) ranks: Arc<[u32]>,
-    pub(super) kinds: Kinds,
+    pub(super) kinds: NodeKinds,
     pub(super) filter_cache: FilterCache<'a>,
     /// Every change to a node must be reported with [`RejectionCache::touch`].
     pub(super) rejection_cache: RejectionCache<'a>,
@@ -53,7 +53,7 @@ pub struct Held<'a> {
 #[derive(Clone, Debug, Default)]
 pub struct Own<'a> {
     pub names: Vec<Named<'a>>,
-    pub(super) volumes: Vec<Attached>,
+    pub(super) volumes: Vec<AttachedVolume>,
 }
 
 impl Live {

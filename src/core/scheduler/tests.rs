@@ -5,10 +5,10 @@ use crate::cluster::{
 };
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::filter::Candidate;
-use crate::scheduler::group::{self, Group};
+use crate::scheduler::group::{self, TaskGroup};
 use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::round_robin::RoundRobin;
-use crate::scheduler::run::Run;
+use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::{
     Choice, Deploy, DeployPosition, FILTERS, Fate, Live, Options, OrderCoverage, Schedule,
     Scheduled, SearchSpace, by_lot, order_matters, schedule, varies,
@@ -234,7 +234,7 @@ proptest! {
                     state.retire(node, &mut live);
                 }
                 let outcome = if is_general {
-                    Group::new(&mut state, demand, &mut live, &fails, count, choice).run(None, ties)
+                    TaskGroup::new(&mut state, demand, &mut live, &fails, count, choice).run(None, ties)
                 } else {
                     group::place(&mut state, demand, &mut live, &fails.into(), count, choice, ties)
                 };
@@ -255,8 +255,8 @@ proptest! {
         let options = Options::default();
         let specs: Vec<_> = stack.iter().collect();
         for ties in [Choice::ByName, Choice::random(seed)] {
-            let Run { mut state, services, .. } =
-                Run::new(&specs, EmptyCluster::new(&cluster), &options, Choice::ByName).queue_tasks();
+            let SchedulerRun { mut state, services, .. } =
+                SchedulerRun::new(&specs, EmptyCluster::new(&cluster), &options, Choice::ByName).queue_tasks();
             for mut service in services {
                 let mut fast_state = state.clone();
                 let fast_path = RoundRobin::new(&service, &state);

@@ -5,9 +5,9 @@
 
 use crate::cluster::Node;
 use crate::scheduler::choice::Choice;
-use crate::scheduler::group::{Group, Sampling};
-use crate::scheduler::leaf::{Leaf, PlacementTotals};
-use crate::scheduler::node_kind::Kinds;
+use crate::scheduler::group::{Sampling, TaskGroup};
+use crate::scheduler::leaf::{PlacementTotals, PreferenceLeaf};
+use crate::scheduler::node_kind::NodeKinds;
 use crate::scheduler::node_set::NodeSet;
 use crate::scheduler::preference::Preference;
 use crate::scheduler::state::Live;
@@ -16,38 +16,38 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A preference tree while one group is being placed. The vectors are indexed by branch.
-pub(super) struct Tree {
+pub(super) struct PreferenceTree {
     shape: Arc<TreeShape>,
     /// The number of live tasks of the service before the group was placed. Swarm does not update
     /// these counts during placement.
     tasks: Vec<i64>,
     /// The candidate nodes of each branch. Empty for inner branches.
-    leaves: Vec<Leaf>,
+    leaves: Vec<PreferenceLeaf>,
 }
 
-impl Tree {
+impl PreferenceTree {
     /// Creates a tree with empty leaves.
     pub(super) fn new(shape: Arc<TreeShape>, live: &Live) -> Self {
         let tasks = shape.tasks(live);
-        let leaves = tasks.iter().map(|_| Leaf::default()).collect();
+        let leaves = tasks.iter().map(|_| PreferenceLeaf::default()).collect();
         Self { shape, tasks, leaves }
     }
 
     /// Returns the leaf to which `node` belongs.
-    pub(super) fn leaf(&mut self, node: u32) -> &mut Leaf {
+    pub(super) fn leaf(&mut self, node: u32) -> &mut PreferenceLeaf {
         &mut self.leaves[self.shape.leaf_of[node as usize] as usize]
     }
 
     /// Places up to `wanted` tasks. If `sampling` is given, the leaves start empty, and each builds
     /// a shortlist of nodes on its first visit.
-    pub(super) fn place(&mut self, wanted: u64, group: &mut Group, sampling: Option<Sampling>) {
+    pub(super) fn place(&mut self, wanted: u64, group: &mut TaskGroup, sampling: Option<Sampling>) {
         let Self { shape, tasks, leaves } = self;
         spread(shape, tasks, wanted, &mut GroupFill { shape, leaves, sampling, group });
     }
 
     /// Records which nodes received more tasks than equally good nodes, either in the same leaf or
     /// in an equally good branch.
-    pub(super) fn record_ties(&self, group: &mut Group) {
+    pub(super) fn record_ties(&self, group: &mut TaskGroup) {
         // Children come after their parents.
         let mut gains = vec![PlacementTotals::default(); self.leaves.len()];
         for (at, leaf) in self.leaves.iter().enumerate().rev() {
@@ -72,15 +72,15 @@ impl Tree {
     }
 }
 
-/// The [`Fill`] that assigns the tasks of a group to nodes.
+/// The [`FillLeaves`] that assigns the tasks of a group to nodes.
 struct GroupFill<'t, 'g, 'a> {
     shape: &'t TreeShape,
-    leaves: &'t mut [Leaf],
+    leaves: &'t mut [PreferenceLeaf],
     sampling: Option<Sampling>,
-    group: &'t mut Group<'g, 'a>,
+    group: &'t mut TaskGroup<'g, 'a>,
 }
 
-impl Fill for GroupFill<'_, '_, '_> {
+impl FillLeaves for GroupFill<'_, '_, '_> {
     fn fill(&mut self, branch: usize, wanted: u64) -> u64 {
         let leaf = &mut self.leaves[branch];
         if !leaf.visited
@@ -135,7 +135,7 @@ impl TreeShape {
     pub(super) fn new(
         preferences: &[Preference],
         nodes: &[&Node],
-        kinds: &Kinds,
+        kinds: &NodeKinds,
         by_name: &[u32],
     ) -> Self {
         let levels = effective_preferences(preferences, nodes);
@@ -199,7 +199,7 @@ fn linked_branches(edges: &[(usize, &str)]) -> Vec<Branch> {
 }
 
 /// Places tasks in the leaves of a preference tree on behalf of [`spread`].
-pub(super) trait Fill {
+pub(super) trait FillLeaves {
     /// Places up to `wanted` tasks in the leaf `branch` and returns how many were placed.
     fn fill(&mut self, branch: usize, wanted: u64) -> u64;
 
@@ -234,7 +234,7 @@ fn edges_and_leaves<'n>(
 
 /// Places up to `wanted` tasks so that sibling branches end up with equal numbers of tasks. `tasks`
 /// holds the number that each branch already has.
-pub(super) fn spread(shape: &TreeShape, tasks: &[i64], wanted: u64, fill: &mut impl Fill) {
+pub(super) fn spread(shape: &TreeShape, tasks: &[i64], wanted: u64, fill: &mut impl FillLeaves) {
     // The inner branches from the root to the one that is being served.
     let mut path: Vec<Division> = Vec::new();
     let mut next = Some(Offer { branch: 0, count: wanted as i64 });

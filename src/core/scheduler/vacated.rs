@@ -7,13 +7,13 @@ use crate::scheduler::state::{Held, Live, State};
 
 /// The nodes of some tasks, with the resources of those tasks released. Cluster volumes stay
 /// attached.
-pub(crate) struct Vacated<'a> {
+pub(crate) struct VacatedNodes<'a> {
     state: &'a State<'a>,
     /// The index and the resulting state of each affected node.
     pub(crate) nodes: Vec<(u32, NodeState<'a>)>,
 }
 
-impl<'a> Vacated<'a> {
+impl<'a> VacatedNodes<'a> {
     /// Releases the tasks in `gone`, each of which must have been placed with `demand`.
     pub(crate) fn of(state: &'a State<'a>, demand: &Demand<'a>, mut gone: Vec<&Held<'a>>) -> Self {
         gone.sort_unstable_by_key(|it| it.node);

@@ -38,7 +38,7 @@ struct User {
 
 /// A volume that is attached to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Attached {
+pub(super) struct AttachedVolume {
     volume: usize,
     user: User,
 }
@@ -72,10 +72,10 @@ impl<'a> Volumes<'a> {
         wanted: &[VolumeUse],
         index: u32,
         node: &Node,
-    ) -> Vec<Attached> {
+    ) -> Vec<AttachedVolume> {
         let attached = |request: &VolumeUse| {
             let user = User { node: index, read_only: request.read_only };
-            Some(Attached { volume: self.find(request, index, node)?, user })
+            Some(AttachedVolume { volume: self.find(request, index, node)?, user })
         };
         let found: Option<Vec<_>> = wanted.iter().map(attached).collect();
         let found = found.unwrap_or_default();
@@ -85,7 +85,7 @@ impl<'a> Volumes<'a> {
         found
     }
 
-    pub(super) fn detach(&mut self, attached: &[Attached]) {
+    pub(super) fn detach(&mut self, attached: &[AttachedVolume]) {
         for attachment in attached {
             let users = &mut self.all[attachment.volume].users;
             if let Some(at) = users.iter().position(|user| *user == attachment.user) {

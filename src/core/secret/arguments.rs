@@ -2,23 +2,28 @@
 
 use std::ops::Range;
 
-use crate::secret::command::{Hit, hit};
-use crate::secret::name::{Level, level};
+use crate::secret::command::{LeakInItem, hit};
+use crate::secret::name::{NameSensitivity, level};
 use crate::secret::purpose;
 use crate::secret::reference::has_shell_variable;
-use crate::secret::shell::Word;
+use crate::secret::shell::UnquotedWord;
 use crate::secret::strength::looks_random;
 use crate::secret::value::{is_number, judge};
 
 /// Options that take a credential although their names do not suggest one.
-const OPTIONS: &[(&str, Level)] = &[
+const OPTIONS: &[(&str, NameSensitivity)] = &[
     // Consul's gossip encryption key.
-    ("encrypt", Level::Evidence),
+    ("encrypt", NameSensitivity::Evidence),
 ];
 
 /// Adds the credentials in one argument of `program` to `hits`. `next` is the following argument,
 /// which can be the value of an option.
-pub(super) fn find(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit>) {
+pub(super) fn find(
+    program: &str,
+    word: &UnquotedWord,
+    next: Option<&UnquotedWord>,
+    hits: &mut Vec<LeakInItem>,
+) {
     if !by_option(program, word, next, hits) {
         by_name(word, hits);
     }
@@ -26,7 +31,12 @@ pub(super) fn find(program: &str, word: &Word, next: Option<&Word>, hits: &mut V
 
 /// Checks `--password=…`, `--password …` and `-Dname=…`. Returns `false` if `word` is not an option
 /// with a value.
-fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit>) -> bool {
+fn by_option(
+    program: &str,
+    word: &UnquotedWord,
+    next: Option<&UnquotedWord>,
+    hits: &mut Vec<LeakInItem>,
+) -> bool {
     let text = word.text.as_str();
     let name = text.trim_start_matches('-');
     let dashes = text.len() - name.len();
@@ -49,14 +59,14 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
         && let Some(password) = after_user(name, &next.text)
     {
         let from = next.text.len() - password.len();
-        report(name, next, from..next.text.len(), Level::Password, hits);
+        report(name, next, from..next.text.len(), NameSensitivity::Password, hits);
         return true;
     }
 
     // `-password` is a name, but `-pw` may be a group of letters.
     let is_name = is_long || name.len() > 3;
     let level = level(name);
-    if !is_name || level < Level::Secret {
+    if !is_name || level < NameSensitivity::Secret {
         return false;
     }
 
@@ -77,11 +87,11 @@ fn names_secret(program: &str, option: &str, value: &str) -> bool {
 }
 
 /// Checks a `--name=value` option whose value starts at byte `from` of `word`.
-fn with_value(name: &str, word: &Word, from: usize, hits: &mut Vec<Hit>) {
+fn with_value(name: &str, word: &UnquotedWord, from: usize, hits: &mut Vec<LeakInItem>) {
     let value = &word.text[from..];
     let end = word.text.len();
     if let Some(password) = after_user(name, value) {
-        report(name, word, end - password.len()..end, Level::Password, hits);
+        report(name, word, end - password.len()..end, NameSensitivity::Password, hits);
     } else {
         let known = OPTIONS.iter().find(|(option, _)| *option == name).map(|(_, level)| *level);
         report(name, word, from..end, known.unwrap_or_else(|| level(name)), hits);
@@ -98,7 +108,7 @@ fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
 }
 
 /// Checks `NAME=value` assignments and arguments, and headers such as `X-Api-Key: value`.
-fn by_name(word: &Word, hits: &mut Vec<Hit>) {
+fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
     let text = word.text.as_str();
     let is_name = |name: &str| {
         !name.is_empty()
@@ -113,7 +123,7 @@ fn by_name(word: &Word, hits: &mut Vec<Hit>) {
         return;
     }
     if let Some(part) = place_of_password(text) {
-        report("-u", word, part, Level::Password, hits);
+        report("-u", word, part, NameSensitivity::Password, hits);
         return;
     }
 
@@ -154,7 +164,13 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
     (is_user && is_word && is_number(id)).then(|| start..start + word.len())
 }
 
-fn report(name: &str, word: &Word, part: Range<usize>, level: Level, hits: &mut Vec<Hit>) {
+fn report(
+    name: &str,
+    word: &UnquotedWord,
+    part: Range<usize>,
+    level: NameSensitivity,
+    hits: &mut Vec<LeakInItem>,
+) {
     let literal = word.text.get(part.clone()).filter(|it| !has_shell_variable(it));
     let gravity = literal.and_then(|it| judge(it, level));
     hits.extend(gravity.map(|gravity| hit(name, word, &part, level, gravity)));

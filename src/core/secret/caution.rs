@@ -5,11 +5,11 @@ use std::ops::Range;
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::dollar::is_random;
-use crate::secret::name::{Level, each_keyword, level};
+use crate::secret::name::{NameSensitivity, each_keyword, level};
 use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use crate::secret::{find_shapes, in_deployed, login};
 
 /// The minimum length of a masked value, in bytes. Shorter values are rarely credentials.
@@ -57,7 +57,7 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     let value = value_after(text, end, name.starts_with('-'))?;
     // A list, as in `secrets: [db]`, counts only under the name of a password.
     let is_list = text[end..value.start].contains('[');
-    let least_level = if is_list { Level::Password } else { Level::Secret };
+    let least_level = if is_list { NameSensitivity::Password } else { NameSensitivity::Secret };
 
     let is_variable = text[..start].ends_with("${");
     let value = if is_variable {
@@ -79,7 +79,7 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
 pub fn shapes(text: &str) -> Vec<Range<usize>> {
     let mut found = LeakCollector::default();
     let text = Text { name: None, value: text, context: Context::EnvFile };
-    find_shapes(&text, &Written::verbatim(text.value), &mut found);
+    find_shapes(&text, &InterpolatedText::verbatim(text.value), &mut found);
 
     let leaks = found.leaks().into_iter().map(|it| it.range);
     joined(leaks.chain(in_matchers(text.value)).chain(login::in_text(text.value)).collect())
@@ -140,7 +140,7 @@ fn is_matched_credential(name: &str, value: &str) -> bool {
 /// Whether the name of a variable says that its value is secret.
 #[doc(hidden)]
 pub fn is_secret_name(name: &str) -> bool {
-    level(name) >= Level::Secret
+    level(name) >= NameSensitivity::Secret
 }
 
 /// Returns the byte ranges of credentials in the value of the variable `name`.

@@ -4,7 +4,7 @@ use crate::secret::leak::{Confidence, Gravity, Leak, LeakKind};
 use crate::secret::published::is_example_key;
 use crate::secret::strength::is_sample;
 use crate::secret::value::is_sentence;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -19,7 +19,7 @@ pub(super) struct RawLeak {
 }
 
 /// Whether the surroundings suggest that a value under a credential's name is not a credential.
-fn is_doubtful(written: &Written, leak: &RawLeak) -> bool {
+fn is_doubtful(written: &InterpolatedText, leak: &RawLeak) -> bool {
     let Some(name) = &leak.name else { return false };
     let Some(value) = written.text.get(leak.range.clone()) else { return false };
 
@@ -41,7 +41,7 @@ pub(super) struct LeakCollector {
 
 impl LeakCollector {
     /// Adds a leak, unless it overlaps a range that is already classified.
-    pub(super) fn add(&mut self, written: &Written, found: RawLeak) {
+    pub(super) fn add(&mut self, written: &InterpolatedText, found: RawLeak) {
         let range = written.range(&found.range);
         let in_default = written.in_default(&found.range);
         let confidence =
@@ -66,7 +66,7 @@ impl LeakCollector {
     }
 
     /// Marks a range as harmless, so that later checks do not report it.
-    pub(super) fn allow(&mut self, written: &Written, range: &Range<usize>) {
+    pub(super) fn allow(&mut self, written: &InterpolatedText, range: &Range<usize>) {
         self.take(written.range(range), None);
     }
 
@@ -79,7 +79,7 @@ impl LeakCollector {
     }
 
     /// Whether no leak or harmless range overlaps `range`.
-    pub(super) fn is_free(&self, written: &Written, range: &Range<usize>) -> bool {
+    pub(super) fn is_free(&self, written: &InterpolatedText, range: &Range<usize>) -> bool {
         let range = written.range(range);
         let before = self.taken.range(..range.end).next_back();
         before.is_none_or(|(_, (end, _))| *end <= range.start)

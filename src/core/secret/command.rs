@@ -7,11 +7,11 @@ use crate::secret::arguments;
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::dollar::is_stray;
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
-use crate::secret::name::Level;
+use crate::secret::name::NameSensitivity;
 use crate::secret::programs::{self, WordMeaning};
-use crate::secret::shell::{Word, commands};
+use crate::secret::shell::{UnquotedWord, commands};
 use crate::secret::value::judge_password;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use crate::value::shell::is_shell;
 
 /// The maximum depth of nested scripts, such as `sh -c "sh -c …"`.
@@ -22,7 +22,7 @@ const NESTING: usize = 3;
 const READERS: &[(&str, bool)] = &[("chpasswd", true), ("--password-stdin", false)];
 
 /// A credential and the index of the list item that contains it.
-pub(super) type Hit = (usize, RawLeak);
+pub(super) type LeakInItem = (usize, RawLeak);
 
 /// Whether the text starts with a `#!` line that names a shell.
 pub(super) fn is_shell_script(text: &str) -> bool {
@@ -36,23 +36,23 @@ fn starts_shell(word: &str) -> bool {
 }
 
 /// Finds credentials in one command line.
-pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
-    let script = Word::verbatim(&written.text[range.clone()], range.start, 0);
+pub(super) fn find(range: &Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
+    let script = UnquotedWord::verbatim(&written.text[range.clone()], range.start, 0);
     for (_, it) in in_script(&script, 0) {
         found.add(written, it);
     }
 }
 
 /// Finds credentials in a command given as a list of arguments.
-pub(super) fn in_words(texts: &[&str]) -> Vec<Hit> {
-    let word = |(item, text): (usize, &&str)| Word::verbatim(text, 0, item);
-    let words: Vec<Word> = texts.iter().enumerate().map(word).collect();
+pub(super) fn in_words(texts: &[&str]) -> Vec<LeakInItem> {
+    let word = |(item, text): (usize, &&str)| UnquotedWord::verbatim(text, 0, item);
+    let words: Vec<UnquotedWord> = texts.iter().enumerate().map(word).collect();
     let mut hits = Vec::new();
     in_command(&words, 0, &mut hits);
     hits
 }
 
-fn in_script(script: &Word, depth: usize) -> Vec<Hit> {
+fn in_script(script: &UnquotedWord, depth: usize) -> Vec<LeakInItem> {
     let mut hits = Vec::new();
     let commands = commands(script);
     for (at, command) in commands.iter().enumerate() {
@@ -66,8 +66,8 @@ fn in_script(script: &Word, depth: usize) -> Vec<Hit> {
 
 /// If the first command is `echo` or `printf`, returns the entry of [`READERS`] that matches the
 /// next other command.
-fn reader(commands: &[Vec<Word>]) -> Option<&'static (&'static str, bool)> {
-    let writes = |command: &&Vec<Word>| {
+fn reader(commands: &[Vec<UnquotedWord>]) -> Option<&'static (&'static str, bool)> {
+    let writes = |command: &&Vec<UnquotedWord>| {
         command.first().is_some_and(|it| matches!(it.text.as_str(), "echo" | "printf"))
     };
     commands.first().filter(writes)?;
@@ -76,14 +76,14 @@ fn reader(commands: &[Vec<Word>]) -> Option<&'static (&'static str, bool)> {
 }
 
 /// Adds the passwords that `echo` or `printf` writes to a pipe.
-fn piped(words: &[Word], has_users: bool, hits: &mut Vec<Hit>) {
+fn piped(words: &[UnquotedWord], has_users: bool, hits: &mut Vec<LeakInItem>) {
     for word in words.iter().filter(|it| !it.text.starts_with(['-', '%'])) {
         let from = if has_users { word.text.find(':').map(|it| it + 1) } else { Some(0) };
         hits.extend(from.and_then(|from| password("-p", word, &(from..word.text.len()))));
     }
 }
 
-fn in_command(command: &[Word], depth: usize, hits: &mut Vec<Hit>) {
+fn in_command(command: &[UnquotedWord], depth: usize, hits: &mut Vec<LeakInItem>) {
     let mut program = programs::infer_from_options(command).unwrap_or_default();
     for (at, word) in command.iter().enumerate() {
         let text = word.text.as_str();
@@ -106,7 +106,7 @@ fn in_command(command: &[Word], depth: usize, hits: &mut Vec<Hit>) {
 }
 
 /// Whether a word is a script of its own: after `sh -c`, or after `CMD-SHELL`.
-fn is_script(program: &str, command: &[Word], at: usize) -> bool {
+fn is_script(program: &str, command: &[UnquotedWord], at: usize) -> bool {
     if program == "CMD-SHELL" {
         return true;
     }
@@ -123,25 +123,25 @@ fn is_script(program: &str, command: &[Word], at: usize) -> bool {
 }
 
 /// Returns a hit for an argument that can only be a password, unless it is a variable or a path.
-fn password(option: &str, word: &Word, part: &Range<usize>) -> Option<Hit> {
+fn password(option: &str, word: &UnquotedWord, part: &Range<usize>) -> Option<LeakInItem> {
     let value = word.text.get(part.clone())?.trim_start();
     if value.starts_with('/') || value.starts_with('$') && !is_stray(value, 0) {
         return None;
     }
-    Some(hit(option, word, part, Level::Password, judge_password(value)?))
+    Some(hit(option, word, part, NameSensitivity::Password, judge_password(value)?))
 }
 
 /// Builds the hit for the byte range `part` of `word`.
 pub(super) fn hit(
     name: &str,
-    word: &Word,
+    word: &UnquotedWord,
     part: &Range<usize>,
-    level: Level,
+    level: NameSensitivity,
     gravity: Gravity,
-) -> Hit {
+) -> LeakInItem {
     let confidence = match level {
-        Level::Password => Confidence::High,
-        Level::Secret => Confidence::Medium,
+        NameSensitivity::Password => Confidence::High,
+        NameSensitivity::Secret => Confidence::Medium,
         _ => Confidence::Low,
     };
 

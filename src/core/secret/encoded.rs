@@ -5,13 +5,18 @@ use crate::secret::header::is_user_and_password;
 use crate::secret::json;
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::segments::segments;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use std::ops::Range;
 
 /// Reports a base64 value that decodes to `user:password` or to JSON with a credential.
-pub(super) fn find(name: &str, range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
+pub(super) fn find(
+    name: &str,
+    range: &Range<usize>,
+    written: &InterpolatedText,
+    found: &mut LeakCollector,
+) {
     let value = &written.text[range.clone()];
     let is_base64 = value.len() >= 8
         && value.len() < 1 << 16
@@ -34,7 +39,7 @@ fn holds_credentials(value: &str) -> bool {
     let Ok(bytes) = STANDARD.decode(value) else { return false };
     let Ok(text) = String::from_utf8(bytes) else { return false };
     let mut inner = LeakCollector::default();
-    let is_json = json::find(&(0..text.len()), &Written::plain(&text), &mut inner);
+    let is_json = json::find(&(0..text.len()), &InterpolatedText::plain(&text), &mut inner);
     is_json && (!inner.is_empty() || text.contains("\"auth\"") || text.contains("PRIVATE KEY"))
 }
 
@@ -42,7 +47,7 @@ fn holds_credentials(value: &str) -> bool {
 mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
     use base64::Engine;
     use base64::engine::general_purpose::STANDARD;
 
@@ -56,7 +61,7 @@ mod tests {
         ] {
             let text = STANDARD.encode(plain);
             let mut found = LeakCollector::default();
-            find(name, &(0..text.len()), &Written::interpolated(&text), &mut found);
+            find(name, &(0..text.len()), &InterpolatedText::interpolated(&text), &mut found);
             assert_eq!(found.leaks().len(), leaks, "{plain}");
         }
     }

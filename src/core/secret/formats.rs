@@ -5,11 +5,11 @@ use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, LeakKind};
 use crate::secret::strength::looks_random;
 use crate::secret::value::judge_password;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
 /// Finds the passwords in one line.
-pub(super) fn find(line: Range<usize>, written: &Written, found: &mut LeakCollector) {
+pub(super) fn find(line: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text = &written.text[line.clone()];
     let places = [
         pgpass(text),
@@ -162,11 +162,11 @@ fn turn(line: &str) -> Place {
 mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
 
     fn passwords(line: &str) -> Vec<&str> {
         let mut found = LeakCollector::default();
-        let written = Written::plain(line);
+        let written = InterpolatedText::plain(line);
         find(0..written.text.len(), &written, &mut found);
         found.leaks().into_iter().map(|it| &line[it.range]).collect()
     }

@@ -2,9 +2,9 @@
 
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
-use crate::secret::name::Level;
+use crate::secret::name::NameSensitivity;
 use crate::secret::value::judge;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use memchr::memmem::Finder;
@@ -21,7 +21,7 @@ static NAMES: LazyLock<[Finder<'static>; 3]> =
     LazyLock::new(|| ["Authorization", "authorization", "AUTHORIZATION"].map(Finder::new));
 
 /// Finds the header anywhere in a text.
-pub(super) fn find(written: &Written, found: &mut LeakCollector) {
+pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     if text.len() < SHORTEST {
         return;
@@ -55,7 +55,7 @@ fn is_between(letter: char) -> bool {
 pub(super) fn find_scheme(
     name: &str,
     range: Range<usize>,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
@@ -65,7 +65,9 @@ pub(super) fn find_scheme(
 
     let gravity = match scheme.to_ascii_lowercase().as_str() {
         "basic" => is_user_and_password(credential).then_some(Gravity::Major),
-        "bearer" | "token" | "apikey" if credential.len() >= 8 => judge(credential, Level::Secret),
+        "bearer" | "token" | "apikey" if credential.len() >= 8 => {
+            judge(credential, NameSensitivity::Secret)
+        }
         _ => None,
     };
 
@@ -96,13 +98,13 @@ pub(super) fn is_user_and_password(text: &str) -> bool {
 mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
     use base64::Engine;
     use base64::engine::general_purpose::STANDARD;
 
     fn count(text: &str) -> usize {
         let mut found = LeakCollector::default();
-        find(&Written::interpolated(text), &mut found);
+        find(&InterpolatedText::interpolated(text), &mut found);
         found.leaks().len()
     }
 

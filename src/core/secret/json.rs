@@ -5,7 +5,7 @@ use crate::secret::leak::LeakKind;
 use crate::secret::named::credential;
 use crate::secret::pairs;
 use crate::secret::strength::looks_random;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
 /// Whether the text starts like a JSON object or array. An INI section such as `[db]` does not.
@@ -21,7 +21,11 @@ fn is_list_of_tokens(key: &str) -> bool {
 }
 
 /// Finds credentials in JSON text. Returns `false` if the text does not look like JSON.
-pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakCollector) -> bool {
+pub(super) fn find(
+    range: &Range<usize>,
+    written: &InterpolatedText,
+    found: &mut LeakCollector,
+) -> bool {
     let text = &written.text[range.clone()];
     if !is_json(text) {
         return false;
@@ -115,7 +119,7 @@ fn closing_quote(text: &str, open: usize, quote: char) -> Option<usize> {
 mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
 
     #[test]
     fn values_are_judged_by_their_keys() {
@@ -131,7 +135,7 @@ mod tests {
             (r#"{"password":"${P}","token":null,"list":["token","abcdef17"]}"#, 0),
             (r#"{"password":"unfinished"#, 0),
         ] {
-            let written = Written::interpolated(text);
+            let written = InterpolatedText::interpolated(text);
             let mut found = LeakCollector::default();
             find(&(0..written.text.len()), &written, &mut found);
             assert_eq!(found.leaks().len(), leaks, "{text}");

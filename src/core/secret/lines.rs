@@ -8,19 +8,19 @@ use crate::secret::command;
 use crate::secret::expression::is_expression;
 use crate::secret::formats;
 use crate::secret::json;
-use crate::secret::name::{Level, level};
+use crate::secret::name::{NameSensitivity, level};
 use crate::secret::named;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
 use crate::secret::words::words;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
 /// The maximum length of a line to check, in bytes. Longer lines are data, not settings.
 const LONGEST: usize = 8192;
 
 /// Finds named credentials in a whole text.
-pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollector) {
+pub(super) fn find(context: Context, written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     if context == Context::Config && json::find(&(0..text.len()), written, found) {
         return;
@@ -33,7 +33,7 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
 }
 
 /// Searches each line that is neither a comment nor too long.
-fn find_by_line(context: Context, written: &Written, found: &mut LeakCollector) {
+fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCollector) {
     const USUAL_LINE_LENGTH: usize = 32;
 
     let text: &str = &written.text;
@@ -77,7 +77,7 @@ fn find_by_line(context: Context, written: &Written, found: &mut LeakCollector) 
 /// Checks the settings of one text, line by line.
 struct Reader<'a> {
     context: Context,
-    written: &'a Written<'a>,
+    written: &'a InterpolatedText<'a>,
     is_program: bool,
     /// Whether it is Kafka's JAAS configuration, which lists passwords as `user_NAME="password"`.
     has_users: bool,
@@ -86,7 +86,7 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn new(context: Context, written: &'a Written<'a>) -> Self {
+    fn new(context: Context, written: &'a InterpolatedText<'a>) -> Self {
         let text: &str = &written.text;
         Self {
             context,
@@ -345,7 +345,8 @@ fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<
     let quoted = text[value.clone()].starts_with(['"', '\'']);
     let is_clear = quoted || header.is_some();
     let is_clear = is_clear || looks_random(&text[value.clone()]);
-    let promises = level(name) >= if is_clear { Level::Secret } else { Level::Password };
+    let promises =
+        level(name) >= if is_clear { NameSensitivity::Secret } else { NameSensitivity::Password };
     (is_name && one_word && promises).then(|| (name, unquoted(text, value)))
 }
 
@@ -387,11 +388,11 @@ mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
     use crate::secret::text::Context;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
 
     fn values(text: &str, context: Context) -> Vec<String> {
         let mut found = LeakCollector::default();
-        find(context, &Written::plain(text), &mut found);
+        find(context, &InterpolatedText::plain(text), &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()
     }
 

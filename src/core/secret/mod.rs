@@ -62,7 +62,7 @@ pub use text::{Context, Text};
 use std::collections::BTreeMap;
 
 use collector::LeakCollector;
-use written::Written;
+use written::InterpolatedText;
 
 /// The minimum length, in bytes, of a text whose format alone can reveal a credential.
 const SHORTEST: usize = 8;
@@ -95,7 +95,8 @@ pub fn find(text: &Text) -> Vec<Leak> {
 /// Returns the credentials in a command given as a list of arguments, each with the index of its
 /// argument.
 pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
-    let written: Vec<Written> = words.iter().map(|it| Written::interpolated(it)).collect();
+    let written: Vec<InterpolatedText> =
+        words.iter().map(|it| InterpolatedText::interpolated(it)).collect();
     let mut found: BTreeMap<usize, LeakCollector> = BTreeMap::new();
     for (at, (word, written)) in words.iter().zip(&written).enumerate() {
         let text = Text { name: None, value: word, context: Context::Command };
@@ -118,19 +119,19 @@ pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
     found.into_iter().flat_map(leaks).collect()
 }
 
-fn read(value: &str, context: Context) -> Written<'_> {
+fn read(value: &str, context: Context) -> InterpolatedText<'_> {
     if context.is_interpolated() {
-        Written::interpolated(value)
+        InterpolatedText::interpolated(value)
     } else if context == Context::Config && command::is_shell_script(value) {
-        Written::script(value)
+        InterpolatedText::script(value)
     } else {
-        Written::plain(value)
+        InterpolatedText::plain(value)
     }
 }
 
 /// Finds the credentials that are recognizable in any context: tokens, hashes, passwords in URLs
 /// and `Authorization` headers.
-fn find_shapes(text: &Text, written: &Written, found: &mut LeakCollector) {
+fn find_shapes(text: &Text, written: &InterpolatedText, found: &mut LeakCollector) {
     if text.value.len() < SHORTEST {
         return;
     }

@@ -11,7 +11,7 @@ use crate::secret::words::words as lists;
 
 /// How strongly a name suggests a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Level {
+pub(super) enum NameSensitivity {
     /// The name does not suggest a credential.
     None,
     /// Names such as `KEY`, `AUTH` and `HASH`, which count only if the value looks random.
@@ -39,45 +39,49 @@ enum Before {
 /// Word sequences and the level that they give a name. Spaces separate words, `|` separates
 /// alternatives, and the first matching row wins. Other words are classified by the word lists and
 /// by their suffixes.
-const PATTERNS: &[(&str, Before, Level)] = &[
+const PATTERNS: &[(&str, Before, NameSensitivity)] = &[
     // These only name something: an etcd cluster, a Kubernetes secret or, below, Kafka's files.
-    ("initial cluster token", Anything, Level::None),
-    ("pull secret", Anything, Level::None),
+    ("initial cluster token", Anything, NameSensitivity::None),
+    ("pull secret", Anything, NameSensitivity::None),
     // Traefik's `rootKey` is the prefix of its entries in a store.
-    ("root key", OneOf(&["providers"]), Level::None),
+    ("root key", OneOf(&["providers"]), NameSensitivity::None),
     // These options of `docker service update` take the name of a secret.
-    ("secret add|rm", Anything, Level::None),
+    ("secret add|rm", Anything, NameSensitivity::None),
     // Browser features in a `Permissions-Policy` header.
-    ("digital|identity|otp|publickey credentials", Anything, Level::None),
-    ("state|trust token issuance|redemption", Anything, Level::None),
+    ("digital|identity|otp|publickey credentials", Anything, NameSensitivity::None),
+    ("state|trust token issuance|redemption", Anything, NameSensitivity::None),
     // These nginx directives take the address of an upstream server.
-    ("fastcgi|grpc|scgi|uwsgi pass", Anything, Level::None),
-    ("key|keystore|truststore credentials", OneOf(&["kafka"]), Level::None),
+    ("fastcgi|grpc|scgi|uwsgi pass", Anything, NameSensitivity::None),
+    ("key|keystore|truststore credentials", OneOf(&["kafka"]), NameSensitivity::None),
     // The tokens of a language model are not credentials.
-    ("bos|eos|mask|pad|special|stop|unk token|tokens", Anything, Level::None),
+    ("bos|eos|mask|pad|special|stop|unk token|tokens", Anything, NameSensitivity::None),
     // Vault calls its root token and the password of an app role an "ID".
-    ("root token id", Anything, Level::Secret),
-    ("secret id", OneOf(&["vault", "bao", "approle"]), Level::Secret),
+    ("root token id", Anything, NameSensitivity::Secret),
+    ("secret id", OneOf(&["vault", "bao", "approle"]), NameSensitivity::Secret),
     // Either the first of two access keys or a database key, so the value must decide.
-    ("primary key|keys", Anything, Level::Evidence),
+    ("primary key|keys", Anything, NameSensitivity::Evidence),
     // In S3, the access key is the name of the account, and the secret access key is its password.
-    ("secret access key", Anything, Level::Secret),
-    ("access key", OneOf(&["minio", "s3"]), Level::Evidence),
-    ("key|keys", Public, Level::None),
-    ("key|keys", Confidential, Level::Secret),
-    ("key|keys", Anything, Level::Evidence),
+    ("secret access key", Anything, NameSensitivity::Secret),
+    ("access key", OneOf(&["minio", "s3"]), NameSensitivity::Evidence),
+    ("key|keys", Public, NameSensitivity::None),
+    ("key|keys", Confidential, NameSensitivity::Secret),
+    ("key|keys", Anything, NameSensitivity::Evidence),
     // "Key" in other languages, where it usually means a credential.
-    ("chave|chiave|clave|cle|klucz|llave|schluessel|sleutel", Public, Level::None),
-    ("chave|chiave|clave|cle|klucz|llave|schluessel|sleutel", Anything, Level::Evidence),
-    ("mot de passe", Anything, Level::Password),
+    ("chave|chiave|clave|cle|klucz|llave|schluessel|sleutel", Public, NameSensitivity::None),
+    ("chave|chiave|clave|cle|klucz|llave|schluessel|sleutel", Anything, NameSensitivity::Evidence),
+    ("mot de passe", Anything, NameSensitivity::Password),
     // Erlang nodes authenticate with a cookie. Other names with `COOKIE` refer to HTTP cookies.
-    ("couchdb|ejabberd|emqx|erlang|node|rabbitmq|release|vernemq cookie", Anything, Level::Secret),
-    ("cookie", Anything, Level::None),
-    ("auth code", Anything, Level::Secret),
-    ("api hash", Anything, Level::Secret),
-    ("hash", Secretive, Level::Evidence),
-    ("auth|authorization|basic|basicauth|dsn|encrypt", Anything, Level::Evidence),
-    ("licence|license|private|webhook", Anything, Level::Evidence),
+    (
+        "couchdb|ejabberd|emqx|erlang|node|rabbitmq|release|vernemq cookie",
+        Anything,
+        NameSensitivity::Secret,
+    ),
+    ("cookie", Anything, NameSensitivity::None),
+    ("auth code", Anything, NameSensitivity::Secret),
+    ("api hash", Anything, NameSensitivity::Secret),
+    ("hash", Secretive, NameSensitivity::Evidence),
+    ("auth|authorization|basic|basicauth|dsn|encrypt", Anything, NameSensitivity::Evidence),
+    ("licence|license|private|webhook", Anything, NameSensitivity::Evidence),
 ];
 
 /// Suffixes of words that mean a password. [`SHORT_PASSWORDS`] only count in words of at least five
@@ -124,7 +128,7 @@ struct NamePattern {
     /// The alternatives for each word of the sequence.
     words: Vec<Vec<&'static str>>,
     before: Before,
-    level: Level,
+    level: NameSensitivity,
 }
 
 impl NamePattern {
@@ -139,9 +143,8 @@ impl NamePattern {
                 OneOf(known) => is_there(&|it| known.contains(&it)),
                 Public => is_there(&|it| lists().public_qualifiers.contains(it)),
                 Confidential => is_there(&|it| lists().key_qualifiers.contains(it)),
-                Secretive => {
-                    (1..=start).any(|end| last_word_level(&words[..end]) >= Some(Level::Secret))
-                }
+                Secretive => (1..=start)
+                    .any(|end| last_word_level(&words[..end]) >= Some(NameSensitivity::Secret)),
             }
     }
 }
@@ -164,10 +167,10 @@ fn patterns() -> &'static FxHashMap<&'static str, Vec<NamePattern>> {
 }
 
 /// Returns how strongly `name` suggests a credential.
-pub(super) fn level(name: &str) -> Level {
+pub(super) fn level(name: &str) -> NameSensitivity {
     // Most names contain no keyword, so avoid splitting them into words.
     if name.is_ascii() && !keywords().is_any_in(name) {
-        return Level::None;
+        return NameSensitivity::None;
     }
 
     let name = segments(name);
@@ -178,20 +181,20 @@ pub(super) fn level(name: &str) -> Level {
     }
 
     // The last word can show that the value is only something about a credential.
-    let Some(&last) = words.last() else { return Level::None };
+    let Some(&last) = words.last() else { return NameSensitivity::None };
     if lists().head_nouns.contains(last) && last_word_level(&words).is_none() {
-        return Level::None;
+        return NameSensitivity::None;
     }
 
-    let Some((end, level)) = last_keyword(&words) else { return Level::None };
+    let Some((end, level)) = last_keyword(&words) else { return NameSensitivity::None };
     if words[end..].iter().any(|it| LIFETIMES.contains(it)) {
-        return Level::None;
+        return NameSensitivity::None;
     }
 
     let before = &words[..end - 1];
     // `PATH_SECRET` is more often the path of a secret than the secret of a path.
     let is_location = matches!(before, ["path" | "dir" | "directory", ..]);
-    if is_location || is_switch(before) { level.min(Level::Evidence) } else { level }
+    if is_location || is_switch(before) { level.min(NameSensitivity::Evidence) } else { level }
 }
 
 /// Whether the preceding words make the name a flag, as in `ALLOW_EMPTY_PASSWORD`.
@@ -203,7 +206,7 @@ fn is_switch(before: &[&str]) -> bool {
 }
 
 /// Returns the level that the last of `words` suggests, or `None` if it is not a keyword.
-fn last_word_level(words: &[&str]) -> Option<Level> {
+fn last_word_level(words: &[&str]) -> Option<NameSensitivity> {
     let word = *words.last()?;
     let row = patterns().get(word).and_then(|rows| rows.iter().find(|it| it.fits(words)));
     if let Some(row) = row {
@@ -212,24 +215,24 @@ fn last_word_level(words: &[&str]) -> Option<Level> {
 
     let lists = lists();
     if lists.password.contains(word) {
-        return Some(Level::Password);
+        return Some(NameSensitivity::Password);
     }
     if lists.secret.contains(word) {
-        return Some(Level::Secret);
+        return Some(NameSensitivity::Secret);
     }
     glued(word)
 }
 
 /// Returns the level of a compound word such as `pgpassword`, judged by its suffix.
-fn glued(word: &str) -> Option<Level> {
+fn glued(word: &str) -> Option<NameSensitivity> {
     if lists().glued_exceptions.contains(word) {
         return None;
     }
     let ends = |endings: &[&str]| endings.iter().any(|it| word.ends_with(it));
     if ends(&PASSWORDS) || (word.len() > 4 && ends(&SHORT_PASSWORDS)) {
-        return Some(Level::Password);
+        return Some(NameSensitivity::Password);
     }
-    ends(&SECRETS).then_some(Level::Secret)
+    ends(&SECRETS).then_some(NameSensitivity::Secret)
 }
 
 /// Calls `hit` with the offset of each keyword in `text`, in order. Every ASCII name that suggests
@@ -239,7 +242,7 @@ pub(super) fn each_keyword(text: &str, mut hit: impl FnMut(usize)) {
 }
 
 /// Returns the number of words up to and including the last keyword, and the level of that keyword.
-fn last_keyword(words: &[&str]) -> Option<(usize, Level)> {
+fn last_keyword(words: &[&str]) -> Option<(usize, NameSensitivity)> {
     let is_out_of_place = |end: usize| words[end - 1] == ONLY_LAST && end < words.len();
     let mut ends = (1..=words.len()).rev().filter(|&end| !is_out_of_place(end));
     ends.find_map(|end| Some((end, last_word_level(&words[..end])?)))
@@ -253,7 +256,7 @@ fn keywords() -> &'static Prefilter {
         let listed = lists.password.iter().chain(&lists.secret).copied();
         let endings = PASSWORDS.into_iter().chain(SHORT_PASSWORDS).chain(SECRETS);
         let mut words: Vec<&str> = listed.chain(endings).collect();
-        for (row, ..) in PATTERNS.iter().filter(|(.., level)| *level > Level::None) {
+        for (row, ..) in PATTERNS.iter().filter(|(.., level)| *level > NameSensitivity::None) {
             // One word of a sequence is enough. The longest gives the fewest false matches.
             let shortest = |it: &&str| it.split('|').map(str::len).min();
             words.extend(row.split(' ').max_by_key(shortest).unwrap_or_default().split('|'));
@@ -276,8 +279,9 @@ fn keywords() -> &'static Prefilter {
 pub(super) fn is_amount(name: &str) -> bool {
     let name = segments(name);
     let mut words = name.iter().filter(|it| !it.bytes().all(|byte| byte.is_ascii_digit()));
-    let counts =
-        |it: &str| matches!(it, "tokens" | "seed") || it != "code" && level(it) == Level::None;
+    let counts = |it: &str| {
+        matches!(it, "tokens" | "seed") || it != "code" && level(it) == NameSensitivity::None
+    };
     words.next_back().is_some_and(counts)
 }
 
@@ -290,31 +294,31 @@ pub(super) fn is_file(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Level, is_amount, is_file, level};
+    use super::{NameSensitivity, is_amount, is_file, level};
 
     #[test]
     fn the_last_keyword_decides_the_level() {
         for (expected, names) in [
             (
-                Level::Password,
+                NameSensitivity::Password,
                 "POSTGRES_PASSWORD PGPASSWORD RCONPW WEBPASSWORD GITEA__database__PASSWD \
                  spring.mail.password javax.net.ssl.keyStorePassword DB_PASS_1 LDAP_BINDPW \
                  DB_SENHA SENHA_ADMIN CONTRASENA MOT_DE_PASSE MDP_ADMIN WEB_SYSTEMPASSCODE \
                  ADMIN_KENNWORT DB_WACHTWOORD AGENT_TLSPSK MNEMONIC",
             ),
             (
-                Level::Secret,
+                NameSensitivity::Secret,
                 "SECRET_KEY SECRET_KEY_BASE API_KEY VAULT_DEV_ROOT_TOKEN_ID clientSecret TOTP_VAULT_KEY NONCE_SALT \
                  RABBITMQ_ERLANG_COOKIE com.example.api-token homepage.widget.key CF_API_TOKEN \
                  JWT_SEGREDO VAULT_SECRET_ID RELEASE_COOKIE EMQX_NODE__COOKIE COUCHDB_COOKIE TELEGRAM_API_HASH \
                  XPACK_REPORTING_ENCRYPTIONKEY PUBLICLINKSALT",
             ),
             (
-                Level::Evidence,
+                NameSensitivity::Evidence,
                 "TLS_KEY COSMOS_PRIMARY_KEY CHAVE_API CLAVE CLE_API WG_PRIVATE REGISTRY_AUTH SENTRY_DSN ADMIN_PASSWORD_HASH MYSQL_ALLOW_EMPTY_PASSWORD",
             ),
             (
-                Level::None,
+                NameSensitivity::None,
                 "PUBLIC_KEY CLE_PRIMAIRE SESSION_COOKIE InstrumentationKey CHAVE_PUBLICA PIX_CHAVE PASSE RECAPTCHA_SITE_KEY CACHE_KEY GIT_HASH KAFKA_SSL_KEYSTORE_CREDENTIALS GPG_KEY COMPASS KEYCLOAK_ADMIN \
                  KEYBOARD_LAYOUT STOP_TOKENS JWT_ACCEPTED_ISSUERS CREDENTIAL_HELPER PASSWORD_REQUIREMENTS SECRET_PORT TOKEN_TTL PASSWORD_MIN_LENGTH API_KEY_HEADER \
                  CSRF_COOKIE_NAME SECRET_NAME JWT_EXPIRES_IN DB_USER POSTGRES_HOST_AUTH_METHOD \

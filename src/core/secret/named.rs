@@ -6,7 +6,7 @@ use crate::secret::encoded;
 use crate::secret::header;
 use crate::secret::json;
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
-use crate::secret::name::{Level, is_amount, is_file, level};
+use crate::secret::name::{NameSensitivity, is_amount, is_file, level};
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
 use crate::secret::purpose::names_secret;
@@ -15,7 +15,7 @@ use crate::secret::text::Context;
 use crate::secret::token;
 use crate::secret::value::{is_number, judge, judge_password};
 use crate::secret::words::words;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
 /// Finds the credentials in the value at `range`, which belongs to `name`.
@@ -23,7 +23,7 @@ pub(super) fn find(
     name: &str,
     range: Range<usize>,
     context: Context,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let range = trimmed(&written.text, range);
@@ -65,9 +65,9 @@ pub(super) fn find(
 /// Checks the values that have a password next to a user or a host.
 fn logins(
     name: &str,
-    level: Level,
+    level: NameSensitivity,
     range: &Range<usize>,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     if name.ends_with("users") || name.ends_with("USERS") {
@@ -76,7 +76,7 @@ fn logins(
             user_and_password(name, &(start..start + user.len()), written, found);
             start += user.len() + 1;
         }
-    } else if level == Level::Evidence {
+    } else if level == NameSensitivity::Evidence {
         user_and_password(name, range, written, found);
     } else if name == "REDIS_HOSTS" {
         redis_hosts(name, range, written, found);
@@ -88,7 +88,7 @@ pub(super) fn credential(
     name: &str,
     range: Range<usize>,
     kind: LeakKind,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     credential_at_level(name, level(name), range, kind, written, found);
@@ -97,29 +97,29 @@ pub(super) fn credential(
 /// Like [`credential`], but takes the name's level from the caller.
 fn credential_at_level(
     name: &str,
-    level: Level,
+    level: NameSensitivity,
     range: Range<usize>,
     kind: LeakKind,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
     let (gravity, confidence) = match level {
         // A `_FILE` variable whose value looks random probably holds the secret instead of its
         // path.
-        Level::None if is_file(name) && looks_random(value) => {
-            (judge(value, Level::Evidence), Confidence::Low)
+        NameSensitivity::None if is_file(name) && looks_random(value) => {
+            (judge(value, NameSensitivity::Evidence), Confidence::Low)
         }
-        Level::None if may_replace_path(name, value) => {
-            (judge(value, Level::Password), Confidence::Low)
+        NameSensitivity::None if may_replace_path(name, value) => {
+            (judge(value, NameSensitivity::Password), Confidence::Low)
         }
-        Level::None => return,
-        Level::Secret if names_secret(name, value) => return,
-        Level::Secret if is_number(value.trim()) && is_amount(name) => return,
-        Level::Password if is_small_number(value.trim()) && is_amount(name) => return,
-        Level::Evidence => (judge(value, level), Confidence::Low),
-        Level::Secret => (judge(value, level), Confidence::Medium),
-        Level::Password => (judge(value, level), Confidence::High),
+        NameSensitivity::None => return,
+        NameSensitivity::Secret if names_secret(name, value) => return,
+        NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
+        NameSensitivity::Password if is_small_number(value.trim()) && is_amount(name) => return,
+        NameSensitivity::Evidence => (judge(value, level), Confidence::Low),
+        NameSensitivity::Secret => (judge(value, level), Confidence::Medium),
+        NameSensitivity::Password => (judge(value, level), Confidence::High),
     };
 
     if let Some(gravity) = gravity {
@@ -141,7 +141,7 @@ pub(crate) fn may_replace_path(name: &str, value: &str) -> bool {
     let Some(stem) = name.strip_suffix("_FILE") else { return false };
     !value.contains(['/', '\\', '.', '$'])
         && !super::looks_like_name(value)
-        && level(stem.trim_end_matches('_')) >= Level::Secret
+        && level(stem.trim_end_matches('_')) >= NameSensitivity::Secret
 }
 
 fn trimmed(text: &str, range: Range<usize>) -> Range<usize> {
@@ -177,7 +177,7 @@ fn is_caddy_user(name: &str) -> bool {
 }
 
 /// Checks comma-separated `user:password` pairs. Well-formed hashes are already reported as tokens.
-fn users(name: &str, range: Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn users(name: &str, range: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let mut start = range.start;
     for user in written.text[range].split(',') {
         let who = user.split_once(':').map(|(who, _)| who.len() + 1);
@@ -191,7 +191,12 @@ fn users(name: &str, range: Range<usize>, written: &Written, found: &mut LeakCol
 }
 
 /// Checks Redis Commander's `label:host:port:database:password` entries.
-fn redis_hosts(name: &str, range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn redis_hosts(
+    name: &str,
+    range: &Range<usize>,
+    written: &InterpolatedText,
+    found: &mut LeakCollector,
+) {
     let mut start = range.start;
     for host in written.text[range.clone()].split(',') {
         if let Some(word) = host.splitn(5, ':').nth(4) {
@@ -203,7 +208,12 @@ fn redis_hosts(name: &str, range: &Range<usize>, written: &Written, found: &mut 
 }
 
 /// Checks the `PROVIDER TOKEN` value of Caddy's `dns` label.
-fn dns_token(name: &str, range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn dns_token(
+    name: &str,
+    range: &Range<usize>,
+    written: &InterpolatedText,
+    found: &mut LeakCollector,
+) {
     let value = &written.text[range.clone()];
     let token = value.rsplit(' ').next().unwrap_or_default();
     if token.len() < value.len() && looks_random(token) {
@@ -215,7 +225,7 @@ fn dns_token(name: &str, range: &Range<usize>, written: &Written, found: &mut Le
 fn user_and_password(
     name: &str,
     range: &Range<usize>,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
@@ -261,7 +271,12 @@ const HASH_PREFIXES: &[(&str, &str)] = &[
     ("{SHA}", "SHA-1"),
 ];
 
-fn password(name: &str, range: Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn password(
+    name: &str,
+    range: Range<usize>,
+    written: &InterpolatedText,
+    found: &mut LeakCollector,
+) {
     let value = &written.text[range.clone()];
     if let Some(gravity) = judge_password(value) {
         let scheme = HASH_PREFIXES.iter().find(|(prefix, _)| value.starts_with(prefix));
@@ -280,5 +295,5 @@ fn password(name: &str, range: Range<usize>, written: &Written, found: &mut Leak
 /// Whether the last dot-separated part of a label's name suggests a credential.
 fn is_secret_label(name: &str) -> bool {
     let last = name.rsplit('.').next().unwrap_or(name);
-    level(last) > Level::None
+    level(last) > NameSensitivity::None
 }

@@ -2,10 +2,10 @@
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::leak::LeakKind;
-use crate::secret::name::{Level, level};
+use crate::secret::name::{NameSensitivity, level};
 use crate::secret::named::credential;
 use crate::secret::strength::looks_random;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
 /// Finds passwords in a list of pairs. If `always` is set, the text is known to be such a list, so
@@ -13,7 +13,7 @@ use std::ops::Range;
 pub(super) fn find(
     range: &Range<usize>,
     always: bool,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let text = &written.text[range.clone()];
@@ -35,7 +35,7 @@ pub(super) fn find(
     let Some(pairs) = attempts.find(|it| !it.is_empty()) else { return };
 
     for (name, value) in pairs {
-        if level(name) >= Level::Secret {
+        if level(name) >= NameSensitivity::Secret {
             let value = range.start + value.start..range.start + value.end;
             credential(name, value, LeakKind::ConnectionString, written, found);
         }
@@ -62,7 +62,7 @@ fn credible_pairs(
 }
 
 /// Checks pairs written with colons, such as `username:shop,admin:true,token:…`.
-fn with_colons(range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn with_colons(range: &Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text = &written.text[range.clone()];
     let pair = |piece: Range<usize>| {
         let (name, value) = text[piece.clone()].split_once(':')?;
@@ -73,7 +73,7 @@ fn with_colons(range: &Range<usize>, written: &Written, found: &mut LeakCollecto
 
     let pairs: Option<Vec<_>> = pieces(text, 0, |it| it == ',').into_iter().map(pair).collect();
     for (name, value) in pairs.filter(|it| it.len() > 1).unwrap_or_default() {
-        if level(name) >= Level::Secret {
+        if level(name) >= NameSensitivity::Secret {
             credential(name, value, LeakKind::ConnectionString, written, found);
         }
     }
@@ -129,11 +129,11 @@ fn words(text: &str) -> Vec<Range<usize>> {
 mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
 
     fn values(text: &str, always: bool) -> Vec<String> {
         let mut found = LeakCollector::default();
-        find(&(0..text.len()), always, &Written::interpolated(text), &mut found);
+        find(&(0..text.len()), always, &InterpolatedText::interpolated(text), &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()
     }
 

@@ -1,7 +1,7 @@
 //! Placeholders that the user is meant to replace, such as `<password>`, `xxxx` or
 //! `your-token-here`.
 
-use crate::secret::name::{Level, level};
+use crate::secret::name::{NameSensitivity, level};
 use crate::secret::segments::segments;
 use crate::secret::unmistakable::is_odd;
 
@@ -21,7 +21,7 @@ pub(super) fn is_placeholder(value: &str) -> bool {
 fn is_constant(value: &str) -> bool {
     value.contains('_')
         && value.bytes().all(|it| it.is_ascii_uppercase() || it == b'_')
-        && level(value) >= Level::Secret
+        && level(value) >= NameSensitivity::Secret
 }
 
 /// Whether the value has template delimiters: `<…>`, `[…]`, `__X__`, `%X%`, `@X@` or `#{…}#`.

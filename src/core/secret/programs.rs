@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use crate::secret::programs::Position::{
     After, AfterUser, AtLogin, Bundled, Last, Nth, Prefix, Prompts,
 };
-use crate::secret::shell::Word;
+use crate::secret::shell::UnquotedWord;
 
 /// The position of a password on a command line.
 #[derive(Clone, Copy, Debug)]
@@ -118,13 +118,17 @@ fn places(program: &str) -> Option<&'static [Position]> {
 }
 
 /// Infers the program from an option that only it has.
-pub(super) fn infer_from_options(command: &[Word]) -> Option<&'static str> {
+pub(super) fn infer_from_options(command: &[UnquotedWord]) -> Option<&'static str> {
     let is_there = |option: &str| command.iter().any(|it| it.text == option);
     UNIQUE_OPTIONS.iter().find(|(option, _)| is_there(option)).map(|(_, program)| *program)
 }
 
 /// Classifies the word at index `at` of `command` as an argument of `program`.
-pub(super) fn classify<'a>(program: &str, command: &'a [Word], at: usize) -> WordMeaning<'a> {
+pub(super) fn classify<'a>(
+    program: &str,
+    command: &'a [UnquotedWord],
+    at: usize,
+) -> WordMeaning<'a> {
     let places = places(program).unwrap_or_default();
     let mut positions = places.iter().chain(ANY);
     positions.find_map(|it| it.classify(command, at)).unwrap_or(WordMeaning::Unknown)
@@ -132,7 +136,7 @@ pub(super) fn classify<'a>(program: &str, command: &'a [Word], at: usize) -> Wor
 
 impl Position {
     /// Returns the meaning of the word at index `at`, if this position applies to it.
-    fn classify(self, command: &[Word], at: usize) -> Option<WordMeaning<'_>> {
+    fn classify(self, command: &[UnquotedWord], at: usize) -> Option<WordMeaning<'_>> {
         let text = command[at].text.as_str();
         // Says that the whole word with the index `word` is the password of `option`.
         let whole = |option, word: usize| {
@@ -168,7 +172,8 @@ impl Position {
             }
             Nth(word, distance) if text == word => whole(text, at + distance),
             Last(letter) if at + 1 == command.len() => {
-                let has_letter = |it: &&Word| it.text.starts_with('-') && it.text.contains(letter);
+                let has_letter =
+                    |it: &&UnquotedWord| it.text.starts_with('-') && it.text.contains(letter);
                 whole(command.iter().find(has_letter)?.text.as_str(), at)
             }
             After(_) | AtLogin(_) | Prefix(_) | Prompts(_) | Nth(..) | Last(_) => None,
@@ -186,7 +191,7 @@ fn end_of_bundle(word: &str, switches: &str, option: char) -> Option<usize> {
 /// option's own word, or is the next word if `here` is `None`.
 fn after_user<'a>(
     option: &'a str,
-    command: &'a [Word],
+    command: &'a [UnquotedWord],
     at: usize,
     here: Option<usize>,
     sign: char,

@@ -2,7 +2,7 @@
 
 use crate::secret::dollar::{is_random, is_stray};
 use crate::secret::expression::is_lookup;
-use crate::secret::name::{Level, level};
+use crate::secret::name::{NameSensitivity, level};
 use crate::secret::reference::Mark::{Begins, Holds, Within};
 use crate::secret::strength::looks_random;
 use crate::secret::unmistakable::is_odd;
@@ -172,5 +172,5 @@ fn is_variable(value: &str) -> bool {
 /// Whether a word after `$` is the name of a variable, and not the rest of a password.
 pub(super) fn is_variable_name(word: &str) -> bool {
     word.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
-        && !(is_random(word) && level(word) == Level::None)
+        && !(is_random(word) && level(word) == NameSensitivity::None)
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::secret::leak::Gravity;
-use crate::secret::name::Level;
+use crate::secret::name::NameSensitivity;
 use crate::secret::unmistakable::is_unmistakable;
 use crate::secret::value::judge;
 
@@ -20,7 +20,7 @@ pub fn is_distinctive(secret: &str) -> bool {
     if !LENGTHS.contains(&secret.len()) {
         return false;
     }
-    match judge(secret, Level::Password) {
+    match judge(secret, NameSensitivity::Password) {
         Some(Gravity::Major) => true,
         Some(Gravity::Minor) => secret.contains(char::is_alphabetic) && !may_be_word(secret),
         Some(Gravity::Placeholder) | None => false,

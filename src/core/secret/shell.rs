@@ -1,10 +1,10 @@
 //! Splits shell scripts into commands and words, keeping the source offset of each byte.
 
-use crate::shell::{PieceKind, Pieces};
+use crate::shell::{PieceKind, ShellPieces};
 
 /// A shell word with its quotes and escapes removed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Word {
+pub(super) struct UnquotedWord {
     pub text: String,
     /// The index of the list item that contains the word.
     pub item: usize,
@@ -12,7 +12,7 @@ pub(super) struct Word {
     pub at: Vec<usize>,
 }
 
-impl Word {
+impl UnquotedWord {
     /// Creates a word from unmodified text that starts at offset `from` of a list item.
     pub(super) fn verbatim(text: &str, from: usize, item: usize) -> Self {
         Self { text: text.to_owned(), item, at: (from..from + text.len()).collect() }
@@ -28,12 +28,12 @@ impl Word {
 
 /// Splits a script into commands, each a list of words. Its grammar is ignored, so that the lines of a here-document and
 /// of an invalid script are searched too.
-pub(super) fn commands(script: &Word) -> Vec<Vec<Word>> {
+pub(super) fn commands(script: &UnquotedWord) -> Vec<Vec<UnquotedWord>> {
     let mut commands = Vec::new();
     let mut command = Vec::new();
-    let mut word: Option<Word> = None;
+    let mut word: Option<UnquotedWord> = None;
 
-    let mut pieces = Pieces::of_command(&script.text);
+    let mut pieces = ShellPieces::of_command(&script.text);
     while let Some(piece) = pieces.next() {
         match piece.kind {
             PieceKind::Bare('#') if word.is_none() => pieces.skip_comment(),
@@ -44,8 +44,10 @@ pub(super) fn commands(script: &Word) -> Vec<Vec<Word>> {
             PieceKind::Bare(space) if space.is_whitespace() => command.extend(word.take()),
             _ => {
                 let offsets = script.at.get(piece.at..piece.at + piece.text.len());
-                let word =
-                    word.get_or_insert_with(|| Word { item: script.item, ..Word::default() });
+                let word = word.get_or_insert_with(|| UnquotedWord {
+                    item: script.item,
+                    ..UnquotedWord::default()
+                });
                 word.text.push_str(piece.text);
                 word.at.extend_from_slice(offsets.unwrap_or_default());
             }
@@ -60,7 +62,7 @@ pub(super) fn commands(script: &Word) -> Vec<Vec<Word>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Word, commands};
+    use super::{UnquotedWord, commands};
 
     #[test]
     fn splits_scripts_into_commands_and_words() {
@@ -74,8 +76,8 @@ mod tests {
             ("(a; b)", "a/b"),
             ("a # don't\nb c#d", "a/b|c#d"),
         ] {
-            let commands = commands(&Word::verbatim(script, 0, 0));
-            let texts = |it: &Vec<Word>| {
+            let commands = commands(&UnquotedWord::verbatim(script, 0, 0));
+            let texts = |it: &Vec<UnquotedWord>| {
                 it.iter().map(|word| word.text.clone()).collect::<Vec<_>>().join("|")
             };
             assert_eq!(commands.iter().map(texts).collect::<Vec<_>>().join("/"), words, "{script}");
@@ -85,7 +87,7 @@ mod tests {
     #[test]
     fn words_map_back_to_source_offsets() {
         let script = "a 'b c'";
-        let words = commands(&Word::verbatim(script, 10, 0)).remove(0);
+        let words = commands(&UnquotedWord::verbatim(script, 10, 0)).remove(0);
         assert_eq!(words[1].range(0, 3), 13..16);
         assert_eq!(words[1].range(2, 2), 15..15);
     }

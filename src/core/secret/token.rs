@@ -6,7 +6,7 @@ use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::prefilter::Prefilter;
 use crate::secret::strength::entropy;
-use crate::secret::written::{UNKNOWN, Written};
+use crate::secret::written::{InterpolatedText, UNKNOWN};
 use memchr::memmem::Finder;
 use regex::bytes::{Regex, RegexBuilder};
 use std::ops::Range;
@@ -32,7 +32,7 @@ const ENCODINGS: &[(&str, &str)] = &[
 
 /// A token format: one row of `tokens.tsv`.
 #[derive(Debug)]
-pub(super) struct Shape {
+pub(super) struct TokenFormat {
     pub provider: &'static str,
     pub kind: &'static str,
     /// `None` for tokens that are meant to be public.
@@ -52,7 +52,7 @@ pub(super) struct Shape {
     regex: OnceLock<Option<Regex>>,
 }
 
-impl Shape {
+impl TokenFormat {
     /// Parses a line of `tokens.tsv`. The fields below are in the order of its columns.
     fn read(line: &'static str) -> Option<Self> {
         let mut columns = line.split('\t');
@@ -123,7 +123,7 @@ impl Shape {
 /// All token formats, with indexes for finding their keywords.
 #[derive(Debug)]
 pub(super) struct Table {
-    pub shapes: Vec<Shape>,
+    pub shapes: Vec<TokenFormat>,
     /// The keywords of formats without whitespace.
     in_words: Prefilter,
     /// Formats whose only keyword is a single character: that character and the format's index.
@@ -141,13 +141,13 @@ pub(super) fn table() -> &'static Table {
     static TABLE: OnceLock<Table> = OnceLock::new();
     TABLE.get_or_init(|| {
         let lines = include_str!("tokens.tsv").lines().filter(|it| !it.starts_with('#'));
-        Table::new(lines.filter_map(Shape::read).collect())
+        Table::new(lines.filter_map(TokenFormat::read).collect())
     })
 }
 
 impl Table {
     /// Sorts the keywords of the formats by the way in which they are searched for.
-    fn new(shapes: Vec<Shape>) -> Self {
+    fn new(shapes: Vec<TokenFormat>) -> Self {
         let mut in_texts = Vec::new();
         let mut signs = Vec::new();
         let mut in_words = Vec::new();
@@ -234,7 +234,7 @@ fn long_words(text: &str, least: usize) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// Finds tokens anywhere in the text.
-pub(super) fn find(written: &Written, found: &mut LeakCollector) {
+pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     let table = table();
     for at in table.candidates(text) {
@@ -251,7 +251,7 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
 
 /// Finds password hashes in a text before interpolation.
 pub(super) fn find_hashes(raw: &str, found: &mut LeakCollector) {
-    let written = Written::verbatim(raw);
+    let written = InterpolatedText::verbatim(raw);
     let table = table();
     for at in table.candidates(raw) {
         let shape = &table.shapes[at];
@@ -272,7 +272,7 @@ pub(super) fn find_hashes(raw: &str, found: &mut LeakCollector) {
 pub(super) fn find_named(
     name: &str,
     range: &Range<usize>,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let Some(value) = written.text.get(range.clone()) else { return };
@@ -293,11 +293,11 @@ pub(super) fn find_named(
 
 /// Reports a `token` that matches `shape`. A format without a gravity is harmless, so its range is allowed instead.
 fn report(
-    shape: &Shape,
+    shape: &TokenFormat,
     token: &str,
     range: Range<usize>,
     name: Option<&str>,
-    written: &Written,
+    written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
     let Some(gravity) = shape.gravity else { return found.allow(written, &range) };

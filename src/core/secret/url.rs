@@ -4,18 +4,18 @@
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::lines::is_comment;
-use crate::secret::name::{Level, level};
+use crate::secret::name::{NameSensitivity, level};
 use crate::secret::named::credential;
 use crate::secret::reference::is_reference;
 use crate::secret::strength::looks_random;
 use crate::secret::unmistakable::is_odd;
 use crate::secret::userinfo::{is_delimiter, password_after, password_before, rest_of_url};
 use crate::secret::value::judge_url_password;
-use crate::secret::written::Written;
+use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
 /// Finds the passwords of all URLs in a text.
-pub(super) fn find(written: &Written, found: &mut LeakCollector) {
+pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     let signs: Vec<usize> = signs(text).collect();
     in_queries(&signs, written, found);
@@ -35,7 +35,7 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
 }
 
 /// Finds the passwords in the connection strings of Oracle and of Go's drivers, which have no `://`.
-fn in_connection_strings(written: &Written, found: &mut LeakCollector) {
+fn in_connection_strings(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for (at, sign) in text.match_indices("oracle:thin:") {
         if let Some(range) = password_after(text, at + sign.len(), '/')
@@ -104,7 +104,7 @@ const NOTIFIED: &[&str] = &[
 ];
 
 /// Finds the tokens in the paths of notification URLs.
-fn in_paths(signs: &[usize], written: &Written, found: &mut LeakCollector) {
+fn in_paths(signs: &[usize], written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for &sign in signs {
         let is_letter = |it: char| it.is_ascii_alphanumeric();
@@ -129,7 +129,7 @@ fn in_paths(signs: &[usize], written: &Written, found: &mut LeakCollector) {
 }
 
 /// Finds the credentials in the queries of all URLs in a text.
-fn in_queries(signs: &[usize], written: &Written, found: &mut LeakCollector) {
+fn in_queries(signs: &[usize], written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for &sign in signs {
         let rest = rest_of_url(text, sign);
@@ -140,7 +140,7 @@ fn in_queries(signs: &[usize], written: &Written, found: &mut LeakCollector) {
 }
 
 /// Finds the credentials in the query at `range`, such as `user=ann&token=…`.
-fn in_query(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn in_query(range: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let mut start = range.start;
     let query = &written.text[range];
     // In `?u=user&p=password`, as NocoDB writes it, `p` is the password.
@@ -150,7 +150,7 @@ fn in_query(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
         let end = start + pair.len();
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
         let name = if has_user && name == "p" { "password" } else { name };
-        if level(name) >= Level::Secret {
+        if level(name) >= NameSensitivity::Secret {
             let start = end - value.len();
             let value = start..start + parameter_length(value);
             credential(name, value, LeakKind::ConnectionString, written, found);
@@ -173,7 +173,7 @@ fn parameter_length(text: &str) -> usize {
     if continues { text.trim_end_matches(is_delimiter).len() } else { end }
 }
 
-fn report(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
+fn report(range: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let line = written.text[..range.start].rsplit('\n').next().unwrap_or_default();
     let gravity = judge_url_password(&written.text[range.clone()]);
     // Ignore commented-out examples such as `# url = mysql://name:password@server`.
@@ -198,10 +198,10 @@ fn password(text: &str, at: usize) -> Option<Range<usize>> {
 mod tests {
     use super::find;
     use crate::secret::collector::LeakCollector;
-    use crate::secret::written::Written;
+    use crate::secret::written::InterpolatedText;
 
     fn passwords(text: &str) -> Vec<String> {
-        let written = Written::interpolated(text);
+        let written = InterpolatedText::interpolated(text);
         let mut found = LeakCollector::default();
         find(&written, &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()

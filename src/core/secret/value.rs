@@ -2,7 +2,7 @@
 //! flags are not, and placeholders and common words are less severe.
 
 use crate::secret::leak::Gravity;
-use crate::secret::name::Level;
+use crate::secret::name::NameSensitivity;
 use crate::secret::path::{is_path, is_store_path};
 use crate::secret::placeholder::is_placeholder;
 use crate::secret::reference::{is_reference, only_resembles_template};
@@ -16,28 +16,28 @@ const LONGEST: usize = 4096;
 type Test = fn(&str) -> bool;
 
 /// Tests for harmless values, each with the highest name level at which it applies.
-const HARMLESS: &[(Test, Level)] = &[
-    (is_switch, Level::Password),
-    (is_reference, Level::Password),
-    (is_public, Level::Password),
-    (is_plain_url, Level::Password),
-    (is_socket, Level::Password),
-    (is_path, Level::Password),
-    (is_allowlist, Level::Secret),
-    (is_duration, Level::Password),
-    (is_about_password, Level::Password),
-    (is_description, Level::Secret),
-    (is_store_path, Level::Secret),
-    (is_licence, Level::Evidence),
-    (is_query_key, Level::Evidence),
+const HARMLESS: &[(Test, NameSensitivity)] = &[
+    (is_switch, NameSensitivity::Password),
+    (is_reference, NameSensitivity::Password),
+    (is_public, NameSensitivity::Password),
+    (is_plain_url, NameSensitivity::Password),
+    (is_socket, NameSensitivity::Password),
+    (is_path, NameSensitivity::Password),
+    (is_allowlist, NameSensitivity::Secret),
+    (is_duration, NameSensitivity::Password),
+    (is_about_password, NameSensitivity::Password),
+    (is_description, NameSensitivity::Secret),
+    (is_store_path, NameSensitivity::Secret),
+    (is_licence, NameSensitivity::Evidence),
+    (is_query_key, NameSensitivity::Evidence),
 ];
 
 /// Returns the gravity of a value whose name has the given level, or `None` if the value is not a
 /// credential.
-pub(super) fn judge(value: &str, level: Level) -> Option<Gravity> {
+pub(super) fn judge(value: &str, level: NameSensitivity) -> Option<Gravity> {
     let value = value.trim();
     let is_harmless = || HARMLESS.iter().any(|(is, most)| level <= *most && is(value));
-    if level == Level::None || value.len() > LONGEST || is_harmless() {
+    if level == NameSensitivity::None || value.len() > LONGEST || is_harmless() {
         return None;
     }
 
@@ -45,10 +45,11 @@ pub(super) fn judge(value: &str, level: Level) -> Option<Gravity> {
         return Some(Gravity::Major);
     }
     if is_number(value) {
-        let least = if level == Level::Password { 3 } else { 6 };
-        return (level > Level::Evidence && value.len() >= least).then_some(Gravity::Minor);
+        let least = if level == NameSensitivity::Password { 3 } else { 6 };
+        return (level > NameSensitivity::Evidence && value.len() >= least)
+            .then_some(Gravity::Minor);
     }
-    if level == Level::Evidence {
+    if level == NameSensitivity::Evidence {
         return looks_random(value).then_some(Gravity::Major);
     }
     Some(weight(value))
@@ -232,7 +233,7 @@ fn is_about_password(value: &str) -> bool {
 mod tests {
     use super::judge;
     use crate::secret::leak::Gravity::{Major, Minor, Placeholder};
-    use crate::secret::name::Level::{Evidence, Password, Secret};
+    use crate::secret::name::NameSensitivity::{Evidence, Password, Secret};
 
     #[test]
     fn references_and_settings_are_not_credentials() {

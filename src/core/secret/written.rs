@@ -18,7 +18,7 @@ const NESTING: usize = 4;
 
 /// An interpolated text with a map back to its source.
 #[derive(Debug)]
-pub(super) struct Written<'a> {
+pub(super) struct InterpolatedText<'a> {
     pub text: Cow<'a, str>,
     /// Whether the source is a shell script.
     pub is_script: bool,
@@ -49,7 +49,7 @@ enum Reference<'a> {
     None,
 }
 
-impl<'a> Written<'a> {
+impl<'a> InterpolatedText<'a> {
     /// Interpolates `raw` by the rules for stack files.
     pub(super) fn interpolated(raw: &'a str) -> Self {
         Self::read(raw, true)
@@ -172,7 +172,7 @@ impl Builder {
     }
 }
 
-/// Returns the byte ranges that a shell expands and [`Written::plain`] does not, in order. The
+/// Returns the byte ranges that a shell expands and [`InterpolatedText::plain`] does not, in order. The
 /// flag is `false` for a closing backtick, which is dropped instead of marked as unknown.
 fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
     let bytes = script.as_bytes();
@@ -293,7 +293,7 @@ fn closing_brace(bytes: &[u8]) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::{UNKNOWN, Written};
+    use super::{InterpolatedText, UNKNOWN};
 
     #[test]
     fn dollar_signs_are_read_as_docker_reads_them() {
@@ -311,9 +311,9 @@ mod tests {
             ("$(cat x) $1", "$(cat x) $1".to_owned()),
             ("${", "${".to_owned()),
         ] {
-            assert_eq!(Written::interpolated(raw).text, text, "{raw}");
+            assert_eq!(InterpolatedText::interpolated(raw).text, text, "{raw}");
         }
-        assert_eq!(Written::plain("$A$$${B}").text, format!("$A$${UNKNOWN}"));
+        assert_eq!(InterpolatedText::plain("$A$$${B}").text, format!("$A$${UNKNOWN}"));
     }
 
     #[test]
@@ -326,7 +326,7 @@ mod tests {
             ("a${B}c", "a\u{fffc}c", "a${B}c", false),
             ("a${B}", "\u{fffc}", "${B}", false),
         ] {
-            let it = Written::interpolated(raw);
+            let it = InterpolatedText::interpolated(raw);
             let at = it.text.find(part).expect(part);
             let range = at..at + part.len();
             assert_eq!(&raw[it.range(&range)], written, "{raw}");

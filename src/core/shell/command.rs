@@ -4,43 +4,43 @@ use std::rc::Rc;
 
 /// A simple or compound command.
 #[derive(Clone, Debug)]
-pub enum Command {
-    Simple(Simple),
+pub enum ShellCommand {
+    Simple(SimpleCommand),
     /// A pipeline, such as `a | b | c`.
-    Pipe(Vec<Command>),
+    Pipe(Vec<ShellCommand>),
     /// `if`, `elif` and `else`: each condition with its commands. Also `[ … ] && a`, and `a || b`,
     /// whose condition is empty.
     If {
-        arms: Vec<(Vec<Command>, Vec<Command>)>,
-        otherwise: Vec<Command>,
+        arms: Vec<(Vec<ShellCommand>, Vec<ShellCommand>)>,
+        otherwise: Vec<ShellCommand>,
     },
     For {
         name: String,
         words: Vec<String>,
-        body: Vec<Command>,
+        body: Vec<ShellCommand>,
     },
     While {
-        head: Vec<Command>,
-        body: Vec<Command>,
+        head: Vec<ShellCommand>,
+        body: Vec<ShellCommand>,
     },
     Case {
         word: String,
-        arms: Vec<(Vec<String>, Vec<Command>)>,
+        arms: Vec<(Vec<String>, Vec<ShellCommand>)>,
     },
     Function {
         name: String,
-        body: Rc<Vec<Command>>,
+        body: Rc<Vec<ShellCommand>>,
     },
     Group {
-        body: Vec<Command>,
+        body: Vec<ShellCommand>,
         is_subshell: bool,
     },
     /// A compound command whose input or output is a file.
-    Redirected(Box<Command>, Vec<Redirect>),
+    Redirected(Box<ShellCommand>, Vec<Redirect>),
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Simple {
+pub struct SimpleCommand {
     pub at: usize,
     /// The unexpanded words, starting with any assignments.
     pub words: Vec<String>,
@@ -62,31 +62,32 @@ pub enum Redirect {
 }
 
 /// Fills in the text of every here-document, which the parser reads only after the command.
-pub(super) fn fill(command: &mut Command, here: &[(usize, String)]) {
-    let fill_all = |commands: &mut Vec<Command>| commands.iter_mut().for_each(|it| fill(it, here));
+pub(super) fn fill(command: &mut ShellCommand, here: &[(usize, String)]) {
+    let fill_all =
+        |commands: &mut Vec<ShellCommand>| commands.iter_mut().for_each(|it| fill(it, here));
 
     match command {
-        Command::Simple(simple) => fill_redirects(&mut simple.redirects, here),
-        Command::Pipe(stages) => fill_all(stages),
-        Command::If { arms, otherwise } => {
+        ShellCommand::Simple(simple) => fill_redirects(&mut simple.redirects, here),
+        ShellCommand::Pipe(stages) => fill_all(stages),
+        ShellCommand::If { arms, otherwise } => {
             for (head, body) in arms {
                 fill_all(head);
                 fill_all(body);
             }
             fill_all(otherwise);
         }
-        Command::For { body, .. } | Command::Group { body, .. } => fill_all(body),
-        Command::While { head, body } => {
+        ShellCommand::For { body, .. } | ShellCommand::Group { body, .. } => fill_all(body),
+        ShellCommand::While { head, body } => {
             fill_all(head);
             fill_all(body);
         }
-        Command::Case { arms, .. } => arms.iter_mut().for_each(|(_, body)| fill_all(body)),
-        Command::Function { body, .. } => {
+        ShellCommand::Case { arms, .. } => arms.iter_mut().for_each(|(_, body)| fill_all(body)),
+        ShellCommand::Function { body, .. } => {
             if let Some(body) = Rc::get_mut(body) {
                 fill_all(body);
             }
         }
-        Command::Redirected(inner, redirects) => {
+        ShellCommand::Redirected(inner, redirects) => {
             fill_redirects(redirects, here);
             fill(inner, here);
         }

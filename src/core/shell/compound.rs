@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::shell::command::Command;
-use crate::shell::parse::{DEPTH, Parser};
+use crate::shell::command::ShellCommand;
+use crate::shell::parse::{DEPTH, ShellParser};
 use crate::shell::quote;
 
-impl Parser<'_> {
+impl ShellParser<'_> {
     /// Returns the reserved word that starts a compound command, if it comes next.
     pub(super) fn opening_keyword(&self) -> Option<&'static str> {
         ["{", "if", "for", "while", "until", "case", "function", "select"]
@@ -15,20 +15,20 @@ impl Parser<'_> {
     }
 
     /// Parses a compound command or the definition of a function, if one comes next.
-    pub(super) fn compound(&mut self) -> Option<Command> {
+    pub(super) fn compound(&mut self) -> Option<ShellCommand> {
         let start = self.at;
         let rest = self.rest();
 
         // Arithmetic runs no command.
         if rest.starts_with("((") {
             self.at += 1 + quote::bracket(&rest[1..]);
-            return Some(Command::Group { body: Vec::new(), is_subshell: false });
+            return Some(ShellCommand::Group { body: Vec::new(), is_subshell: false });
         }
         if rest.starts_with('(') {
             self.at += 1;
             let body = self.block(&[]);
             self.close(start);
-            return Some(Command::Group { body, is_subshell: true });
+            return Some(ShellCommand::Group { body, is_subshell: true });
         }
 
         let Some(keyword) = self.opening_keyword() else {
@@ -42,13 +42,13 @@ impl Parser<'_> {
             "{" => {
                 let body = self.block(&["}"]);
                 self.expect("}", start);
-                Some(Command::Group { body, is_subshell: false })
+                Some(ShellCommand::Group { body, is_subshell: false })
             }
             "if" => Some(self.condition(start)),
             "for" | "select" => Some(self.each(start)),
             "while" | "until" => {
                 let head = self.block(&["do"]);
-                Some(Command::While { head, body: self.body(start) })
+                Some(ShellCommand::While { head, body: self.body(start) })
             }
             "case" => Some(self.case(start)),
             // Only `function` is left.
@@ -61,7 +61,7 @@ impl Parser<'_> {
     }
 
     /// Parses a list that needs at least one command.
-    fn block(&mut self, ends: &[&str]) -> Vec<Command> {
+    fn block(&mut self, ends: &[&str]) -> Vec<ShellCommand> {
         let commands = self.list(ends);
         if commands.is_empty() {
             self.refuse(self.at);
@@ -86,7 +86,7 @@ impl Parser<'_> {
         }
     }
 
-    fn function(&mut self, name: String) -> Option<Command> {
+    fn function(&mut self, name: String) -> Option<ShellCommand> {
         self.skip_spaces();
         if self.rest().strip_prefix('(').is_some_and(|it| it.trim_start().starts_with(')')) {
             self.at += 1;
@@ -97,10 +97,10 @@ impl Parser<'_> {
         self.depth += 1;
         let body = if self.depth > DEPTH { None } else { self.command() };
         self.depth -= 1;
-        Some(Command::Function { name, body: Rc::new(vec![body?]) })
+        Some(ShellCommand::Function { name, body: Rc::new(vec![body?]) })
     }
 
-    fn condition(&mut self, start: usize) -> Command {
+    fn condition(&mut self, start: usize) -> ShellCommand {
         let mut arms = Vec::new();
         let mut otherwise = Vec::new();
         loop {
@@ -115,11 +115,11 @@ impl Parser<'_> {
                 otherwise = self.block(&["fi"]);
             }
             self.expect("fi", start);
-            return Command::If { arms, otherwise };
+            return ShellCommand::If { arms, otherwise };
         }
     }
 
-    fn body(&mut self, start: usize) -> Vec<Command> {
+    fn body(&mut self, start: usize) -> Vec<ShellCommand> {
         if self.eat_keyword("{") {
             let body = self.block(&["}"]);
             self.expect("}", start);
@@ -132,11 +132,11 @@ impl Parser<'_> {
         body
     }
 
-    fn each(&mut self, start: usize) -> Command {
+    fn each(&mut self, start: usize) -> ShellCommand {
         self.skip_spaces();
         if self.rest().starts_with("((") {
             let head = self.compound().into_iter().collect();
-            return Command::While { head, body: self.body(start) };
+            return ShellCommand::While { head, body: self.body(start) };
         }
 
         let name = self.word().unwrap_or_default();
@@ -149,11 +149,11 @@ impl Parser<'_> {
                 words.push(it);
             }
         }
-        Command::For { name, words, body: self.body(start) }
+        ShellCommand::For { name, words, body: self.body(start) }
     }
 
     /// Parses `WORD in PATTERN) …;; esac` after the keyword `case`, which is at the offset `start`.
-    fn case(&mut self, start: usize) -> Command {
+    fn case(&mut self, start: usize) -> ShellCommand {
         self.skip_spaces();
         let word = self.word().unwrap_or_default();
         self.expect("in", start);
@@ -183,7 +183,7 @@ impl Parser<'_> {
                 break;
             }
         }
-        Command::Case { word, arms }
+        ShellCommand::Case { word, arms }
     }
 
     /// Parses the patterns of one arm of a `case`, up to its `)`.

@@ -3,9 +3,9 @@
 use std::sync::{Arc, LazyLock};
 
 use crate::memo::Memo;
-use crate::shell::command::{Command, Redirect, Simple};
+use crate::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use crate::shell::{
-    PieceKind, Pieces, Target, is_assignment, parse, program_name, without_wrappers,
+    PieceKind, ShellPieces, WrapperTarget, is_assignment, parse, program_name, without_wrappers,
 };
 use crate::value::shell::is_shell;
 
@@ -16,21 +16,21 @@ const MAX_DEPTH: usize = 4;
 #[derive(Debug, Default)]
 pub struct CommandLine {
     /// The commands in the order of the text. A substitution precedes the command that gets its output.
-    pub commands: Vec<Invocation>,
+    pub commands: Vec<ProgramInvocation>,
     /// The index of the item that a shell gets as its script.
     pub script: Option<usize>,
     /// The words `NAME=value` with which it sets variables.
-    pub assignments: Vec<Word>,
+    pub assignments: Vec<CommandWord>,
     /// Whether a part of a script could not be parsed.
     pub is_incomplete: bool,
 }
 
 /// One command without its wrappers.
 #[derive(Debug)]
-pub struct Invocation {
+pub struct ProgramInvocation {
     /// The program or the script file, followed by its arguments.
-    pub words: Vec<Word>,
-    pub target: Target,
+    pub words: Vec<CommandWord>,
+    pub target: WrapperTarget,
     /// Whether it replaces the shell, with `exec`.
     pub replaces_shell: bool,
     /// The commands of one pipeline have the same number.
@@ -45,7 +45,7 @@ pub struct Invocation {
 
 /// A word without its quotes.
 #[derive(Clone, Debug)]
-pub struct Word {
+pub struct CommandWord {
     pub text: String,
     /// The index of the item of the command line that has it.
     pub item: usize,
@@ -53,24 +53,26 @@ pub struct Word {
     pub expansion: Option<usize>,
 }
 
-impl AsRef<str> for Word {
+impl AsRef<str> for CommandWord {
     fn as_ref(&self) -> &str {
         &self.text
     }
 }
 
-impl Invocation {
+impl ProgramInvocation {
     /// Returns the name of the program or the script file without its directory, or "" if there is none.
     pub fn program(&self) -> &str {
         match (self.target, self.words.first()) {
-            (Target::Program | Target::ScriptFile, Some(first)) => program_name(&first.text),
+            (WrapperTarget::Program | WrapperTarget::ScriptFile, Some(first)) => {
+                program_name(&first.text)
+            }
             _ => "",
         }
     }
 
     /// Whether its arguments are only text to print or to test, and so no options.
     pub fn takes_text(&self) -> bool {
-        self.target == Target::Nothing
+        self.target == WrapperTarget::Nothing
             || matches!(self.program(), "echo" | "printf" | "grep" | "test" | "[" | "[[" | ":")
     }
 }
@@ -100,7 +102,7 @@ impl CommandLine {
             }
             _ => {
                 let texts = items.iter().map(|&it| it.to_owned()).enumerate();
-                let words = texts.map(|(item, text)| Word { text, item, expansion: None });
+                let words = texts.map(|(item, text)| CommandWord { text, item, expansion: None });
                 reader.command(words.collect(), Position::default());
             }
         }
@@ -108,7 +110,7 @@ impl CommandLine {
     }
 
     /// Returns the words of all commands that can take options.
-    pub fn words(&self) -> impl Iterator<Item = &Word> {
+    pub fn words(&self) -> impl Iterator<Item = &CommandWord> {
         self.commands.iter().filter(|it| !it.takes_text()).flat_map(|it| &it.words)
     }
 }
@@ -138,20 +140,20 @@ impl Reader {
     }
 
     /// Records a command without its wrappers, and the variables that it sets. For `sh -c`, it reads the script instead.
-    fn command(&mut self, mut words: Vec<Word>, at: Position) {
+    fn command(&mut self, mut words: Vec<CommandWord>, at: Position) {
         let unwrapped = without_wrappers(&words);
         let is_export = words.first().is_some_and(|it| it.text == "export");
         let settings = if is_export { &words[..] } else { &words[..unwrapped.start] };
         self.line.assignments.extend(settings.iter().filter(|it| is_assignment(&it.text)).cloned());
         words.drain(..unwrapped.start);
 
-        if unwrapped.target == Target::Script {
+        if unwrapped.target == WrapperTarget::Script {
             self.line.script.get_or_insert(words[0].item);
             self.script(&words[0].text, Position { item: words[0].item, ..at });
             return self.pass_arguments(&words);
         }
 
-        let mut command = Invocation {
+        let mut command = ProgramInvocation {
             words,
             target: unwrapped.target,
             replaces_shell: unwrapped.has("exec"),
@@ -165,7 +167,7 @@ impl Reader {
         let shell = command.words.iter().position(|it| is_shell(&it.text));
         let shell = shell.filter(|&start| {
             !command.takes_text()
-                && without_wrappers(&command.words[start..]).target == Target::Script
+                && without_wrappers(&command.words[start..]).target == WrapperTarget::Script
         });
         let inner = shell.map(|it| command.words.split_off(it));
         self.line.commands.push(command);
@@ -175,7 +177,7 @@ impl Reader {
     }
 
     /// Replaces `"$0"` and `"$@"` in the last command of a script. `words` are the script, its `$0` and its arguments.
-    fn pass_arguments(&mut self, words: &[Word]) {
+    fn pass_arguments(&mut self, words: &[CommandWord]) {
         let [_, name, arguments @ ..] = words else { return };
         let Some(last) = self.line.commands.last_mut() else { return };
 
@@ -199,15 +201,15 @@ impl Reader {
     }
 
     /// Records all commands of a block, including those in its branches, loops and functions.
-    fn block(&mut self, commands: &[Command], at: Position) {
+    fn block(&mut self, commands: &[ShellCommand], at: Position) {
         for command in commands {
             match command {
-                Command::Simple(simple) => self.simple(simple, at),
-                Command::Pipe(stages) => {
+                ShellCommand::Simple(simple) => self.simple(simple, at),
+                ShellCommand::Pipe(stages) => {
                     let pipeline = Some(self.next_pipeline());
                     self.block(stages, Position { pipeline, ..at });
                 }
-                Command::If { arms, otherwise } => {
+                ShellCommand::If { arms, otherwise } => {
                     for (head, body) in arms {
                         // The parser makes the `b` of `a || b` an arm without a condition.
                         let is_fallback = at.is_fallback || head.is_empty();
@@ -219,19 +221,21 @@ impl Reader {
                         at.is_fallback || arms.iter().all(|(_, body)| body.is_empty());
                     self.block(otherwise, Position { is_fallback, ..at });
                 }
-                Command::While { head, body } => {
+                ShellCommand::While { head, body } => {
                     self.block(head, at);
                     self.block(body, at);
                     self.end_loop(at);
                 }
-                Command::Case { arms, .. } => {
+                ShellCommand::Case { arms, .. } => {
                     for (_, body) in arms {
                         self.block(body, at);
                     }
                 }
-                Command::For { body, .. } | Command::Group { body, .. } => self.block(body, at),
-                Command::Function { body, .. } => self.block(body, at),
-                Command::Redirected(inner, _) => self.block(std::slice::from_ref(inner), at),
+                ShellCommand::For { body, .. } | ShellCommand::Group { body, .. } => {
+                    self.block(body, at)
+                }
+                ShellCommand::Function { body, .. } => self.block(body, at),
+                ShellCommand::Redirected(inner, _) => self.block(std::slice::from_ref(inner), at),
             }
         }
     }
@@ -241,11 +245,11 @@ impl Reader {
         self.command(Vec::new(), at);
     }
 
-    fn simple(&mut self, simple: &Simple, at: Position) {
-        let words: Vec<Word> = simple.words.iter().map(|it| self.word(it, at)).collect();
+    fn simple(&mut self, simple: &SimpleCommand, at: Position) {
+        let words: Vec<CommandWord> = simple.words.iter().map(|it| self.word(it, at)).collect();
 
         if let [Redirect::Here { text, .. }] = &simple.redirects[..]
-            && without_wrappers(&words).target == Target::Input
+            && without_wrappers(&words).target == WrapperTarget::Input
         {
             return self.script(text, at);
         }
@@ -253,10 +257,10 @@ impl Reader {
     }
 
     /// Removes the quotes of a word, and adds the commands of its substitutions.
-    fn word(&mut self, written: &str, at: Position) -> Word {
-        let mut word = Word { text: String::new(), item: at.item, expansion: None };
+    fn word(&mut self, written: &str, at: Position) -> CommandWord {
+        let mut word = CommandWord { text: String::new(), item: at.item, expansion: None };
 
-        for piece in Pieces::of(written) {
+        for piece in ShellPieces::of(written) {
             if matches!(piece.kind, PieceKind::Expansion { .. }) {
                 word.expansion.get_or_insert(word.text.len());
                 if let Some(script) = substituted_script(piece.text) {

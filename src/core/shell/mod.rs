@@ -10,10 +10,12 @@ pub mod quote;
 mod tests;
 mod wrappers;
 
-pub use line::{CommandLine, Invocation, Word};
-pub use parse::{Script, parse};
-pub use pieces::{Piece, PieceKind, Pieces, leading_signs, without_comment};
-pub use wrappers::{Target, Unwrapped, Variables, Wrapper, without_wrappers};
+pub use line::{CommandLine, CommandWord, ProgramInvocation};
+pub use parse::{ParsedScript, parse};
+pub use pieces::{PieceKind, ShellPiece, ShellPieces, leading_signs, without_comment};
+pub use wrappers::{
+    UnwrappedCommand, Wrapper, WrapperEnvironment, WrapperTarget, without_wrappers,
+};
 
 /// Returns the name of a program without its directory.
 pub fn program_name(word: &str) -> &str {

@@ -1,6 +1,6 @@
 //! Parses a shell script. It notes the first syntax error, and goes on after it.
 
-use crate::shell::command::{Command, Redirect, Simple, fill};
+use crate::shell::command::{Redirect, ShellCommand, SimpleCommand, fill};
 use crate::shell::quote;
 
 /// The maximum nesting depth of commands.
@@ -8,8 +8,8 @@ pub(super) const DEPTH: usize = 60;
 
 /// A parsed script. Offsets are in bytes.
 #[derive(Debug)]
-pub struct Script {
-    pub commands: Vec<Command>,
+pub struct ParsedScript {
+    pub commands: Vec<ShellCommand>,
     /// The offset of the first word that had to be skipped.
     pub skipped: Option<usize>,
     /// The offset of the first thing that Bash refuses. For a block or a quote that stays open, it is their start.
@@ -17,9 +17,9 @@ pub struct Script {
 }
 
 /// Parses a script, as far as that is possible.
-pub fn parse(text: &str) -> Script {
+pub fn parse(text: &str) -> ParsedScript {
     let mut skipped = None;
-    let mut parser = Parser { text, ..Parser::default() };
+    let mut parser = ShellParser { text, ..ShellParser::default() };
     let mut commands = Vec::new();
 
     while parser.at < text.len() {
@@ -42,11 +42,11 @@ pub fn parse(text: &str) -> Script {
     for command in &mut commands {
         fill(command, &here);
     }
-    Script { commands, skipped, error: parser.error }
+    ParsedScript { commands, skipped, error: parser.error }
 }
 
 #[derive(Default)]
-pub(super) struct Parser<'t> {
+pub(super) struct ShellParser<'t> {
     text: &'t str,
     pub(super) at: usize,
     pub(super) depth: usize,
@@ -60,7 +60,7 @@ pub(super) struct Parser<'t> {
 
 const ENDS: [&str; 8] = ["then", "fi", "done", "else", "elif", "esac", "}", "do"];
 
-impl Parser<'_> {
+impl ShellParser<'_> {
     pub(super) fn rest(&self) -> &str {
         &self.text[self.at..]
     }
@@ -163,8 +163,8 @@ impl Parser<'_> {
     }
 
     /// Parses commands up to one of the keywords `ends`, or a closing parenthesis.
-    pub(super) fn list(&mut self, ends: &[&str]) -> Vec<Command> {
-        let mut commands: Vec<Command> = Vec::new();
+    pub(super) fn list(&mut self, ends: &[&str]) -> Vec<ShellCommand> {
+        let mut commands: Vec<ShellCommand> = Vec::new();
         self.depth += 1;
         self.is_lost |= self.depth > DEPTH;
 
@@ -183,7 +183,7 @@ impl Parser<'_> {
             // A command in the background runs in a subshell.
             if self.rest().starts_with('&') && !self.rest().starts_with("&&") {
                 let body = commands.split_off(count);
-                commands.push(Command::Group { body, is_subshell: true });
+                commands.push(ShellCommand::Group { body, is_subshell: true });
             }
 
             // Always advance, even on invalid input.
@@ -218,7 +218,7 @@ impl Parser<'_> {
     }
 
     /// Parses the `&&` and `||` operators after `first`, and appends the resulting commands.
-    fn chain(&mut self, first: Command, commands: &mut Vec<Command>) {
+    fn chain(&mut self, first: ShellCommand, commands: &mut Vec<ShellCommand>) {
         let mut last = first;
         // Each condition wraps the commands before it, so a long chain is split.
         for length in 1..=DEPTH {
@@ -236,21 +236,30 @@ impl Parser<'_> {
 
             // After a test, the next command is a branch. Otherwise `&&` is taken as a sequence.
             if is_and && is_test(&last) {
-                last = Command::If { arms: vec![(vec![last], vec![next])], otherwise: Vec::new() };
+                last = ShellCommand::If {
+                    arms: vec![(vec![last], vec![next])],
+                    otherwise: Vec::new(),
+                };
             } else if is_and {
                 commands.push(std::mem::replace(&mut last, next));
             } else if is_test(&last) {
-                last = Command::If { arms: vec![(vec![last], Vec::new())], otherwise: vec![next] };
+                last = ShellCommand::If {
+                    arms: vec![(vec![last], Vec::new())],
+                    otherwise: vec![next],
+                };
             } else {
                 // The `b` of `a || b` may or may not run, so it is a branch without a condition.
                 commands.push(last);
-                last = Command::If { arms: vec![(Vec::new(), vec![next])], otherwise: Vec::new() };
+                last = ShellCommand::If {
+                    arms: vec![(Vec::new(), vec![next])],
+                    otherwise: Vec::new(),
+                };
             }
         }
         commands.push(last);
     }
 
-    fn pipe(&mut self) -> Option<Command> {
+    fn pipe(&mut self) -> Option<ShellCommand> {
         let mut stages = vec![self.command()?];
         loop {
             self.skip_spaces();
@@ -263,11 +272,11 @@ impl Parser<'_> {
             let Some(next) = self.command() else { break };
             stages.push(next);
         }
-        if stages.len() == 1 { stages.pop() } else { Some(Command::Pipe(stages)) }
+        if stages.len() == 1 { stages.pop() } else { Some(ShellCommand::Pipe(stages)) }
     }
 
     /// Parses one simple or compound command with its redirections. A leading `!` is ignored.
-    pub(super) fn command(&mut self) -> Option<Command> {
+    pub(super) fn command(&mut self) -> Option<ShellCommand> {
         self.skip_spaces();
         if self.is_at_keyword("!") {
             self.at += 1;
@@ -280,7 +289,7 @@ impl Parser<'_> {
         }
 
         let command = self.compound();
-        let Some(command) = command else { return self.simple().map(Command::Simple) };
+        let Some(command) = command else { return self.simple().map(ShellCommand::Simple) };
 
         let mut redirects = Vec::new();
         loop {
@@ -291,7 +300,7 @@ impl Parser<'_> {
         Some(if redirects.is_empty() {
             command
         } else {
-            Command::Redirected(Box::new(command), redirects)
+            ShellCommand::Redirected(Box::new(command), redirects)
         })
     }
 
@@ -339,8 +348,8 @@ impl Parser<'_> {
         }
     }
 
-    fn simple(&mut self) -> Option<Simple> {
-        let mut command = Simple { at: self.at, ..Simple::default() };
+    fn simple(&mut self) -> Option<SimpleCommand> {
+        let mut command = SimpleCommand { at: self.at, ..SimpleCommand::default() };
         if self.is_at_keyword("[[") {
             command.words = self.test_words();
         }
@@ -439,7 +448,9 @@ impl Parser<'_> {
     }
 }
 
-fn is_test(command: &Command) -> bool {
-    let Command::Simple(it) = command else { return matches!(command, Command::If { .. }) };
+fn is_test(command: &ShellCommand) -> bool {
+    let ShellCommand::Simple(it) = command else {
+        return matches!(command, ShellCommand::If { .. });
+    };
     it.words.first().is_some_and(|it| matches!(it.as_str(), "[" | "[[" | "test"))
 }

@@ -4,14 +4,14 @@ use crate::shell::quote;
 
 /// A part of a text that a shell treats in one way.
 #[derive(Clone, Copy, Debug)]
-pub struct Piece<'t> {
+pub struct ShellPiece<'t> {
     pub kind: PieceKind,
     /// The offset in bytes of `text`.
     pub at: usize,
     pub text: &'t str,
 }
 
-/// What a shell does with a [`Piece`].
+/// What a shell does with a [`ShellPiece`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PieceKind {
     /// One character outside quotes. It can be an operator, end a word or start a comment.
@@ -24,7 +24,7 @@ pub enum PieceKind {
 
 /// The pieces of a word or a script.
 #[derive(Debug)]
-pub struct Pieces<'t> {
+pub struct ShellPieces<'t> {
     text: &'t str,
     at: usize,
     in_double_quotes: bool,
@@ -34,7 +34,7 @@ pub struct Pieces<'t> {
     escapes_all: bool,
 }
 
-impl<'t> Pieces<'t> {
+impl<'t> ShellPieces<'t> {
     /// Starts outside all quotes.
     pub fn of(text: &'t str) -> Self {
         Self { text, at: 0, in_double_quotes: false, is_cut: false, escapes_all: false }
@@ -56,13 +56,13 @@ impl<'t> Pieces<'t> {
     }
 
     /// Consumes `length` bytes as one piece.
-    fn consume(&mut self, kind: PieceKind, length: usize) -> Piece<'t> {
+    fn consume(&mut self, kind: PieceKind, length: usize) -> ShellPiece<'t> {
         let at = self.at;
         self.at += length;
-        Piece { kind, at, text: &self.text[at..self.at] }
+        ShellPiece { kind, at, text: &self.text[at..self.at] }
     }
 
-    fn single_quoted(&mut self) -> Piece<'t> {
+    fn single_quoted(&mut self) -> ShellPiece<'t> {
         self.at += 1;
         let rest = &self.text[self.at..];
         let end = rest.find('\'');
@@ -73,7 +73,7 @@ impl<'t> Pieces<'t> {
         piece
     }
 
-    fn escaped(&mut self) -> Piece<'t> {
+    fn escaped(&mut self) -> ShellPiece<'t> {
         self.at += 1;
         let character = self.text[self.at..].chars().next();
         self.is_cut = character.is_none();
@@ -81,10 +81,10 @@ impl<'t> Pieces<'t> {
     }
 }
 
-impl<'t> Iterator for Pieces<'t> {
-    type Item = Piece<'t>;
+impl<'t> Iterator for ShellPieces<'t> {
+    type Item = ShellPiece<'t>;
 
-    fn next(&mut self) -> Option<Piece<'t>> {
+    fn next(&mut self) -> Option<ShellPiece<'t>> {
         // A backslash at the end of a line joins it to the next.
         while self.text[self.at..].starts_with("\\\n") {
             self.at += 2;
@@ -133,7 +133,7 @@ pub fn leading_signs(line: &str, sign: char) -> impl Iterator<Item = usize> {
     let searched = if line.contains(sign) { line } else { "" };
 
     let mut follows_space = true;
-    Pieces::of(searched).filter_map(move |piece| {
+    ShellPieces::of(searched).filter_map(move |piece| {
         let is_sign = follows_space && piece.kind == PieceKind::Bare(sign);
         follows_space = matches!(piece.kind, PieceKind::Bare(it) if it.is_ascii_whitespace());
         is_sign.then_some(piece.at)

@@ -1,20 +1,30 @@
 //! Tests of wrappers, command lines and syntax errors.
 
-use super::{CommandLine, Target, Variables, parse, without_wrappers};
+use super::{CommandLine, WrapperEnvironment, WrapperTarget, parse, without_wrappers};
 
 #[test]
 fn wrappers_are_removed_and_named() {
     for (line, names, rest, target) in [
-        ("up.sh a", "", "up.sh a", Target::Program),
-        ("sudo -Eu ops A=1 timeout -k 5 300 up.sh", "sudo timeout", "up.sh", Target::Program),
-        ("/usr/bin/env bash -euo pipefail up.sh -c", "env sh", "up.sh -c", Target::ScriptFile),
-        ("nice -n10 flock -w 5 /lock up.sh", "nice flock", "up.sh", Target::Program),
-        ("tini -- sh -ce serve", "tini sh", "serve", Target::Script),
-        ("su - ops -c serve", "su", "serve", Target::Script),
-        ("bash -s -- a", "sh", "a", Target::Input),
-        ("bash -n up.sh", "sh", "up.sh", Target::Nothing),
-        ("command -v curl", "command", "curl", Target::Nothing),
-        ("sudo -u", "sudo", "", Target::Nothing),
+        ("up.sh a", "", "up.sh a", WrapperTarget::Program),
+        (
+            "sudo -Eu ops A=1 timeout -k 5 300 up.sh",
+            "sudo timeout",
+            "up.sh",
+            WrapperTarget::Program,
+        ),
+        (
+            "/usr/bin/env bash -euo pipefail up.sh -c",
+            "env sh",
+            "up.sh -c",
+            WrapperTarget::ScriptFile,
+        ),
+        ("nice -n10 flock -w 5 /lock up.sh", "nice flock", "up.sh", WrapperTarget::Program),
+        ("tini -- sh -ce serve", "tini sh", "serve", WrapperTarget::Script),
+        ("su - ops -c serve", "su", "serve", WrapperTarget::Script),
+        ("bash -s -- a", "sh", "a", WrapperTarget::Input),
+        ("bash -n up.sh", "sh", "up.sh", WrapperTarget::Nothing),
+        ("command -v curl", "command", "curl", WrapperTarget::Nothing),
+        ("sudo -u", "sudo", "", WrapperTarget::Nothing),
     ] {
         let words: Vec<_> = line.split(' ').collect();
         let found = without_wrappers(&words);
@@ -28,10 +38,10 @@ fn wrappers_are_removed_and_named() {
 #[test]
 fn only_some_wrappers_change_variables() {
     for (line, expected) in [
-        ("timeout 5 sudo -E docker", Variables::Kept),
-        ("exec /usr/bin/sudo -uEve docker", Variables::Dropped),
-        ("sudo --preserve-env=TAG docker", Variables::Dropped),
-        ("env -u TAG docker", Variables::Unknown),
+        ("timeout 5 sudo -E docker", WrapperEnvironment::Kept),
+        ("exec /usr/bin/sudo -uEve docker", WrapperEnvironment::Dropped),
+        ("sudo --preserve-env=TAG docker", WrapperEnvironment::Dropped),
+        ("env -u TAG docker", WrapperEnvironment::Unknown),
     ] {
         let words: Vec<_> = line.split(' ').collect();
         assert_eq!(without_wrappers(&words).variables(), expected, "{line}");

@@ -7,17 +7,17 @@ use crate::value::shell::is_shell;
 
 /// A command, split into its wrappers and what they start.
 #[derive(Clone, Debug)]
-pub struct Unwrapped {
+pub struct UnwrappedCommand {
     /// The removed wrappers, the outermost first.
     pub wrappers: Vec<Wrapper>,
     /// The index of the first word after them. It is the number of words if none is left.
     pub start: usize,
-    pub target: Target,
+    pub target: WrapperTarget,
 }
 
 /// What the wrappers of a command start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum WrapperTarget {
     /// The next word is a program.
     Program,
     /// The next word is a file that a shell reads, as in `sh start.sh`.
@@ -37,12 +37,12 @@ pub struct Wrapper {
     pub name: &'static str,
     /// The indexes of its words.
     pub words: Range<usize>,
-    pub variables: Variables,
+    pub variables: WrapperEnvironment,
 }
 
 /// What becomes of the exported variables behind a wrapper, apart from those that its words assign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Variables {
+pub enum WrapperEnvironment {
     Kept,
     /// Some may be missing, or have other values.
     Unknown,
@@ -50,10 +50,10 @@ pub enum Variables {
     Dropped,
 }
 
-impl Unwrapped {
+impl UnwrappedCommand {
     /// Returns what becomes of the exported variables behind all wrappers.
-    pub fn variables(&self) -> Variables {
-        self.wrappers.iter().map(|it| it.variables).max().unwrap_or(Variables::Kept)
+    pub fn variables(&self) -> WrapperEnvironment {
+        self.wrappers.iter().map(|it| it.variables).max().unwrap_or(WrapperEnvironment::Kept)
     }
 
     /// Whether a wrapper with this [`Wrapper::name`] was removed.
@@ -104,12 +104,13 @@ const WRAPPERS: &[Syntax] = &[
 ];
 
 /// Splits the words of a command into its wrappers and what they start. Leading assignments are skipped too.
-pub fn without_wrappers(words: &[impl AsRef<str>]) -> Unwrapped {
-    let mut command = Unwrapped { wrappers: Vec::new(), start: 0, target: Target::Program };
+pub fn without_wrappers(words: &[impl AsRef<str>]) -> UnwrappedCommand {
+    let mut command =
+        UnwrappedCommand { wrappers: Vec::new(), start: 0, target: WrapperTarget::Program };
 
-    while command.target == Target::Program {
+    while command.target == WrapperTarget::Program {
         let Some(word) = words.get(command.start).map(AsRef::as_ref) else {
-            command.target = Target::Nothing;
+            command.target = WrapperTarget::Nothing;
             break;
         };
         if is_assignment(word) {
@@ -195,24 +196,24 @@ impl<'a> Arguments<'a> {
         matches!(self.syntax.name, "sh" | "su" | "flock") && self.has(&["c", "command"])
     }
 
-    fn target(&self, has_more_words: bool) -> Target {
+    fn target(&self, has_more_words: bool) -> WrapperTarget {
         match self.syntax.name {
-            "command" if self.has(&["v", "V"]) => Target::Nothing,
-            "sh" if self.has(&["n", "version"]) => Target::Nothing,
-            _ if self.has_script() && has_more_words => Target::Script,
-            "sh" | "su" if self.has(&["s"]) || !has_more_words => Target::Input,
-            "sh" | "su" => Target::ScriptFile,
-            _ => Target::Program,
+            "command" if self.has(&["v", "V"]) => WrapperTarget::Nothing,
+            "sh" if self.has(&["n", "version"]) => WrapperTarget::Nothing,
+            _ if self.has_script() && has_more_words => WrapperTarget::Script,
+            "sh" | "su" if self.has(&["s"]) || !has_more_words => WrapperTarget::Input,
+            "sh" | "su" => WrapperTarget::ScriptFile,
+            _ => WrapperTarget::Program,
         }
     }
 
-    fn variables(&self) -> Variables {
+    fn variables(&self) -> WrapperEnvironment {
         match self.syntax.name {
-            "sudo" if self.has(&["E", "preserve-env"]) => Variables::Kept,
-            "sudo" => Variables::Dropped,
-            "doas" | "runuser" | "su" => Variables::Unknown,
-            "env" if !self.options.is_empty() => Variables::Unknown,
-            _ => Variables::Kept,
+            "sudo" if self.has(&["E", "preserve-env"]) => WrapperEnvironment::Kept,
+            "sudo" => WrapperEnvironment::Dropped,
+            "doas" | "runuser" | "su" => WrapperEnvironment::Unknown,
+            "env" if !self.options.is_empty() => WrapperEnvironment::Unknown,
+            _ => WrapperEnvironment::Kept,
         }
     }
 }

@@ -8,9 +8,9 @@ const BLOCK: usize = 128;
 
 /// The number of line breaks up to the end of each block. All methods need the indexed text.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lines(Vec<u32>);
+pub(super) struct LineBreakCounts(Vec<u32>);
 
-impl Lines {
+impl LineBreakCounts {
     pub(super) fn of(text: &str) -> Self {
         let totals = text.as_bytes().chunks(BLOCK).scan(0, |total, block| {
             *total += breaks(block) as u32;
@@ -56,12 +56,12 @@ fn breaks(bytes: &[u8]) -> usize {
 mod tests {
     use proptest::prelude::*;
 
-    use super::Lines;
+    use super::LineBreakCounts;
 
     #[test]
     fn is_much_smaller_than_a_text_of_line_breaks() {
         let text = "\n".repeat(1 << 20);
-        assert!(size_of_val(&Lines::of(&text).0[..]) <= text.len() / 16);
+        assert!(size_of_val(&LineBreakCounts::of(&text).0[..]) <= text.len() / 16);
     }
 
     proptest! {
@@ -69,7 +69,7 @@ mod tests {
         fn agrees_with_a_list_of_all_lines(lengths in prop::collection::vec(prop_oneof![0..3_usize, 125..131_usize, 0..400_usize], 0..12)) {
             let text = lengths.iter().map(|it| "x".repeat(*it)).collect::<Vec<_>>().join("\n");
             let starts: Vec<usize> = std::iter::once(0).chain(text.match_indices('\n').map(|it| it.0 + 1)).collect();
-            let lines = Lines::of(&text);
+            let lines = LineBreakCounts::of(&text);
             prop_assert_eq!(lines.count(), starts.len());
             for line in 0..starts.len() + 2 {
                 prop_assert_eq!(lines.start(&text, line), starts.get(line).copied());

@@ -215,14 +215,14 @@ pub enum Columns {
 pub struct Source {
     pub name: String,
     pub text: String,
-    lines: lines::Lines,
+    lines: lines::LineBreakCounts,
     is_ascii: bool,
 }
 
 impl Source {
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         let text = text.into();
-        let lines = lines::Lines::of(&text);
+        let lines = lines::LineBreakCounts::of(&text);
         let is_ascii = text.is_ascii();
         Self { name: name.into(), text, lines, is_ascii }
     }

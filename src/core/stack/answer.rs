@@ -13,7 +13,7 @@ use crate::value::release::Release;
 
 /// The group of errors that Docker prints as one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Together {
+pub(super) enum ErrorGroup {
     /// The error is printed on its own.
     Alone,
     /// All decoding errors of one service, or of one other section.
@@ -33,21 +33,21 @@ impl Problem {
 
     /// Whether Docker combines this problem with others in one message.
     pub fn is_told_with_others(&self) -> bool {
-        self.together() != Together::Alone || matches!(self.fact, Fact::DuplicateKey { .. })
+        self.together() != ErrorGroup::Alone || matches!(self.fact, Fact::DuplicateKey { .. })
     }
 
-    pub(super) fn together(&self) -> Together {
+    pub(super) fn together(&self) -> ErrorGroup {
         let is_converting = self.refusal.as_ref().is_some_and(|it| it.step == Step::Services);
         match &self.fact {
-            Fact::ForbiddenKey { .. } => Together::Forbidden,
+            Fact::ForbiddenKey { .. } => ErrorGroup::Forbidden,
             Fact::Undecodable { fault: Undecodable::Crash(_) | Undecodable::TimeZone, .. } => {
-                Together::Alone
+                ErrorGroup::Alone
             }
-            Fact::Value { .. } if is_converting => Together::Alone,
+            Fact::Value { .. } if is_converting => ErrorGroup::Alone,
             Fact::Value { .. } | Fact::OutOfRange { .. } | Fact::Undecodable { .. } => {
-                Together::Decoding
+                ErrorGroup::Decoding
             }
-            _ => Together::Alone,
+            _ => ErrorGroup::Alone,
         }
     }
 
@@ -181,16 +181,16 @@ impl Problem {
 }
 
 /// Joins the lines of several problems into one of Docker's messages.
-pub(super) fn whole(together: Together, release: Release, lines: &[String]) -> Sentence {
+pub(super) fn whole(together: ErrorGroup, release: Release, lines: &[String]) -> Sentence {
     Sentence::new(match (together, release) {
-        (Together::Alone, _) => lines.concat(),
-        (Together::Decoding, _) => {
+        (ErrorGroup::Alone, _) => lines.concat(),
+        (ErrorGroup::Decoding, _) => {
             format!("decoding failed due to the following error(s):\n\n{}", lines.join("\n"))
         }
-        (Together::Forbidden, Release::V28) => {
+        (ErrorGroup::Forbidden, Release::V28) => {
             format!("Compose file contains unsupported options:\n\n{}\n", lines.join("\n\n"))
         }
-        (Together::Forbidden, Release::V29) => {
+        (ErrorGroup::Forbidden, Release::V29) => {
             format!("compose file contains unsupported options:\n\n{}\n", lines.join("\n\n"))
         }
     })

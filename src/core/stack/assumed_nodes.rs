@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use crate::stack::field::Field;
+use crate::stack::field::FieldValue;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::{self, Constraint, Key, Operator};
@@ -90,7 +90,9 @@ pub fn shows_second_node(stack: &Stack) -> bool {
 /// Returns the number of nodes that `max_replicas_per_node` requires.
 pub(super) fn nodes_for_replicas(service: &Service) -> u64 {
     match (service.replicas(), service.max_replicas_per_node()) {
-        (Field::Known(all), Field::Known(most)) if most.value > 0 => all.value.div_ceil(most.value),
+        (FieldValue::Known(all), FieldValue::Known(most)) if most.value > 0 => {
+            all.value.div_ceil(most.value)
+        }
         _ => 1,
     }
 }
@@ -102,7 +104,7 @@ pub(super) fn known_constraints(service: &Service) -> impl Iterator<Item = &Cons
         .iter()
         .flat_map(|it| it.placement.constraints.iter().zip(&it.placement.conditions));
     written
-        .filter(|&(text, _)| !Field::of(text).is_unknown())
+        .filter(|&(text, _)| !FieldValue::of(text).is_unknown())
         .filter_map(|(_, constraint)| constraint.as_ref())
 }
 
@@ -253,7 +255,7 @@ impl AssumedNodes {
             .iter()
             .any(|port| text(port.mode.as_ref()) == "host" && port.published.is_some());
         let needed = match service.replicas() {
-            Field::Known(replicas) if has_host_port && self.has_second_node => replicas.value,
+            FieldValue::Known(replicas) if has_host_port && self.has_second_node => replicas.value,
             _ => nodes_for_replicas(service),
         };
         needed.clamp(1, MAX_NODES)

@@ -10,12 +10,12 @@ use indexmap::IndexSet;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::source::{Files, Named, Span};
-use crate::stack::derived::Derived;
+use crate::stack::derived::DerivedCache;
 use crate::stack::exposure::secret_file;
 use crate::stack::field::{has_unknown, known_items};
 use crate::stack::model::{FileObject, Mount, is_true, text};
 use crate::stack::neighborhood::Neighborhood;
-use crate::stack::nodes::Nodes;
+use crate::stack::nodes::SwarmNodes;
 use crate::stack::{Service, Stack};
 use crate::value::env_file;
 use crate::value::keyword::MountType;
@@ -60,7 +60,7 @@ pub struct StackContext {
     /// Whether the repository deploys the stack, and no change to it is being judged. Its author then has
     /// seen it run.
     pub is_established: bool,
-    pub nodes: Nodes,
+    pub nodes: SwarmNodes,
     /// The directories that all nodes mount.
     pub shared_paths: SharedPaths,
     /// The images that scripts of the repository build.
@@ -78,7 +78,7 @@ pub struct StackContext {
     /// The paths in containers of the configuration files that options name.
     pub config_targets: Vec<String>,
     /// The proxies of the stack with their files, and its routing table.
-    pub routing: Derived,
+    pub routing: DerivedCache,
     /// The first marker of an unfinished merge in each input that has one.
     pub conflicts: Vec<Span>,
 }

@@ -6,9 +6,9 @@ use std::sync::{Arc, OnceLock};
 
 /// A value that is set once. Clones that are made afterwards share it.
 #[derive(Clone, Default)]
-pub struct Derived(OnceLock<Arc<dyn Any + Send + Sync + RefUnwindSafe>>);
+pub struct DerivedCache(OnceLock<Arc<dyn Any + Send + Sync + RefUnwindSafe>>);
 
-impl Derived {
+impl DerivedCache {
     pub fn new<T: Any + Send + Sync + RefUnwindSafe>(value: T) -> Self {
         let own = Self::default();
         own.get_or_init(|| value);
@@ -35,7 +35,7 @@ impl Derived {
     }
 }
 
-impl std::fmt::Debug for Derived {
+impl std::fmt::Debug for DerivedCache {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Derived")
     }

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 use crate::image::facts::DeployImages;
 use crate::memo::Memo;
 use crate::secret;
-use crate::stack::loader::Loader;
+use crate::stack::loader::StackLoader;
 use crate::stack::unknown::Unknown;
 use crate::value::day::Day;
 use crate::value::release::Release;
@@ -20,7 +20,7 @@ pub struct Environment {
     given: Arc<Given>,
     assumed: Arc<BTreeSet<String>>,
     unknown: Arc<Unknown>,
-    loader: Option<Arc<dyn Loader>>,
+    loader: Option<Arc<dyn StackLoader>>,
     images: Arc<DeployImages>,
     release: Release,
     today: Option<Day>,
@@ -105,12 +105,12 @@ impl Environment {
 
     /// Returns the same environment for a deploy tool that changes the stack before Docker reads it.
     #[doc(hidden)]
-    pub fn with_loader(self, loader: Arc<dyn Loader>) -> Self {
+    pub fn with_loader(self, loader: Arc<dyn StackLoader>) -> Self {
         Self { loader: Some(loader), ..self }
     }
 
     /// Returns the loader of the deploy tool.
-    pub(crate) fn loader(&self) -> Option<&dyn Loader> {
+    pub(crate) fn loader(&self) -> Option<&dyn StackLoader> {
         self.loader.as_deref()
     }
 

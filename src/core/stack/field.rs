@@ -12,22 +12,22 @@ use crate::value::keyword::ServiceMode;
 /// It has no default and no conversion to `Option`, so that each caller decides what an unknown
 /// value means for it.
 #[derive(Debug)]
-pub enum Field<'a, T> {
+pub enum FieldValue<'a, T> {
     Absent,
     /// The key is there, but its value depends on a variable or mark that only the deploy sets.
     Unknown(Place),
     Known(&'a Spanned<T>),
 }
 
-impl<T> Clone for Field<'_, T> {
+impl<T> Clone for FieldValue<'_, T> {
     fn clone(&self) -> Self {
         *self
     }
 }
 
-impl<T> Copy for Field<'_, T> {}
+impl<T> Copy for FieldValue<'_, T> {}
 
-impl<'a, T> Field<'a, T> {
+impl<'a, T> FieldValue<'a, T> {
     /// Reads a value of the model.
     pub fn of(value: impl Into<Option<&'a Spanned<T>>>) -> Self {
         match value.into() {
@@ -63,11 +63,11 @@ macro_rules! accessors {
         impl Service {
             $(
                 $(#[$doc])*
-                pub fn $name(&self) -> Field<'_, $kind> {
+                pub fn $name(&self) -> FieldValue<'_, $kind> {
                     fn read($service: &Service) -> Option<&Spanned<$kind>> {
                         $value.as_ref()
                     }
-                    Field::of(read(self))
+                    FieldValue::of(read(self))
                 }
             )*
         }
@@ -137,9 +137,9 @@ impl Service {
     /// Returns `deploy.mode` or its default, or `None` if the mode is unknown or invalid.
     pub fn known_mode(&self) -> Option<ServiceMode> {
         match self.mode() {
-            Field::Absent => Some(ServiceMode::Replicated),
-            Field::Unknown(_) => None,
-            Field::Known(mode) => ServiceMode::in_stack_file(mode),
+            FieldValue::Absent => Some(ServiceMode::Replicated),
+            FieldValue::Unknown(_) => None,
+            FieldValue::Known(mode) => ServiceMode::in_stack_file(mode),
         }
     }
 
@@ -166,14 +166,14 @@ impl Service {
 
 /// Whether an item of a list is unknown, so that the list may have any item.
 pub fn has_unknown<'a>(items: impl IntoIterator<Item = &'a Text>) -> bool {
-    items.into_iter().any(|it| Field::of(it).is_unknown())
+    items.into_iter().any(|it| FieldValue::of(it).is_unknown())
 }
 
 /// Returns the items of a list that are known.
 pub fn known_items<'a, T: 'a>(
     items: impl IntoIterator<Item = &'a Spanned<T>>,
 ) -> impl Iterator<Item = &'a Spanned<T>> {
-    items.into_iter().filter(|it| !Field::of(*it).is_unknown())
+    items.into_iter().filter(|it| !FieldValue::of(*it).is_unknown())
 }
 
 /// Returns what precedes the first unknown part of a text, or `None` if it has no such part.

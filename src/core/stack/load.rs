@@ -7,14 +7,14 @@ use std::sync::Arc;
 use rustc_hash::FxHashSet;
 
 use crate::source::{Files, SourceId, Sources};
-use crate::stack::decode::{Decoder, Sections};
+use crate::stack::decode::{FileSections, StackDecoder};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
 use crate::stack::images::StackImages;
 use crate::stack::interpolate::Interpolation;
 use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
-use crate::stack::unknown::{Elsewhere, Partial};
+use crate::stack::unknown::{Elsewhere, PartialStack};
 use crate::stack::{File, Stack, check, exposure, image, marks, merge, support, version};
 use crate::value::release::Release;
 use crate::value::{duration, port};
@@ -48,7 +48,7 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
 
 /// Combines interpolated files into the one tree that Docker reads.
 #[doc(hidden)]
-pub type Combine<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
+pub type CombineFiles<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
 
 /// Like [`load`], with `documents` instead of the files of `input`. With `combine`, they are merged by
 /// it instead of by the rules of Docker.
@@ -57,7 +57,7 @@ pub fn load_documents(
     sources: &mut Sources,
     input: &Input,
     documents: Vec<(SourceId, Document)>,
-    combine: Option<Combine>,
+    combine: Option<CombineFiles>,
 ) -> Stack {
     let mut stack = empty_stack(input);
     let mut files = read_documents(documents, &mut stack);
@@ -98,7 +98,7 @@ fn read_documents(documents: Vec<(SourceId, Document)>, stack: &mut Stack) -> Ve
     for (source, document) in documents {
         read_problems(&document, stack.release, &mut stack.problems);
         if document.errors.is_empty() && !document.guessed.is_empty() {
-            let reason = || Partial::Unread("the deploy adds lines to the file".to_owned());
+            let reason = || PartialStack::Unread("the deploy adds lines to the file".to_owned());
             Arc::make_mut(&mut stack.unknown).partial.get_or_insert_with(reason);
         }
         files.push(File { source, document: Arc::new(document), interpolated: None });
@@ -109,11 +109,11 @@ fn read_documents(documents: Vec<(SourceId, Document)>, stack: &mut Stack) -> Ve
 /// Interpolates the files, combines them, and decodes the result as the only file that Docker reads.
 fn decode_combined(
     files: &mut [File],
-    combine: Combine,
+    combine: CombineFiles,
     sources: &mut Sources,
     input: &Input,
     stack: &mut Stack,
-) -> Vec<Sections> {
+) -> Vec<FileSections> {
     if input.interpolate {
         for (at, file) in files.iter_mut().enumerate() {
             file.interpolated = Some(interpolate(file, at, sources, input, stack));
@@ -134,7 +134,7 @@ fn decode_files(
     sources: &mut Sources,
     input: &Input,
     stack: &mut Stack,
-) -> Vec<Sections> {
+) -> Vec<FileSections> {
     let release = stack.release;
     let versions: Vec<_> = files.iter().map(|it| version::of(&it.document.root)).collect();
     stack.version = versions.first().map(|it| it.text.clone()).unwrap_or_default();
@@ -162,7 +162,7 @@ fn decode_files(
 }
 
 /// Merges the sections of all files into the stack.
-fn merge_sections(sections: Vec<Sections>, stack: &mut Stack) {
+fn merge_sections(sections: Vec<FileSections>, stack: &mut Stack) {
     let merged = merge::merge(sections);
     stack.services = merged.services;
     stack.networks = merged.networks;
@@ -197,7 +197,7 @@ fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
 
     let candidates = stack.unknown.candidates.as_ref();
     if let Some(path) = candidates.and_then(|it| it.supplier(stack, disk)) {
-        let partial = Partial::SuppliedBy(path.to_owned());
+        let partial = PartialStack::SuppliedBy(path.to_owned());
         Arc::make_mut(&mut stack.unknown).partial = Some(partial);
     }
 }
@@ -287,18 +287,18 @@ fn interpolate(
 fn decode(
     file: &File,
     at: usize,
-    version: &version::Version,
+    version: &version::FileFormatVersion,
     sources: &mut Sources,
     input: &Input,
     stack: &mut Stack,
-) -> Sections {
+) -> FileSections {
     let release = input.environment.release();
     let problems = &mut stack.problems;
     problems.extend(version.unsupported(at, release));
     let minor = version.minor.unwrap_or(crate::stack::keys::NEWEST);
     let reported = validate(file, at, minor, release, problems);
 
-    let mut decoder = Decoder {
+    let mut decoder = StackDecoder {
         file: at,
         minor,
         environment: input.environment,

@@ -10,7 +10,7 @@ use crate::stack::{Input, Stack};
 ///
 /// [`load`](crate::stack::load) delegates to the loader of its environment, which in turn calls
 /// [`load_documents`](crate::stack::load_documents).
-pub trait Loader: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
+pub trait StackLoader: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Returns the stack with the changes of the tool applied.
     fn load(&self, sources: &mut Sources, input: &Input) -> Stack;
 }
@@ -99,12 +99,12 @@ pub struct LostVariable {
     /// The one-based line of that command.
     pub line: usize,
     /// Why the command does not see the variable.
-    pub cause: Loss,
+    pub cause: VariableLoss,
 }
 
 /// The reason why a variable does not reach Docker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Loss {
+pub enum VariableLoss {
     /// The shell assigns or sources it without `export`.
     NotExported,
     /// The env files of this deploy lack it, and the one at the path, of another deploy, has it.

@@ -50,7 +50,7 @@ mod version;
 pub use fact::Fact;
 pub use interpolate::VariableUse;
 #[doc(hidden)]
-pub use load::{Combine, load_documents};
+pub use load::{CombineFiles, load_documents};
 pub use load::{Input, load};
 pub use model::{FileObject, Network, Service, Volume};
 #[expect(deprecated, reason = "part of the released API")]

@@ -1,6 +1,6 @@
 //! Finds the neighbors of a stack by what they have, such as a port or a name, without visiting the others.
 //!
-//! All stacks of a run share one [`Directory`]. It has an index for each type of [`Key`], which is built
+//! All stacks of a run share one [`StackDirectory`]. It has an index for each type of [`NeighborKey`], which is built
 //! when the first stack asks for such a key.
 
 use std::any::{Any, TypeId};
@@ -12,11 +12,11 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::FxHashMap;
 
 use crate::stack::Stack;
-use crate::stack::derived::Derived;
+use crate::stack::derived::DerivedCache;
 use crate::stack::neighbors::{Neighbor, NeighborService, NeighborStack, Neighbors, Tie};
 
 /// Something that a stack or a service has, and by which other stacks find it.
-pub trait Key: Eq + Hash + Send + Sync + Sized + 'static {
+pub trait NeighborKey: Eq + Hash + Send + Sync + Sized + 'static {
     /// Returns the keys by which [`Neighborhood::services`] finds a service.
     fn of_service(_stack: &NeighborStack, _service: &NeighborService) -> Vec<Self> {
         Vec::new()
@@ -30,14 +30,14 @@ pub trait Key: Eq + Hash + Send + Sync + Sized + 'static {
 
 /// The relation of a stack to one of its neighbors.
 #[derive(Clone, Copy, Debug)]
-pub struct Relation {
+pub struct NeighborRelation {
     pub tie: Tie,
     /// Whether it is a copy with other variables, so that only the names of its services are certain.
     pub is_copy: bool,
 }
 
 /// Takes the indexes of a stack and of another one. Returns `None` if they do not share a swarm.
-type Relate = Box<dyn Fn(usize, usize) -> Option<Relation> + Send + Sync + RefUnwindSafe>;
+type Relate = Box<dyn Fn(usize, usize) -> Option<NeighborRelation> + Send + Sync + RefUnwindSafe>;
 
 /// The owners of a key, in the order of the stacks. Each is the index of a stack and of its service.
 type Owners = Arc<Vec<(usize, Option<usize>)>>;
@@ -45,7 +45,7 @@ type Owners = Arc<Vec<(usize, Option<usize>)>>;
 type Index<K> = FxHashMap<K, Owners>;
 
 /// The stacks of a run.
-pub struct Directory {
+pub struct StackDirectory {
     stacks: Vec<Arc<NeighborStack>>,
     /// Each of `stacks` with only the names of its services.
     copies: Vec<OnceLock<Arc<NeighborStack>>>,
@@ -53,14 +53,14 @@ pub struct Directory {
     left_out: Vec<bool>,
     relate: Relate,
     /// The proxies of the stacks with their files, by the indexes of the stacks.
-    routing: OnceLock<FxHashMap<usize, Derived>>,
+    routing: OnceLock<FxHashMap<usize, DerivedCache>>,
     /// The decoded labels of the services.
-    labels: Derived,
+    labels: DerivedCache,
     /// An [`Index`] for each type of key.
     indexes: Mutex<FxHashMap<TypeId, Box<dyn Any + Send>>>,
 }
 
-impl Directory {
+impl StackDirectory {
     /// `relate` takes two indexes into `stacks`, and says how the first stack sees the second. Stacks that are
     /// `left_out` by the deploy commands are found last.
     pub fn new(stacks: Vec<Arc<NeighborStack>>, left_out: Vec<bool>, relate: Relate) -> Arc<Self> {
@@ -71,7 +71,7 @@ impl Directory {
             left_out,
             relate,
             routing: OnceLock::new(),
-            labels: Derived::default(),
+            labels: DerivedCache::default(),
             indexes: Mutex::default(),
         })
     }
@@ -81,13 +81,13 @@ impl Directory {
         Neighborhood { directory: Some(Arc::clone(self)), own }
     }
 
-    fn owners<K: Key>(&self, key: &K) -> Option<Owners> {
+    fn owners<K: NeighborKey>(&self, key: &K) -> Option<Owners> {
         let mut indexes = self.indexes.lock().unwrap_or_else(PoisonError::into_inner);
         let index = indexes.entry(TypeId::of::<K>()).or_insert_with(|| Box::new(self.index::<K>()));
         index.downcast_ref::<Index<K>>()?.get(key).cloned()
     }
 
-    fn index<K: Key>(&self) -> Index<K> {
+    fn index<K: NeighborKey>(&self) -> Index<K> {
         let mut index = Index::default();
         let mut add = |keys: Vec<K>, owner| {
             for key in keys {
@@ -114,7 +114,7 @@ impl Directory {
 /// The stacks that share a swarm with one stack. The default value is empty.
 #[derive(Clone, Default)]
 pub struct Neighborhood {
-    directory: Option<Arc<Directory>>,
+    directory: Option<Arc<StackDirectory>>,
     own: usize,
 }
 
@@ -126,7 +126,7 @@ impl fmt::Debug for Neighborhood {
 
 /// A service of another stack that has a key.
 #[derive(Clone, Copy, Debug)]
-pub struct Resident<'a> {
+pub struct IndexedService<'a> {
     pub stack: &'a NeighborStack,
     pub service: &'a NeighborService,
     pub tie: Tie,
@@ -143,8 +143,8 @@ impl Neighborhood {
         let (stacks, ties): (Vec<_>, Vec<_>) =
             neighbors.0.iter().map(|it| (Arc::clone(&it.stack), it.tie)).unzip();
         let own = stacks.len();
-        let relate = move |_, at: usize| Some(Relation { tie: ties[at], is_copy: false });
-        Directory::new(stacks, vec![false; own], Box::new(relate)).around(own)
+        let relate = move |_, at: usize| Some(NeighborRelation { tie: ties[at], is_copy: false });
+        StackDirectory::new(stacks, vec![false; own], Box::new(relate)).around(own)
     }
 
     /// Returns `true` if the stack certainly has no neighbors. `false` does not imply that it has any.
@@ -153,7 +153,7 @@ impl Neighborhood {
     }
 
     /// Returns the place in which all stacks of the run keep the decoded labels of their neighbors.
-    pub fn labels(&self) -> Option<&Derived> {
+    pub fn labels(&self) -> Option<&DerivedCache> {
         self.directory.as_ref().map(|it| &it.labels)
     }
 
@@ -177,27 +177,27 @@ impl Neighborhood {
     }
 
     /// Returns the neighbors that have a key.
-    pub fn stacks<K: Key>(&self, key: K) -> impl Iterator<Item = (&NeighborStack, Tie)> {
+    pub fn stacks<K: NeighborKey>(&self, key: K) -> impl Iterator<Item = (&NeighborStack, Tie)> {
         self.owners(&key).filter(|(_, service)| service.is_none()).filter_map(move |(at, _)| {
-            let (stack, Relation { tie, is_copy }) = self.view(at)?;
+            let (stack, NeighborRelation { tie, is_copy }) = self.view(at)?;
             (!is_copy || K::of_stack(stack).contains(&key)).then_some((&**stack, tie))
         })
     }
 
     /// Returns the services of the neighbors that have a key.
-    pub fn services<K: Key>(&self, key: K) -> impl Iterator<Item = Resident<'_>> {
+    pub fn services<K: NeighborKey>(&self, key: K) -> impl Iterator<Item = IndexedService<'_>> {
         self.owners(&key).filter_map(move |(at, position)| {
             let position = position?;
-            let (stack, Relation { tie, is_copy }) = self.view(at)?;
+            let (stack, NeighborRelation { tie, is_copy }) = self.view(at)?;
             let service = &stack.services[position];
-            let resident = Resident { stack, service, tie, order: (at, position) };
+            let resident = IndexedService { stack, service, tie, order: (at, position) };
             (!is_copy || K::of_service(stack, service).contains(&key)).then_some(resident)
         })
     }
 
     /// Returns the services with a key in the stacks of the run that are not known to be neighbors, or are
     /// taken for copies.
-    pub fn strangers<'a, K: Key>(
+    pub fn strangers<'a, K: NeighborKey>(
         &'a self,
         key: &K,
     ) -> impl Iterator<Item = &'a NeighborService> + use<'a, K> {
@@ -210,33 +210,36 @@ impl Neighborhood {
     }
 
     /// Gives all stacks of the run their proxies, by their indexes, unless they have them already.
-    pub fn set_routing(&self, all: impl Iterator<Item = (usize, Derived)>) {
+    pub fn set_routing(&self, all: impl Iterator<Item = (usize, DerivedCache)>) {
         if let Some(directory) = &self.directory {
             directory.routing.get_or_init(|| all.collect());
         }
     }
 
     /// Returns the proxies of the stack at this index.
-    pub fn routing(&self, at: usize) -> Option<&Derived> {
+    pub fn routing(&self, at: usize) -> Option<&DerivedCache> {
         self.directory.as_ref()?.routing.get()?.get(&at)
     }
 
     /// Returns the services that have one of the keys, each once and in order.
-    pub fn services_with_any<K: Key>(&self, keys: Vec<K>) -> Vec<Resident<'_>> {
+    pub fn services_with_any<K: NeighborKey>(&self, keys: Vec<K>) -> Vec<IndexedService<'_>> {
         let mut all: Vec<_> = keys.into_iter().flat_map(|it| self.services(it)).collect();
         all.sort_by_key(|it| it.order);
         all.dedup_by_key(|it| it.order);
         all
     }
 
-    fn owners<K: Key>(&self, key: &K) -> impl Iterator<Item = (usize, Option<usize>)> + use<K> {
+    fn owners<K: NeighborKey>(
+        &self,
+        key: &K,
+    ) -> impl Iterator<Item = (usize, Option<usize>)> + use<K> {
         let owners = self.directory.as_ref().and_then(|it| it.owners(key));
         let mut indexes = 0..;
         std::iter::from_fn(move || owners.as_ref()?.get(indexes.next()?).copied())
     }
 
     /// Returns as much of the stack at this index as is certain, if it is a neighbor.
-    fn view(&self, at: usize) -> Option<(&Arc<NeighborStack>, Relation)> {
+    fn view(&self, at: usize) -> Option<(&Arc<NeighborStack>, NeighborRelation)> {
         if at == self.own {
             return None;
         }
@@ -261,7 +264,7 @@ impl Stack {
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct StackName(pub String);
 
-impl Key for StackName {
+impl NeighborKey for StackName {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
         vec![Self(stack.name.clone())]
     }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::source::{Named, Place};
 use crate::stack::model::{Text, is_true, text};
-use crate::stack::neighborhood::Key;
+use crate::stack::neighborhood::NeighborKey;
 use crate::stack::{Network, Service, Stack};
 use crate::value::namespace::Namespace;
 
@@ -37,7 +37,7 @@ impl Stack {
 #[derive(PartialEq, Eq, Hash)]
 struct ServiceNames(Vec<String>);
 
-impl Key for ServiceNames {
+impl NeighborKey for ServiceNames {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
         vec![Self(stack.services.iter().map(|it| it.service.name.value.clone()).collect())]
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::assumed_nodes::{AssumedNodes, excludes_managers, nodes_for_replicas};
-use crate::stack::field::Field;
+use crate::stack::field::FieldValue;
 
 /// What a repository shows about its nodes if it has no inventory.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub struct NodeSigns {
 
 /// The nodes of a swarm, as far as rules need them.
 #[derive(Clone, Debug)]
-pub enum Nodes {
+pub enum SwarmNodes {
     /// They are those of a running swarm or of an inventory.
     Known {
         count: usize,
@@ -38,7 +38,7 @@ pub enum Nodes {
     Assumed(NodeSigns),
 }
 
-impl Default for Nodes {
+impl Default for SwarmNodes {
     fn default() -> Self {
         Self::Assumed(NodeSigns::default())
     }
@@ -46,22 +46,22 @@ impl Default for Nodes {
 
 /// Whether something holds on the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Holds {
+pub enum HoldsOnNodes {
     No,
     /// It does not hold on the assumed nodes, but would on one more. The string names what was assumed.
     WithMoreNodes(&'static str),
     Yes,
 }
 
-impl Nodes {
+impl SwarmNodes {
     /// Whether the swarm has a second node, or at least nothing speaks against it.
-    pub fn are_several(&self) -> Holds {
+    pub fn are_several(&self) -> HoldsOnNodes {
         match self {
-            Self::Known { count: ..=1, .. } => Holds::No,
+            Self::Known { count: ..=1, .. } => HoldsOnNodes::No,
             Self::Assumed(NodeSigns { has_second_node: false, is_complete: true, .. }) => {
-                Holds::WithMoreNodes("one node")
+                HoldsOnNodes::WithMoreNodes("one node")
             }
-            _ => Holds::Yes,
+            _ => HoldsOnNodes::Yes,
         }
     }
 
@@ -78,33 +78,33 @@ impl Nodes {
             Self::Assumed(_) => excludes_managers(service),
         };
         !self.are_for_development()
-            && (needs_worker || is_spread && self.let_move(service) == Holds::Yes)
+            && (needs_worker || is_spread && self.let_move(service) == HoldsOnNodes::Yes)
     }
 
     /// Whether the swarm has a worker.
-    pub fn have_worker(&self) -> Holds {
+    pub fn have_worker(&self) -> HoldsOnNodes {
         match self {
-            Self::Known { has_workers: false, .. } => Holds::No,
+            Self::Known { has_workers: false, .. } => HoldsOnNodes::No,
             _ => self.are_several(),
         }
     }
 
     /// Whether more than one node can run a service. An unknown constraint may allow only one.
-    pub fn let_move(&self, service: &Named<Service>) -> Holds {
+    pub fn let_move(&self, service: &Named<Service>) -> HoldsOnNodes {
         if service.constraints().is_empty() {
             return self.are_several();
         }
         let may_pin = |it: &str| !it.contains("!=") && !it.contains("platform");
-        if service.constraints().iter().any(|it| Field::of(it).is_unknown() && may_pin(it)) {
-            return Holds::No;
+        if service.constraints().iter().any(|it| FieldValue::of(it).is_unknown() && may_pin(it)) {
+            return HoldsOnNodes::No;
         }
 
         match self {
             Self::Known { eligible, .. } => {
                 if eligible.get(&service.name.value).is_some_and(|it| *it > 1) {
-                    Holds::Yes
+                    HoldsOnNodes::Yes
                 } else {
-                    Holds::No
+                    HoldsOnNodes::No
                 }
             }
             Self::Assumed(signs) => assumed_let_move(*signs, service),
@@ -114,7 +114,7 @@ impl Nodes {
     /// Whether `tasks` tasks that each need a node of their own take all the assumed nodes that can run the service.
     pub fn probably_fill(&self, service: &Named<Service>, tasks: u64) -> bool {
         let Self::Assumed(signs) = self else { return false };
-        let is_unknown = service.constraints().iter().any(|it| Field::of(it).is_unknown());
+        let is_unknown = service.constraints().iter().any(|it| FieldValue::of(it).is_unknown());
         signs.is_complete
             && !signs.may_hide_sign
             && !is_unknown
@@ -125,7 +125,7 @@ impl Nodes {
     /// of another, or the service needs a manager, of which most swarms have one.
     pub fn probably_confine(&self, service: &Named<Service>) -> bool {
         let Self::Assumed(signs) = self else { return false };
-        let is_unknown = service.constraints().iter().any(|it| Field::of(it).is_unknown());
+        let is_unknown = service.constraints().iter().any(|it| FieldValue::of(it).is_unknown());
         if is_unknown {
             return false;
         }
@@ -137,21 +137,21 @@ impl Nodes {
 }
 
 /// Whether more than one of the assumed nodes can run a service, or could with one more worker.
-fn assumed_let_move(signs: NodeSigns, service: &Service) -> Holds {
+fn assumed_let_move(signs: NodeSigns, service: &Service) -> HoldsOnNodes {
     let mut nodes = assumed(signs, service);
     if nodes.eligible(service).len() > 1 {
-        return Holds::Yes;
+        return HoldsOnNodes::Yes;
     }
 
     nodes.add_worker();
     if nodes.eligible(service).len() <= 1 {
-        Holds::No
+        HoldsOnNodes::No
     } else if !signs.is_complete {
-        Holds::Yes
+        HoldsOnNodes::Yes
     } else if signs.has_second_node {
-        Holds::WithMoreNodes("one worker")
+        HoldsOnNodes::WithMoreNodes("one worker")
     } else {
-        Holds::WithMoreNodes("one node")
+        HoldsOnNodes::WithMoreNodes("one node")
     }
 }
 

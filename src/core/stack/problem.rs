@@ -4,7 +4,7 @@
 pub use crate::compat::{Grammar, Kind, Refused};
 
 use crate::source::{Place, Span};
-use crate::stack::answer::Together;
+use crate::stack::answer::ErrorGroup;
 use crate::stack::fact::Fact;
 use crate::value::release::Release;
 
@@ -165,12 +165,14 @@ impl Problem {
     /// Returns a key that is shared by the errors that Docker prints in one message.
     fn group(&self) -> String {
         match self.together() {
-            Together::Alone if matches!(self.fact, Fact::DuplicateKey { .. }) => "yaml".to_owned(),
-            Together::Alone => String::new(),
-            Together::Decoding => {
+            ErrorGroup::Alone if matches!(self.fact, Fact::DuplicateKey { .. }) => {
+                "yaml".to_owned()
+            }
+            ErrorGroup::Alone => String::new(),
+            ErrorGroup::Decoding => {
                 format!("decode {}", self.service.as_deref().unwrap_or_default())
             }
-            Together::Forbidden => "forbidden".to_owned(),
+            ErrorGroup::Forbidden => "forbidden".to_owned(),
         }
     }
 }

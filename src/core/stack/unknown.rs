@@ -33,7 +33,7 @@ pub struct Unknown {
     /// A file that another command deploys under the same name, so that the stack may have more services.
     pub namesake: Option<String>,
     /// The evidence that the files are only a part of the stack.
-    pub partial: Option<Partial>,
+    pub partial: Option<PartialStack>,
     /// The programs that get the files before Docker does, and may change them in any way.
     pub steps: Vec<String>,
     /// Why Docker might get other input than these files, although no such program is known.
@@ -145,7 +145,7 @@ impl UnknownValues {
 
 /// Evidence that we do not see all of a stack. Paths are relative to the root of the repository.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Partial {
+pub enum PartialStack {
     /// The deploy also reads this file, which is downloaded, generated or absent.
     MissingFile(String),
     /// No command gives the files to Docker as they are, and this file supplies something that it lacks.
@@ -154,7 +154,7 @@ pub enum Partial {
     Unread(String),
 }
 
-impl Partial {
+impl PartialStack {
     /// Returns the evidence as a clause, such as "the deploy adds lines to the file".
     pub fn reason(&self) -> String {
         match self {

@@ -2,7 +2,7 @@
 
 use crate::sentence::Sentence;
 use crate::source::Span;
-use crate::stack::answer::{Together, whole};
+use crate::stack::answer::{ErrorGroup, whole};
 use crate::stack::problem::{FileStep, Problem, Refusal, Step};
 
 /// The error with which Docker refuses a stack.
@@ -47,7 +47,7 @@ fn dockers_choice<'p>(refused: &[RefusedProblem<'p>]) -> Option<RefusedProblem<'
     let heaviest = refused.iter().find(|it| it.refusal.weight == weight)?;
 
     // Docker collects decoding errors before printing them, so a crash in the same step wins.
-    if heaviest.problem.together() == Together::Decoding
+    if heaviest.problem.together() == ErrorGroup::Decoding
         && let Some(crash) = refused.iter().find(|it| it.problem.is_crash())
     {
         return Some(*crash);
@@ -59,14 +59,14 @@ fn dockers_choice<'p>(refused: &[RefusedProblem<'p>]) -> Option<RefusedProblem<'
 fn lines_printed_with(chosen: &Problem, refused: &[RefusedProblem]) -> Vec<String> {
     let together = chosen.together();
     let is_printed = |other: &Problem| match together {
-        Together::Alone => std::ptr::eq(other, chosen),
-        Together::Decoding => other.together() == together && other.service == chosen.service,
-        Together::Forbidden => other.together() == together,
+        ErrorGroup::Alone => std::ptr::eq(other, chosen),
+        ErrorGroup::Decoding => other.together() == together && other.service == chosen.service,
+        ErrorGroup::Forbidden => other.together() == together,
     };
 
     let printed = refused.iter().filter(|it| is_printed(it.problem));
     let mut lines: Vec<_> = printed.map(|it| it.problem.line(it.refusal)).collect();
-    if together == Together::Forbidden {
+    if together == ErrorGroup::Forbidden {
         lines.sort();
         lines.dedup();
     }

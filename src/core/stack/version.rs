@@ -10,7 +10,7 @@ use crate::stack::keys::NEWEST;
 
 /// A file's version, as Docker reads it.
 #[derive(Clone, Debug)]
-pub(super) struct Version {
+pub(super) struct FileFormatVersion {
     /// The version as Docker prints it. A missing or empty version, and `3`, become the newest.
     pub text: String,
     /// The minor version, or `None` if Docker does not support the version.
@@ -19,14 +19,14 @@ pub(super) struct Version {
 }
 
 /// Returns the version of a file. Docker reads it before interpolation.
-pub(super) fn of(root: &Node) -> Version {
+pub(super) fn of(root: &Node) -> FileFormatVersion {
     let node = root.get("version");
     let text = node.map_or(String::new(), |it| crate::stack::decode::go_value(&it.value));
     let newest = node.is_none() || text.is_empty() || text == "3";
     let newest = newest && !matches!(node.map(|it| &it.value), Some(Value::Null));
     let text = if newest { format!("3.{NEWEST}") } else { text };
     let minor = text.strip_prefix("3.").and_then(known);
-    Version { text, minor, place: node.map_or(root.place, |it| it.place) }
+    FileFormatVersion { text, minor, place: node.map_or(root.place, |it| it.place) }
 }
 
 /// Parses a supported minor version. Docker compares strings, so `3.08` is not supported.
@@ -35,7 +35,7 @@ fn known(minor: &str) -> Option<u8> {
     (number <= NEWEST && number.to_string() == minor).then_some(number)
 }
 
-impl Version {
+impl FileFormatVersion {
     pub(super) fn mismatch(&self, first: &Self, file: usize, release: Release) -> Problem {
         let first = first.text.clone();
         let found = self.text.clone();

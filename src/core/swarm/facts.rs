@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
-use crate::swarm::unknown::Unknowns;
+use crate::swarm::unknown::ServiceUnknowns;
 use crate::value::shared_paths::SharedPaths;
 
 /// The facts about the services of one or more deploys.
@@ -28,9 +28,9 @@ pub struct ServiceFacts {
     /// Whether Docker refuses the default of one of its variables. The deploy may set another value.
     pub has_refused_default: bool,
     /// What is unknown about the service. `None` if its stack has no unknown values.
-    pub unknown: Option<Unknowns>,
+    pub unknown: Option<ServiceUnknowns>,
     /// The service as written, if the spec assumes that unknown values are the same as those that run.
-    pub written: Option<Box<(ServiceSpec, Unknowns)>>,
+    pub written: Option<Box<(ServiceSpec, ServiceUnknowns)>>,
 }
 
 static NO_FACTS: ServiceFacts = ServiceFacts {
@@ -44,7 +44,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
 
 impl ServiceFacts {
     /// What is unknown about the service before any value is assumed.
-    pub fn as_written(&self) -> Option<&Unknowns> {
+    pub fn as_written(&self) -> Option<&ServiceUnknowns> {
         self.written.as_deref().map(|(_, unknowns)| unknowns).or(self.unknown.as_ref())
     }
 }

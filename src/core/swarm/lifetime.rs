@@ -3,7 +3,7 @@
 //! Swarm cannot tell: it takes any task that exits with 0 for complete.
 
 use crate::image::{self, Kind, Known};
-use crate::shell::{CommandLine, Invocation, program_name};
+use crate::shell::{CommandLine, ProgramInvocation, program_name};
 use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::field::known_items;
@@ -21,7 +21,7 @@ pub enum Lifetime {
 }
 
 /// What a stack file or a spec says about a program.
-struct Signs<'a> {
+struct LifetimeClues<'a> {
     /// The name of the service, with or without that of its stack.
     name: &'a str,
     is_job: bool,
@@ -35,13 +35,13 @@ struct Signs<'a> {
 impl Lifetime {
     /// Judges a service of a stack file. `is_called` tells whether another service connects to it.
     pub fn of_service(service: &Named<Service>, is_called: impl FnOnce() -> bool) -> Self {
-        Signs::of_service(service).lifetime(is_called)
+        LifetimeClues::of_service(service).lifetime(is_called)
     }
 
     /// Judges a service of a swarm. `all` are the services that may connect to it.
     pub fn of_spec<'a>(spec: &ServiceSpec, all: impl IntoIterator<Item = &'a ServiceSpec>) -> Self {
         let container = &spec.task_template.container_spec;
-        let signs = Signs {
+        let signs = LifetimeClues {
             name: &spec.name,
             is_job: spec.mode.is_job(),
             image: &container.image,
@@ -56,7 +56,7 @@ impl Lifetime {
     }
 }
 
-impl<'a> Signs<'a> {
+impl<'a> LifetimeClues<'a> {
     fn of_service(service: &'a Named<Service>) -> Self {
         let labels = service.deploy.iter().flat_map(|it| &it.labels);
         let check = service.healthcheck.as_ref().and_then(|it| it.test.first());
@@ -111,7 +111,7 @@ impl<'a> Signs<'a> {
 
         let products =
             [known.name(), known.program().origin()].map(|it| it.rsplit('/').next().unwrap_or(it));
-        let starts_server = |command: &Invocation| {
+        let starts_server = |command: &ProgramInvocation| {
             let mut words = command.words.iter().map(|it| program_name(&it.text));
             // The start script of an image executes its arguments.
             let first = words.find(|it| !it.starts_with('-') && !it.contains("entrypoint"));
@@ -131,7 +131,7 @@ impl<'a> Signs<'a> {
 
 /// Whether a service changes the schema of a database, and then ends. The users of that database have to wait for it.
 pub fn is_migration(service: &Named<Service>) -> bool {
-    let signs = Signs::of_service(service);
+    let signs = LifetimeClues::of_service(service);
     let words = signs.words();
     // Of a one-shot, any command may be the one that migrates.
     let mentions = |part: &&str| words.iter().chain([&signs.name]).any(|it| it.contains(part));
@@ -158,7 +158,7 @@ const SERVER_COMMANDS: [&str; 8] =
 
 /// Whether a service runs a server that is known to exit with 0 when Docker stops it.
 pub fn stops_cleanly(service: &Named<Service>) -> bool {
-    let signs = Signs::of_service(service);
+    let signs = LifetimeClues::of_service(service);
     // A shell or another signal changes the exit code.
     let is_direct = signs.entrypoint.is_empty()
         && !signs.command.first().is_some_and(|it| it.ends_with("sh"))
@@ -262,8 +262,8 @@ pub fn one_shot_word(words: &[&str]) -> Option<usize> {
 }
 
 /// Returns the last command that can keep a container running.
-fn last_command(line: &CommandLine) -> Option<&Invocation> {
-    let is_closing = |command: &Invocation| {
+fn last_command(line: &CommandLine) -> Option<&ProgramInvocation> {
+    let is_closing = |command: &ProgramInvocation| {
         command.is_fallback
             || command.is_substitution
             || matches!(command.program(), "echo" | "exit" | "true" | "tee")
@@ -272,7 +272,7 @@ fn last_command(line: &CommandLine) -> Option<&Invocation> {
 }
 
 /// Returns whether a command is one of the known one-shot commands.
-fn is_one_shot(command: &Invocation) -> bool {
+fn is_one_shot(command: &ProgramInvocation) -> bool {
     let words: Vec<_> = command.words.iter().map(|it| it.text.as_str()).collect();
     let known = |word: &&str| {
         let program = word.rsplit('/').next().unwrap_or(word);

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::cluster::TaskState;
-use crate::cluster::running::{Activity, Running, VersionState, activity};
+use crate::cluster::running::{Running, TaskActivity, VersionState, activity};
 use crate::cluster::snapshot::Snapshot;
 use crate::stack::Object;
 use crate::swarm::convert::NAMESPACE_LABEL;
@@ -43,14 +43,14 @@ pub struct Unused {
 
 /// Returns the unused objects, sorted by kind and name. Unknown lists are skipped.
 pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
-    let users = Users::new(swarm, &[], declared);
+    let users = ObjectUsers::new(swarm, &[], declared);
     removable(swarm).into_iter().filter(|it| !users.need(it)).collect()
 }
 
 /// All that can need a config, a secret or a network.
 #[doc(hidden)]
 #[derive(Debug)]
-pub struct Users<'a> {
+pub struct ObjectUsers<'a> {
     /// The IDs in the specs of services and tasks.
     ids: BTreeSet<&'a str>,
     /// The IDs in the version that served last, for each service that has failed. Its repair may go back to that.
@@ -61,7 +61,7 @@ pub struct Users<'a> {
     pub volumes: Option<Vec<Value>>,
 }
 
-impl<'a> Users<'a> {
+impl<'a> ObjectUsers<'a> {
     /// `nodes` are the items of `GET /nodes`. Tasks that are due to stop on a node that is down need nothing.
     pub fn new(swarm: &'a Swarm, nodes: &[Value], declared: &'a Declared) -> Self {
         Self {
@@ -169,7 +169,8 @@ fn has_ended(task: &Value, down_nodes: &BTreeSet<String>) -> bool {
     let text = |path: &str| task.pointer(path).and_then(Value::as_str).unwrap_or_default();
     let state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
     let is_node_down = down_nodes.contains(text("/NodeID"));
-    Activity::new(state("/Status/State"), state("/DesiredState"), is_node_down) == Activity::Ended
+    TaskActivity::new(state("/Status/State"), state("/DesiredState"), is_node_down)
+        == TaskActivity::Ended
 }
 
 /// Returns whether a network has swarm scope and is not the ingress network.

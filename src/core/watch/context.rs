@@ -7,11 +7,11 @@ use serde_json::Value;
 
 use crate::cluster::running::expectation::{TaskExpectation, restart_delay};
 use crate::cluster::running::times::{between, deployed_at, predates, unix_millis};
-use crate::cluster::running::{Activity, activity, without_nulls};
+use crate::cluster::running::{TaskActivity, activity, without_nulls};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
-use crate::watch::rollback::Rollback;
-use crate::watch::{Earlier, Restart, Service, Task};
+use crate::watch::rollback::RollbackEffect;
+use crate::watch::{PreviousSpecState, Restart, Service, Task};
 
 /// Docker's default `stop_grace_period`, in milliseconds.
 const STOP_GRACE_PERIOD: u64 = 10_000;
@@ -28,15 +28,15 @@ const SAME_DEPLOY: u64 = 10 * 60_000;
 /// Facts for [`Watch::observe`](super::Watch::observe) that [`Answers`](super::Answers) has no field for.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct Context {
+pub struct WatchContext {
     down_nodes: BTreeSet<String>,
     drained_nodes: BTreeSet<String>,
     /// The delays of each service, by its id.
-    delays: BTreeMap<String, Delays>,
+    delays: BTreeMap<String, AllowedDelays>,
     /// The previous spec of each service, by its id.
-    earlier: BTreeMap<String, Earlier>,
+    earlier: BTreeMap<String, PreviousSpecState>,
     /// The rollback of each service, by its id.
-    rollbacks: BTreeMap<String, Rollback>,
+    rollbacks: BTreeMap<String, RollbackEffect>,
     /// The spec of each service, by its id.
     specs: BTreeMap<String, Arc<ServiceSpec>>,
     /// The image of each task, by its id.
@@ -64,14 +64,14 @@ pub(super) struct Program {
 
 /// The waiting times that a service's spec allows, in milliseconds.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Delays {
+pub(super) struct AllowedDelays {
     pub(super) stop_grace_period: u64,
     pub(super) start_period: u64,
     /// The sum of all delays, grace periods and health check attempts for one task.
     pub(super) total: u64,
 }
 
-impl Context {
+impl WatchContext {
     /// Reads the items of `GET /nodes`.
     pub fn set_nodes(&mut self, nodes: &[Value]) {
         self.down_nodes = activity::down_nodes(nodes);
@@ -86,12 +86,12 @@ impl Context {
 
     /// Reads the items of `GET /services`.
     pub fn set_services(&mut self, services: &[Value]) {
-        self.delays = by_id(services, Delays::read);
+        self.delays = by_id(services, AllowedDelays::read);
         self.specs = by_id(services, |it| {
             Arc::new(serde_json::from_value(without_nulls(&it["Spec"])).unwrap_or_default())
         });
         self.programs = programs(&self.specs);
-        self.rollbacks = by_id(services, Rollback::read);
+        self.rollbacks = by_id(services, RollbackEffect::read);
 
         self.deployed_at = by_id(services, |it| deployed_at(it).map(str::to_owned));
         self.completed_at =
@@ -145,7 +145,7 @@ impl Context {
         !service.update.is_empty() && age.is_none_or(|it| it <= SAME_DEPLOY)
     }
 
-    pub(super) fn earlier(&self, service: &Service) -> Earlier {
+    pub(super) fn earlier(&self, service: &Service) -> PreviousSpecState {
         self.earlier.get(&service.id).cloned().unwrap_or_default()
     }
 
@@ -153,7 +153,7 @@ impl Context {
         self.specs.get(&service.id).cloned().unwrap_or_default()
     }
 
-    pub(super) fn rollback(&self, service: &Service) -> Rollback {
+    pub(super) fn rollback(&self, service: &Service) -> RollbackEffect {
         self.rollbacks.get(&service.id).cloned().unwrap_or_default()
     }
 
@@ -161,8 +161,8 @@ impl Context {
         self.images.get(&task.id).filter(|it| !it.is_empty())
     }
 
-    pub(super) fn activity(&self, task: &Task) -> Activity {
-        Activity::new(task.state, task.desired, self.down_nodes.contains(&task.node))
+    pub(super) fn activity(&self, task: &Task) -> TaskActivity {
+        TaskActivity::new(task.state, task.desired, self.down_nodes.contains(&task.node))
     }
 
     /// Whether the node with this id is down or drained.
@@ -170,8 +170,8 @@ impl Context {
         self.down_nodes.contains(node) || self.drained_nodes.contains(node)
     }
 
-    pub(super) fn delays(&self, service: &Service) -> Delays {
-        self.delays.get(&service.id).copied().unwrap_or_else(|| Delays::read(&Value::Null))
+    pub(super) fn delays(&self, service: &Service) -> AllowedDelays {
+        self.delays.get(&service.id).copied().unwrap_or_else(|| AllowedDelays::read(&Value::Null))
     }
 }
 
@@ -180,17 +180,17 @@ fn by_id<T>(items: &[Value], read: impl Fn(&Value) -> T) -> BTreeMap<String, T> 
 }
 
 /// Describes the previous spec of a service. `newest` is when the last update of any service began.
-fn earlier_spec(service: &Value, newest: Option<&str>) -> Earlier {
+fn earlier_spec(service: &Value, newest: Option<&str>) -> PreviousSpecState {
     let times = service["UpdateStatus"]["CompletedAt"].as_str().zip(newest);
     let age = times.and_then(|(end, newest)| between(end, newest));
     if age.is_some_and(|it| it > SAME_DEPLOY) {
-        return Earlier::Same;
+        return PreviousSpecState::Same;
     }
 
     match &service["PreviousSpec"] {
-        Value::Null => Earlier::Absent,
-        spec if *spec == service["Spec"] => Earlier::Same,
-        spec => Earlier::Other(image(&spec["TaskTemplate"])),
+        Value::Null => PreviousSpecState::Absent,
+        spec if *spec == service["Spec"] => PreviousSpecState::Same,
+        spec => PreviousSpecState::Other(image(&spec["TaskTemplate"])),
     }
 }
 
@@ -213,7 +213,7 @@ fn image(template: &Value) -> String {
     template["ContainerSpec"]["Image"].as_str().unwrap_or_default().to_owned()
 }
 
-impl Delays {
+impl AllowedDelays {
     /// Reads the delays of an item of `GET /services`, in milliseconds, and sums them.
     fn read(service: &Value) -> Self {
         let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);

@@ -5,13 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{ReplacedTask, TaskExpectation};
 use crate::cluster::running::times::between;
-use crate::watch::{Answers, Cause, Context, History, Kind, Restart, Service, Slot, Task};
+use crate::watch::{
+    Answers, Cause, Kind, Restart, Service, ServiceObservations, Task, WatchContext, WatchedSlot,
+};
 
 /// The longest restart delay that `watch` waits for after a script has failed, in milliseconds.
 const MAX_AWAITED_DELAY: u64 = 2 * 60_000;
 
 /// Returns the slot of a task. Swarm counts restart attempts for each slot.
-pub(super) fn slot(service: &Service, task: &Task) -> Slot {
+pub(super) fn slot(service: &Service, task: &Task) -> WatchedSlot {
     match service.kind {
         Kind::Replicated(_) | Kind::Job(_) => (task.slot, String::new()),
         Kind::Global | Kind::GlobalJob => (0, task.node.clone()),
@@ -81,7 +83,7 @@ pub(super) struct FailureCount {
     pub(super) alone: u64,
 }
 
-impl History {
+impl ServiceObservations {
     /// Records the failures that say nothing about this deploy. `tasks` are those of the service.
     fn record_earlier_failures(
         &mut self,
@@ -89,7 +91,7 @@ impl History {
         tasks: &[&Task],
         failed: &[&Task],
         answers: &Answers,
-        context: &Context,
+        context: &WatchContext,
     ) {
         let is_current = |task: &Task| answers.is_up_to_date(service, task);
         let expectation = context.expectation(service);
@@ -101,7 +103,7 @@ impl History {
         let is_done =
             |task: &Task| task.state == TaskState::Complete && !expectation.is_scheduled();
         let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
-        let retried: BTreeSet<Slot> = retried
+        let retried: BTreeSet<WatchedSlot> = retried
             .filter(|it| {
                 !expectation.is_failure(it.state, &it.error) && !is_distant_run(it, expectation)
             })
@@ -122,7 +124,7 @@ impl History {
         service: &Service,
         tasks: &[&Task],
         answers: &Answers,
-        context: &Context,
+        context: &WatchContext,
         now: u64,
     ) {
         let failed = failed_tasks(service, tasks, context.expectation(service));
@@ -162,8 +164,8 @@ impl History {
     }
 
     /// Counts the failures of each slot.
-    pub(super) fn failure_counts(&self) -> BTreeMap<&Slot, FailureCount> {
-        let mut counts: BTreeMap<&Slot, FailureCount> = BTreeMap::new();
+    pub(super) fn failure_counts(&self) -> BTreeMap<&WatchedSlot, FailureCount> {
+        let mut counts: BTreeMap<&WatchedSlot, FailureCount> = BTreeMap::new();
         for (slot, seen_at) in self.failed.values() {
             let count = counts.entry(slot).or_default();
             count.total += 1;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::cluster::TaskState;
 use crate::watch::Task;
-use crate::watch::context::Delays;
+use crate::watch::context::AllowedDelays;
 
 /// The life of a task that failed its health check. Times are in milliseconds.
 #[doc(hidden)]
@@ -28,17 +28,17 @@ struct Life {
     /// Swarm reports a task as running only after it has passed its health check.
     has_run: bool,
     /// The delays of its own version, which a rollback replaces.
-    delays: Delays,
+    delays: AllowedDelays,
     /// Whether that version has a health check.
     is_checked: bool,
 }
 
 /// The lives of the tasks of one service, by task id.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lives(BTreeMap<String, Life>);
+pub(super) struct TaskLives(BTreeMap<String, Life>);
 
-impl Lives {
-    pub(super) fn record(&mut self, tasks: &[&Task], delays: Delays, is_checked: bool) {
+impl TaskLives {
+    pub(super) fn record(&mut self, tasks: &[&Task], delays: AllowedDelays, is_checked: bool) {
         for task in tasks.iter().filter(|it| !it.has_ended()) {
             let life = Life { started_at: None, has_run: false, delays, is_checked };
             let life = self.0.entry(task.id.clone()).or_insert(life);
@@ -61,7 +61,7 @@ impl Lives {
     }
 
     /// Returns `None` unless the task failed its health check. `delays` are the current ones of its service.
-    pub(super) fn failure(&self, task: &Task, delays: Delays) -> Option<HealthFailure> {
+    pub(super) fn failure(&self, task: &Task, delays: AllowedDelays) -> Option<HealthFailure> {
         let has_never_passed = self.may_be_unhealthy(task, false) && !self.has_run(task);
         if !task.error.contains("unhealthy container") && !has_never_passed {
             return None;

@@ -6,7 +6,7 @@ use std::hash::{Hash, Hasher};
 use rustc_hash::{FxHashMap, FxHasher};
 
 use crate::cluster::TaskState;
-use crate::cluster::running::Activity;
+use crate::cluster::running::TaskActivity;
 use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
 use crate::cluster::running::expectation::{
     STARTUP, TaskExpectation, has_recovered, is_failed_pull,
@@ -14,8 +14,8 @@ use crate::cluster::running::expectation::{
 use crate::swarm::lifetime::Lifetime;
 use crate::watch::failure::{FailureCount, awaits_subnet, is_distant_run, max_tasks, name, slot};
 use crate::watch::{
-    Answers, AwaitedTask, Cause, Context, Details, Earlier, EndedServer, History, Kind, Progress,
-    Restart, Service, Slot, Stall, State, Task, Watch,
+    Answers, AwaitedTask, Cause, EndedServer, Kind, PreviousSpecState, Progress, ProgressDetails,
+    Restart, Service, ServiceObservations, Stall, State, Task, Watch, WatchContext, WatchedSlot,
 };
 
 /// The minimum time for which new tasks are monitored.
@@ -52,8 +52,8 @@ pub(super) fn observe(
     watch: &mut Watch,
     now: u64,
     answers: &Answers,
-    context: &Context,
-) -> Vec<(Progress, Details)> {
+    context: &WatchContext,
+) -> Vec<(Progress, ProgressDetails)> {
     let views = views_by_id(answers, context);
 
     let may_free_room = track_stopping(&mut watch.stopping, views.values(), now);
@@ -66,7 +66,7 @@ pub(super) fn observe(
     }
 
     // A service that fails or is pending gives the others no reason to wait.
-    let is_busy = |history: &History| {
+    let is_busy = |history: &ServiceObservations| {
         history.settled.is_none() && history.failed.is_empty() && history.pending.is_none()
     };
     let busy: Vec<String> = (watch.services.iter())
@@ -91,7 +91,7 @@ pub(super) fn observe(
 /// Joins each service with its tasks.
 fn views_by_id<'a>(
     answers: &'a Answers,
-    context: &'a Context,
+    context: &'a WatchContext,
 ) -> BTreeMap<&'a str, ServiceView<'a>> {
     let mut tasks: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
     for task in &answers.tasks {
@@ -106,10 +106,10 @@ fn views_by_id<'a>(
     views
 }
 
-fn report_of_removed(history: &History) -> (Progress, Details) {
+fn report_of_removed(history: &ServiceObservations) -> (Progress, ProgressDetails) {
     let service = history.name.clone();
     let progress = Progress { service, state: State::Removed, done: 0, tasks: 0, cause: None };
-    (progress, Details::default())
+    (progress, ProgressDetails::default())
 }
 
 /// Records when each task began to stop. Returns whether one can still be expected to free its node.
@@ -143,7 +143,7 @@ fn has_lasted(since: Option<u64>, duration: u64, now: u64) -> bool {
 /// A service and its tasks at one moment.
 struct ServiceView<'a> {
     service: &'a Service,
-    context: &'a Context,
+    context: &'a WatchContext,
     answers: &'a Answers,
     expectation: TaskExpectation,
     tasks: Vec<&'a Task>,
@@ -152,17 +152,17 @@ struct ServiceView<'a> {
     /// The starting and running tasks of other versions.
     old: Vec<&'a Task>,
     /// The slots whose task has completed and needs no successor.
-    completed: BTreeSet<Slot>,
+    completed: BTreeSet<WatchedSlot>,
     /// The tasks of a server that have completed, and get no successor although they need one.
     ended: Vec<&'a Task>,
     /// The slots with a task of the current version that runs or has completed.
-    filled: BTreeSet<Slot>,
+    filled: BTreeSet<WatchedSlot>,
     /// The slots with a task that Swarm has not replaced or given up on.
-    claimed: BTreeSet<Slot>,
+    claimed: BTreeSet<WatchedSlot>,
 }
 
 /// Whether the last failure is an overlapping subnet, which the node may yet release.
-fn may_still_get_subnet(history: &History, now: u64) -> bool {
+fn may_still_get_subnet(history: &ServiceObservations, now: u64) -> bool {
     let first_failure = history.failed.values().map(|(_, seen_at)| *seen_at).min();
     history.failed_task.as_ref().is_some_and(awaits_subnet)
         && !has_lasted(first_failure, MAX_BLOCKED, now)
@@ -179,7 +179,7 @@ impl<'a> ServiceView<'a> {
         service: &'a Service,
         tasks: Vec<&'a Task>,
         answers: &'a Answers,
-        context: &'a Context,
+        context: &'a WatchContext,
     ) -> Self {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&Task>, Vec<&Task>) =
@@ -227,7 +227,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// Whether Swarm has paused the update of a one-shot only because its single task succeeded quickly.
-    fn has_succeeded(&self, history: &History) -> bool {
+    fn has_succeeded(&self, history: &ServiceObservations) -> bool {
         let is_culprit =
             |it: &&Task| it.id == self.service.culprit && it.state == TaskState::Complete;
         (self.must_complete() || self.expectation.is_scheduled())
@@ -242,12 +242,12 @@ impl<'a> ServiceView<'a> {
     }
 
     /// The number of tasks that the service should have.
-    fn desired(&self, history: &History) -> u64 {
+    fn desired(&self, history: &ServiceObservations) -> u64 {
         if let Kind::Replicated(count) | Kind::Job(count) = self.service.kind {
             return count;
         }
 
-        let old: Vec<Slot> =
+        let old: Vec<WatchedSlot> =
             self.old.iter().chain(&self.ended).map(|it| slot(self.service, it)).collect();
         let failing = self.failing_slots(history).into_iter().map(|(slot, _)| slot);
         let slots = self.claimed.iter().chain(&self.completed).chain(&old).chain(failing);
@@ -255,13 +255,16 @@ impl<'a> ServiceView<'a> {
     }
 
     /// The slots in which tasks have failed and none runs now.
-    fn failing_slots<'h>(&self, history: &'h History) -> Vec<(&'h Slot, FailureCount)> {
+    fn failing_slots<'h>(
+        &self,
+        history: &'h ServiceObservations,
+    ) -> Vec<(&'h WatchedSlot, FailureCount)> {
         // A slot without a successor was scaled down, or its node no longer matches the constraints.
         let needs_no_more = match self.service.kind {
             Kind::Replicated(count) | Kind::Job(count) => self.done() >= count,
             Kind::Global | Kind::GlobalJob => max_tasks(self.service).is_none() && self.done() > 0,
         };
-        let is_gone = |slot: &Slot| {
+        let is_gone = |slot: &WatchedSlot| {
             let (_, node) = slot;
             self.context.is_lost(node) || (needs_no_more && !self.claimed.contains(slot))
         };
@@ -270,7 +273,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// A task of a server that has ended for good, if the service lacks tasks.
-    fn ended_task(&self, history: &History) -> Option<&'a Task> {
+    fn ended_task(&self, history: &ServiceObservations) -> Option<&'a Task> {
         let task = *self.ended.first()?;
         (self.done() < self.desired(history)).then_some(task)
     }
@@ -278,7 +281,7 @@ impl<'a> ServiceView<'a> {
     /// The tasks that hold their ports and reservations until they stop, even if they never ran.
     fn stopping(&self) -> impl Iterator<Item = &'a Task> {
         let assigned = self.tasks.iter().copied().filter(|it| it.state >= TaskState::Assigned);
-        assigned.filter(|it| self.context.activity(it) == Activity::Stopping)
+        assigned.filter(|it| self.context.activity(it) == TaskActivity::Stopping)
     }
 
     /// A job's task on a node that is down. Swarm does not replace it.
@@ -286,7 +289,10 @@ impl<'a> ServiceView<'a> {
         if !matches!(self.service.kind, Kind::Job(_)) {
             return None;
         }
-        self.tasks.iter().copied().find(|task| self.context.activity(task) == Activity::Stranded)
+        self.tasks
+            .iter()
+            .copied()
+            .find(|task| self.context.activity(task) == TaskActivity::Stranded)
     }
 
     /// A task that the scheduler has found no node for.
@@ -294,7 +300,7 @@ impl<'a> ServiceView<'a> {
         self.fresh.iter().copied().find(|it| it.state == TaskState::Pending && !it.error.is_empty())
     }
 
-    fn update_timers(&self, history: &mut History, may_free_room: bool, now: u64) {
+    fn update_timers(&self, history: &mut ServiceObservations, may_free_room: bool, now: u64) {
         let desired = self.desired(history);
         let has_no_node = self.is_global() && desired == 0;
         let is_settled = self.done() >= desired && self.old.is_empty() && !has_no_node;
@@ -327,7 +333,7 @@ impl<'a> ServiceView<'a> {
         tasks.fold(hash(&self.service.update, [0, 0]), u64::wrapping_add)
     }
 
-    fn report(&self, history: &History, now: u64) -> (Progress, Details) {
+    fn report(&self, history: &ServiceObservations, now: u64) -> (Progress, ProgressDetails) {
         let state = self.state(history, now);
         let progress = Progress {
             service: self.service.name.clone(),
@@ -349,7 +355,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// Returns the details that apply in every state.
-    fn details(&self, history: &History) -> Details {
+    fn details(&self, history: &ServiceObservations) -> ProgressDetails {
         let Self { service, context, .. } = *self;
         let lifetime = context.program(service).lifetime;
         let completed_after = if lifetime == Lifetime::Unknown && !self.expectation.is_scheduled() {
@@ -361,9 +367,9 @@ impl<'a> ServiceView<'a> {
         let earlier = context.earlier(service);
         let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
         let may_be_forgotten =
-            earlier != Earlier::Absent && self.unschedulable().is_some_and(was_pending);
+            earlier != PreviousSpecState::Absent && self.unschedulable().is_some_and(was_pending);
 
-        Details {
+        ProgressDetails {
             old_tasks: self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64,
             may_be_forgotten,
             images: self.images(),
@@ -378,12 +384,12 @@ impl<'a> ServiceView<'a> {
             completed_after,
             has_next_run: self.fresh.iter().any(|it| is_distant_run(it, self.expectation)),
             earlier_failure: history.earlier_cause.clone(),
-            ..Details::default()
+            ..ProgressDetails::default()
         }
     }
 
     /// Adds the task that failed last. A server that has ended for good takes its place.
-    fn describe_failure(&self, history: &History, details: &mut Details) {
+    fn describe_failure(&self, history: &ServiceObservations, details: &mut ProgressDetails) {
         let program = self.context.program(self.service);
 
         if let Some(task) = &history.failed_task {
@@ -419,7 +425,7 @@ impl<'a> ServiceView<'a> {
 
     /// Returns the state of the service. Swarm's own verdict on an update comes first, then failures,
     /// then tasks that have waited too long, and then the progress so far.
-    fn state(&self, history: &History, now: u64) -> State {
+    fn state(&self, history: &ServiceObservations, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
         match self.service.update.as_str() {
             "paused" if self.has_succeeded(history) => return State::Converged,
@@ -458,7 +464,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// Returns the final state if the tasks of a slot cannot be expected to run.
-    fn failure(&self, history: &History, is_updating: bool, now: u64) -> Option<State> {
+    fn failure(&self, history: &ServiceObservations, is_updating: bool, now: u64) -> Option<State> {
         // During an update, Swarm's `failure_action` gives the verdict.
         let swarm_decides = is_updating && self.service.reacts;
         if !swarm_decides && self.ended_task(history).is_some() {
@@ -474,7 +480,7 @@ impl<'a> ServiceView<'a> {
         }
 
         let mut distant_runs = self.fresh.iter().filter(|it| is_distant_run(it, self.expectation));
-        let is_failing = |own: Slot| failing.iter().any(|(slot, _)| **slot == own);
+        let is_failing = |own: WatchedSlot| failing.iter().any(|(slot, _)| **slot == own);
         if !swarm_decides && distant_runs.any(|it| is_failing(slot(self.service, it))) {
             return Some(State::Failed);
         }
@@ -482,7 +488,7 @@ impl<'a> ServiceView<'a> {
         if let Some(max) = max_tasks(self.service) {
             // A successor shows that Swarm is still trying, for example because of `window`.
             let has_successor =
-                |own: &Slot| self.fresh.iter().any(|it| slot(self.service, it) == *own);
+                |own: &WatchedSlot| self.fresh.iter().any(|it| slot(self.service, it) == *own);
             let is_used_up =
                 failing.iter().any(|(slot, count)| count.total >= max && !has_successor(slot));
             // Swarm lists only the last few tasks of a slot, so the count can be too low.
@@ -507,7 +513,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// Whether a task has outlived the tasks of its version that crashed directly before it.
-    fn has_recovered(&self, task: &Task, history: &History, now: u64) -> bool {
+    fn has_recovered(&self, task: &Task, history: &ServiceObservations, now: u64) -> bool {
         let has_crashed = |it: &Task| {
             let is_recorded =
                 history.failed.contains_key(&it.id) || history.earlier_failures.contains(&it.id);
@@ -532,7 +538,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// Returns the task that explains a state.
-    fn cause(&self, history: &History, state: State) -> Option<Cause> {
+    fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
         let waiting = |task: &Task, error: &str| Cause {
             task: name(self.service, task),
             node: task.node.clone(),
@@ -561,7 +567,7 @@ impl<'a> ServiceView<'a> {
         }
     }
 
-    fn stall(&self, history: &History, now: u64) -> Option<Stall> {
+    fn stall(&self, history: &ServiceObservations, now: u64) -> Option<Stall> {
         let duration = now.saturating_sub(history.changed_at);
         if duration < STALL_NOTICE {
             return None;
@@ -601,7 +607,7 @@ fn completed_tasks<'a>(
     }
 
     let is_next_run = |task: &Task| expectation.is_scheduled() && task.desired == TaskState::Ready;
-    let mut newest: BTreeMap<Slot, &Task> = BTreeMap::new();
+    let mut newest: BTreeMap<WatchedSlot, &Task> = BTreeMap::new();
     for &task in tasks.iter().filter(|it| !is_next_run(it)) {
         let known = newest.entry(slot(service, task)).or_insert(task);
         if task.created > known.created {

@@ -35,7 +35,7 @@ static SENTENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
 /// The end of the log of a task, without secrets.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Log {
+pub struct TaskLogTail {
     pub lines: Vec<String>,
     /// The error that the manager sent instead of the log, or of a part of it.
     pub error: Option<String>,
@@ -51,7 +51,7 @@ pub struct LogSecrets<'a> {
     pub files: &'a [String],
 }
 
-impl Log {
+impl TaskLogTail {
     /// Reads the last `count` lines of an answer to `GET /tasks/ID/logs`.
     pub fn read(body: &[u8], secrets: LogSecrets, count: usize) -> Self {
         let (output, error) = split_frames(body);
@@ -204,13 +204,13 @@ fn replace(
 mod tests {
     use serde_json::json;
 
-    use super::{Log, LogSecrets, unreadable_driver};
+    use super::{LogSecrets, TaskLogTail, unreadable_driver};
 
     fn shown(text: &str) -> String {
         let spec = |env: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Env": [env] } } });
         let specs = &[spec("DB_PASSWORD=correct horse"), spec("DB_PASSWORD=old staple")];
         let files = &["tulip\n".to_owned(), "user=al\nphrase = \"red fox\"\n".to_owned()];
-        Log::read(text.as_bytes(), LogSecrets { specs, files }, 20).lines.join("\n")
+        TaskLogTail::read(text.as_bytes(), LogSecrets { specs, files }, 20).lines.join("\n")
     }
 
     #[test]
@@ -258,13 +258,13 @@ mod tests {
     #[test]
     fn frames_are_joined_and_only_the_last_lines_are_kept() {
         let body = b"\x01\0\0\0\0\0\0\x04a\nb\n\x02\0\0\0\0\0\0\x09c\n";
-        assert_eq!(Log::read(body, LogSecrets::default(), 2).lines, ["b", "c"]);
+        assert_eq!(TaskLogTail::read(body, LogSecrets::default(), 2).lines, ["b", "c"]);
     }
 
     #[test]
     fn an_error_of_the_engine_is_no_line_of_the_log() {
-        let log = Log::read(b"\x03\0\0\0\0\0\0\x08no node\n", LogSecrets::default(), 2);
-        assert_eq!(log, Log { lines: Vec::new(), error: Some("no node".to_owned()) });
+        let log = TaskLogTail::read(b"\x03\0\0\0\0\0\0\x08no node\n", LogSecrets::default(), 2);
+        assert_eq!(log, TaskLogTail { lines: Vec::new(), error: Some("no node".to_owned()) });
     }
 
     #[test]

@@ -12,13 +12,13 @@ mod rollback;
 
 pub use answer::{Kind, Restart, Service, Task};
 #[doc(hidden)]
-pub use context::Context;
+pub use context::WatchContext;
 #[doc(hidden)]
 pub use health::HealthFailure;
 #[doc(hidden)]
-pub use log::{Log, LogSecrets, unreadable_driver};
+pub use log::{LogSecrets, TaskLogTail, unreadable_driver};
 #[doc(hidden)]
-pub use rollback::Rollback;
+pub use rollback::RollbackEffect;
 
 use crate::swarm::spec::ServiceSpec;
 use std::collections::{BTreeMap, BTreeSet};
@@ -110,7 +110,7 @@ pub struct Cause {
 /// Facts about a service that [`Progress`] has no field for.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Details {
+pub struct ProgressDetails {
     /// The current spec.
     pub spec: Arc<ServiceSpec>,
     /// The number of running tasks that were not created from the service's current spec.
@@ -128,8 +128,8 @@ pub struct Details {
     pub may_be_forgotten: bool,
     /// The number of running tasks with each image.
     pub images: BTreeMap<String, u64>,
-    pub earlier: Earlier,
-    pub rollback: Rollback,
+    pub earlier: PreviousSpecState,
+    pub rollback: RollbackEffect,
     /// Whether the last update is a rollback, whatever the state of its tasks.
     pub is_rolling_back: bool,
     /// Whether an update is under way, has stopped, or was completed a few minutes ago.
@@ -150,10 +150,10 @@ pub struct Details {
     pub earlier_failure: Option<Cause>,
 }
 
-impl Details {
+impl ProgressDetails {
     /// Whether a person has asked for the rollback. Swarm forgets the previous spec in one of its own.
     pub fn is_manual_rollback(&self) -> bool {
-        self.is_rolling_back && matches!(self.earlier, Earlier::Other(_))
+        self.is_rolling_back && matches!(self.earlier, PreviousSpecState::Other(_))
     }
 }
 
@@ -170,7 +170,7 @@ pub enum EndedServer {
 /// The spec that a service had before its last update.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Earlier {
+pub enum PreviousSpecState {
     /// Swarm has none: the service is new, or Swarm has rolled it back.
     #[default]
     Absent,
@@ -208,14 +208,14 @@ pub struct AwaitedTask {
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// The history of each service, by its id.
-    services: BTreeMap<String, History>,
+    services: BTreeMap<String, ServiceObservations>,
     /// When each stopping task was first seen, by task id.
     stopping: BTreeMap<String, u64>,
 }
 
 /// The observations of one service. Times are milliseconds since the first response.
 #[derive(Clone, Debug, Default)]
-struct History {
+struct ServiceObservations {
     name: String,
     /// Since when all tasks have been in their desired state.
     settled: Option<u64>,
@@ -232,13 +232,13 @@ struct History {
     /// When the fingerprint last changed.
     changed_at: u64,
     /// The slot of each failed task and when it was first seen, by task id. Swarm keeps only the last few.
-    failed: BTreeMap<String, (Slot, u64)>,
+    failed: BTreeMap<String, (WatchedSlot, u64)>,
     /// The id of the task that made Swarm stop the update.
     culprit: String,
     cause: Option<Cause>,
     /// The task that `cause` describes.
     failed_task: Option<Task>,
-    lives: health::Lives,
+    lives: health::TaskLives,
     /// The ids of the tasks that had failed at the first response.
     failed_at_start: Option<BTreeSet<String>>,
     /// The ids of the failed tasks that say nothing about this deploy.
@@ -248,20 +248,26 @@ struct History {
 }
 
 /// The position of a task: its slot number, or the id of its node if the service is global.
-type Slot = (u64, String);
+type WatchedSlot = (u64, String);
 
 impl Watch {
     /// Follows these services.
     pub fn new<'a>(services: impl IntoIterator<Item = &'a Service>) -> Self {
         let entry = |service: &Service| {
-            (service.id.clone(), History { name: service.name.clone(), ..History::default() })
+            (
+                service.id.clone(),
+                ServiceObservations {
+                    name: service.name.clone(),
+                    ..ServiceObservations::default()
+                },
+            )
         };
         Self { services: services.into_iter().map(entry).collect(), stopping: BTreeMap::new() }
     }
 
     /// Judges the responses received at `now`, in milliseconds. The result is sorted by service name.
     pub fn see(&mut self, now: u64, answers: &Answers) -> Vec<Progress> {
-        let reports = self.observe(now, answers, &Context::default());
+        let reports = self.observe(now, answers, &WatchContext::default());
         reports.into_iter().map(|(progress, _)| progress).collect()
     }
 
@@ -271,8 +277,8 @@ impl Watch {
         &mut self,
         now: u64,
         answers: &Answers,
-        context: &Context,
-    ) -> Vec<(Progress, Details)> {
+        context: &WatchContext,
+    ) -> Vec<(Progress, ProgressDetails)> {
         judge::observe(self, now, answers, context)
     }
 }

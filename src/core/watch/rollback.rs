@@ -7,14 +7,14 @@ use crate::value::keyword::UpdateOrder;
 /// What `docker service rollback` would do to a service.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Rollback {
+pub struct RollbackEffect {
     /// Whether it stops tasks before it replaces them, although updates are `start-first`.
     pub changes_order: bool,
     /// Whether it replaces all tasks at the same time.
     pub stops_all_tasks: bool,
 }
 
-impl Rollback {
+impl RollbackEffect {
     /// Reads an item of `GET /services`. A rollback follows the settings of the spec to which it returns.
     pub(super) fn read(service: &Value) -> Self {
         let spec = &service["Spec"];

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use crate::plural::count;
 use crate::source::{SourceId, Span};
-use crate::yaml::problem::{Failure, Problem, Stage};
-use crate::yaml::recover::{Cause, Fault};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
+use crate::yaml::recover::{RecoveredError, SyntaxErrorCause};
 use crate::yaml::{Correction, Error};
 
 /// The longest line, in bytes, from which a help message quotes the key.
@@ -37,7 +37,7 @@ impl Advice {
 }
 
 /// Builds the error for a fault. Prefers the cause that recovery found to go-yaml's message.
-pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
+pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> Error {
     let failure = &fault.failure;
     let advice = by_cause(text, failure, fault.cause)
         .or_else(|| by_problem(text, failure))
@@ -63,15 +63,15 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
 /// missing colon for a line that recovery dropped.
 fn correction(
     text: &str,
-    fault: &Fault,
+    fault: &RecoveredError,
     advice: &Advice,
     span: impl Fn(usize, usize) -> Span,
 ) -> Option<Correction> {
     let is_word =
         |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     let lacks_colon = match fault.cause {
-        Cause::MissingColon { .. } => true,
-        Cause::Unknown => fault.failure.problem == Problem::NoColon,
+        SyntaxErrorCause::MissingColon { .. } => true,
+        SyntaxErrorCause::Unknown => fault.failure.problem == GoYamlProblem::NoColon,
         _ => false,
     };
     if lacks_colon && text.get(advice.start..advice.end).is_some_and(is_word) {
@@ -80,13 +80,13 @@ fn correction(
     }
 
     let title = match fault.cause {
-        Cause::Unknown | Cause::MissingColon { .. } => return None,
-        Cause::Tab => "replace the tabs with spaces".to_owned(),
-        Cause::OpenQuote(_) => "close the quote".to_owned(),
-        Cause::OpenBracket { .. } => "close the bracket".to_owned(),
-        Cause::NeedsQuotes { .. } => "put the value in quotes".to_owned(),
-        Cause::Indentation { width, lines, .. } => move_lines(width, lines),
-        Cause::MissingSpace { .. } => "add a space after the colon".to_owned(),
+        SyntaxErrorCause::Unknown | SyntaxErrorCause::MissingColon { .. } => return None,
+        SyntaxErrorCause::Tab => "replace the tabs with spaces".to_owned(),
+        SyntaxErrorCause::OpenQuote(_) => "close the quote".to_owned(),
+        SyntaxErrorCause::OpenBracket { .. } => "close the bracket".to_owned(),
+        SyntaxErrorCause::NeedsQuotes { .. } => "put the value in quotes".to_owned(),
+        SyntaxErrorCause::Indentation { width, lines, .. } => move_lines(width, lines),
+        SyntaxErrorCause::MissingSpace { .. } => "add a space after the colon".to_owned(),
     };
 
     let edits = fault.edits.iter().map(|(at, with)| (span(at.start, at.end), with.clone()));
@@ -100,31 +100,33 @@ fn plain(text: &str, at: usize, problem: &str) -> Advice {
 }
 
 /// Describes the mistake that recovery found.
-fn by_cause(text: &str, failure: &Failure, cause: Cause) -> Option<Advice> {
+fn by_cause(text: &str, failure: &GoYamlError, cause: SyntaxErrorCause) -> Option<Advice> {
     Some(match cause {
-        Cause::Unknown => return None,
-        Cause::Tab => tab_in_indentation(text, failure.at.at as usize),
-        Cause::OpenQuote(start) => open_quote(text, start),
-        Cause::OpenBracket { start, end } => {
+        SyntaxErrorCause::Unknown => return None,
+        SyntaxErrorCause::Tab => tab_in_indentation(text, failure.at.at as usize),
+        SyntaxErrorCause::OpenQuote(start) => open_quote(text, start),
+        SyntaxErrorCause::OpenBracket { start, end } => {
             let (open, close) = if char_at(text, start) == '{' { ('{', '}') } else { ('[', ']') };
             Advice::new(last_character(text, end)..end, format!("`{close}` or a comma is missing"))
                 .help(format!("close `{open}` with `{close}`"))
                 .opened_at(start)
         }
-        Cause::NeedsQuotes { start, end } => needs_quotes(text, start..end, failure.problem)?,
-        Cause::Indentation { start, width, lines } => {
+        SyntaxErrorCause::NeedsQuotes { start, end } => {
+            needs_quotes(text, start..end, failure.problem)?
+        }
+        SyntaxErrorCause::Indentation { start, width, lines } => {
             let indent = indentation(text, start).len();
             let side = if indent < width { "left" } else { "right" };
             let distance = count(indent.abs_diff(width), "space");
             let message = format!("wrong indentation: the line is {distance} too far {side}");
             Advice::new(word(text, start + indent), message).help(move_lines(width, lines))
         }
-        Cause::MissingSpace { start, end } => {
+        SyntaxErrorCause::MissingSpace { start, end } => {
             let (key, _) = text.get(start..end)?.split_once(':')?;
             Advice::new(start..end, "a space is missing after the colon")
                 .help(format!("write `{key}: VALUE`"))
         }
-        Cause::MissingColon { start, end } => {
+        SyntaxErrorCause::MissingColon { start, end } => {
             let key = text.get(start..end)?;
             Advice::new(start..end, format!("`{key}` has no colon"))
                 .help(format!("write `{key}:`, or remove the line"))
@@ -144,7 +146,7 @@ fn open_quote(text: &str, start: usize) -> Advice {
 }
 
 /// Says why the value in a byte range needs quotes, if the reason is known.
-fn needs_quotes(text: &str, range: Range<usize>, problem: Problem) -> Option<Advice> {
+fn needs_quotes(text: &str, range: Range<usize>, problem: GoYamlProblem) -> Option<Advice> {
     let value = text.get(range.clone())?;
     let first = char_at(text, range.start);
     let message = match first {
@@ -153,7 +155,7 @@ fn needs_quotes(text: &str, range: Range<usize>, problem: Problem) -> Option<Adv
         _ if value.contains(": ") || value.ends_with(':') => {
             "a value without quotes cannot contain a colon and a space".to_owned()
         }
-        _ if matches!(problem, Problem::OpenList | Problem::OpenMapping) => {
+        _ if matches!(problem, GoYamlProblem::OpenList | GoYamlProblem::OpenMapping) => {
             "a value in brackets needs quotes".to_owned()
         }
         _ => return None,
@@ -177,30 +179,30 @@ fn move_lines(width: usize, lines: usize) -> String {
 }
 
 /// Describes an error from go-yaml's message alone.
-fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
+fn by_problem(text: &str, failure: &GoYamlError) -> Option<Advice> {
     let at = failure.at.at as usize;
     let context = failure.context.map_or(at, |it| it.at as usize);
 
     Some(match failure.problem {
-        Problem::ControlCharacter => control_character(text, at),
-        Problem::EndInQuotes | Problem::DocumentInQuotes => open_quote(text, context),
-        Problem::TabForIndentation | Problem::TabInText => {
+        GoYamlProblem::ControlCharacter => control_character(text, at),
+        GoYamlProblem::EndInQuotes | GoYamlProblem::DocumentInQuotes => open_quote(text, context),
+        GoYamlProblem::TabForIndentation | GoYamlProblem::TabInText => {
             Advice::new(context..at, "a tab is used where YAML allows only spaces")
                 .help("indent the line with spaces")
         }
-        Problem::UnknownEscape => unknown_escape(text, at)?,
-        Problem::NoAnchorName => invalid_anchor_name(text, context),
-        Problem::NoColon => missing_colon(text, context)?,
-        Problem::CannotStart => invalid_start(text, at),
-        Problem::NoListHere => Advice::new(at..at + 1, "a list cannot start on this line")
+        GoYamlProblem::UnknownEscape => unknown_escape(text, at)?,
+        GoYamlProblem::NoAnchorName => invalid_anchor_name(text, context),
+        GoYamlProblem::NoColon => missing_colon(text, context)?,
+        GoYamlProblem::CannotStart => invalid_start(text, at),
+        GoYamlProblem::NoListHere => Advice::new(at..at + 1, "a list cannot start on this line")
             .help("put `-` on a separate line below the key"),
-        Problem::NoValueHere => misplaced_colon(text, at),
-        Problem::OpenList | Problem::OpenMapping => missing_comma(text, at, context),
-        Problem::OtherVersion | Problem::UnknownDirective => {
+        GoYamlProblem::NoValueHere => misplaced_colon(text, at),
+        GoYamlProblem::OpenList | GoYamlProblem::OpenMapping => missing_comma(text, at, context),
+        GoYamlProblem::OtherVersion | GoYamlProblem::UnknownDirective => {
             unsupported_directive(text, at.min(context))
         }
-        Problem::NoKey | Problem::NoItem => misplaced_line(text, at),
-        problem if failure.stage == Stage::Scanner && context < at => {
+        GoYamlProblem::NoKey | GoYamlProblem::NoItem => misplaced_line(text, at),
+        problem if failure.stage == GoYamlStage::Scanner && context < at => {
             Advice::new(context..at, problem.to_string())
         }
         _ => return None,

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::source::{SourceId, Span};
 use crate::yaml::cursor::{break_width, is_blank};
 use crate::yaml::decode::decode;
-use crate::yaml::graph::{Graph, UnknownAlias};
+use crate::yaml::graph::{NodeGraph, UnknownAlias};
 use crate::yaml::{Anchor, Comment, Document, Error};
 
 /// The longest anchor name that a help message repeats, in bytes.
@@ -16,7 +16,7 @@ const LONGEST_NAME: usize = 100;
 pub(super) fn document(
     source: SourceId,
     text: &str,
-    graph: &Graph,
+    graph: &NodeGraph,
     syntax: Vec<Error>,
     known: usize,
 ) -> Document {
@@ -79,7 +79,7 @@ fn unknown_anchor(source: SourceId, alias: &UnknownAlias) -> Error {
 /// Returns the first location and the number of the errors beyond the limits of the graph and the decoder.
 fn unlisted_errors(
     source: SourceId,
-    graph: &Graph,
+    graph: &NodeGraph,
     of_decoder: Option<(Span, usize)>,
 ) -> Option<(Span, usize)> {
     let (count, (start, end)) = graph.more_unknown;
@@ -94,7 +94,7 @@ fn unlisted_errors(
     }
 }
 
-fn anchors(source: SourceId, graph: &Graph) -> Vec<Anchor> {
+fn anchors(source: SourceId, graph: &NodeGraph) -> Vec<Anchor> {
     let anchors = graph.anchors.iter().map(|anchor| Anchor {
         name: anchor.name.to_owned(),
         span: span(source, anchor.start, anchor.end),
@@ -104,7 +104,7 @@ fn anchors(source: SourceId, graph: &Graph) -> Vec<Anchor> {
 }
 
 /// Returns the comments before the end of the document.
-fn comments(source: SourceId, text: &str, graph: &Graph) -> Vec<Comment> {
+fn comments(source: SourceId, text: &str, graph: &NodeGraph) -> Vec<Comment> {
     let comments = graph.comments.iter().filter(|it| it.start < graph.end).map(|comment| {
         let before = text.get(..comment.start as usize).unwrap_or_default();
         let before = before.trim_end_matches([' ', '\t']);

@@ -2,14 +2,14 @@
 
 /// A position in the input. All fields are 0-based, and `column` counts characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Mark {
+pub(super) struct InputPosition {
     /// The byte offset.
     pub(super) at: u32,
     pub(super) line: u32,
     pub(super) column: u32,
 }
 
-impl Mark {
+impl InputPosition {
     /// Returns the position after the punctuation mark at this one.
     pub(super) fn next(self) -> Self {
         Self { at: self.at + 1, column: self.column + 1, ..self }
@@ -18,7 +18,7 @@ impl Mark {
 
 /// The current read position. Bytes past the end read as zero.
 #[derive(Clone, Debug)]
-pub(super) struct Cursor<'t> {
+pub(super) struct InputCursor<'t> {
     text: &'t str,
     bytes: &'t [u8],
     /// The byte offset.
@@ -32,7 +32,7 @@ pub(super) struct Cursor<'t> {
 
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-impl<'t> Cursor<'t> {
+impl<'t> InputCursor<'t> {
     /// Creates a cursor over the first `limit` bytes of `text`, skipping a byte order mark.
     pub(super) fn new(text: &'t str, limit: usize) -> Self {
         let text = text.get(..limit).unwrap_or(text);
@@ -41,8 +41,8 @@ impl<'t> Cursor<'t> {
     }
 
     #[inline]
-    pub(super) fn mark(&self) -> Mark {
-        Mark { at: self.at as u32, line: self.line as u32, column: self.column() as u32 }
+    pub(super) fn mark(&self) -> InputPosition {
+        InputPosition { at: self.at as u32, line: self.line as u32, column: self.column() as u32 }
     }
 
     #[inline]

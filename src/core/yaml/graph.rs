@@ -4,14 +4,14 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use crate::yaml::cursor::Mark;
-use crate::yaml::piece::{CommentRange, Style};
+use crate::yaml::cursor::InputPosition;
+use crate::yaml::piece::{CommentRange, ScalarStyle};
 
-/// An index into [`Graph::nodes`].
-pub(super) type Id = u32;
+/// An index into [`NodeGraph::nodes`].
+pub(super) type GraphNodeId = u32;
 
 /// The ID that means "no node".
-pub(super) const NONE: Id = u32::MAX;
+pub(super) const NONE: GraphNodeId = u32::MAX;
 
 /// The maximum number of nodes in a document, and of comments. A tree of this size needs about 150 MB.
 pub(super) const MAX_NODES: usize = 1_000_000;
@@ -25,7 +25,7 @@ const MAX_UNKNOWN: usize = 1000;
 /// A node as written, before aliases and types are resolved.
 #[derive(Debug)]
 pub(super) struct RawNode<'t> {
-    pub(super) shape: Shape<'t>,
+    pub(super) shape: GraphNodeShape<'t>,
     /// The explicit tag in its short form, such as `!!str`.
     pub(super) tag: Option<Box<str>>,
     /// The byte offset of the content, after any anchor or tag.
@@ -37,15 +37,15 @@ pub(super) struct RawNode<'t> {
     /// Whether the node has an anchor or a tag.
     pub(super) has_properties: bool,
     /// The next sibling. In a mapping, keys and values alternate.
-    pub(super) next: Id,
+    pub(super) next: GraphNodeId,
 }
 
 #[derive(Debug)]
-pub(super) enum Shape<'t> {
-    Scalar { text: Cow<'t, str>, style: Style, verbatim: Option<u32> },
-    List { flow: bool, first: Id, len: u32 },
-    Map { flow: bool, first: Id, len: u32 },
-    Alias { name: &'t str, target: Id },
+pub(super) enum GraphNodeShape<'t> {
+    Scalar { text: Cow<'t, str>, style: ScalarStyle, verbatim: Option<u32> },
+    List { flow: bool, first: GraphNodeId, len: u32 },
+    Map { flow: bool, first: GraphNodeId, len: u32 },
+    Alias { name: &'t str, target: GraphNodeId },
 }
 
 /// An anchor with its node and the locations of its aliases.
@@ -54,7 +54,7 @@ pub(super) struct RawAnchor<'t> {
     pub(super) name: &'t str,
     pub(super) start: u32,
     pub(super) end: u32,
-    pub(super) target: Id,
+    pub(super) target: GraphNodeId,
     pub(super) uses: Vec<(u32, u32)>,
 }
 
@@ -68,9 +68,9 @@ pub(super) struct UnknownAlias<'t> {
 
 /// The nodes of one YAML document.
 #[derive(Debug, Default)]
-pub(super) struct Graph<'t> {
+pub(super) struct NodeGraph<'t> {
     pub(super) nodes: Vec<RawNode<'t>>,
-    pub(super) root: Option<Id>,
+    pub(super) root: Option<GraphNodeId>,
     pub(super) anchors: Vec<RawAnchor<'t>>,
     pub(super) unknown: Vec<UnknownAlias<'t>>,
     /// The number of unknown aliases beyond [`MAX_UNKNOWN`], and the location of the first of them.
@@ -85,36 +85,36 @@ pub(super) struct Graph<'t> {
 
 /// The children that a list or mapping has so far.
 pub(super) struct Children {
-    id: Id,
+    id: GraphNodeId,
     /// The most recently added child.
-    last: Id,
+    last: GraphNodeId,
     len: u32,
 }
 
 impl Children {
     /// Starts the children of the node `id`.
-    pub(super) fn of(id: Id) -> Self {
+    pub(super) fn of(id: GraphNodeId) -> Self {
         Self { id, last: NONE, len: 0 }
     }
 }
 
-impl<'t> Graph<'t> {
-    pub(super) fn node(&self, id: Id) -> &RawNode<'t> {
+impl<'t> NodeGraph<'t> {
+    pub(super) fn node(&self, id: GraphNodeId) -> &RawNode<'t> {
         &self.nodes[id as usize]
     }
 
     /// Returns the IDs of the children of a list or mapping.
-    pub(super) fn children(&self, id: Id) -> impl Iterator<Item = Id> {
+    pub(super) fn children(&self, id: GraphNodeId) -> impl Iterator<Item = GraphNodeId> {
         let first = match self.node(id).shape {
-            Shape::List { first, .. } | Shape::Map { first, .. } => first,
+            GraphNodeShape::List { first, .. } | GraphNodeShape::Map { first, .. } => first,
             _ => NONE,
         };
-        let some = |id: Id| (id != NONE).then_some(id);
+        let some = |id: GraphNodeId| (id != NONE).then_some(id);
         std::iter::successors(some(first), move |&id| some(self.node(id).next))
     }
 
     /// Returns the IDs of the keys of a mapping.
-    pub(super) fn keys(&self, id: Id) -> impl Iterator<Item = Id> {
+    pub(super) fn keys(&self, id: GraphNodeId) -> impl Iterator<Item = GraphNodeId> {
         let mut next = self.children(id).next().unwrap_or(NONE);
         std::iter::from_fn(move || {
             if next == NONE {
@@ -129,20 +129,23 @@ impl<'t> Graph<'t> {
 
     /// Returns the IDs of each key of a mapping and its value. After an error, the last key may have no value,
     /// and is then left out.
-    pub(super) fn pairs(&self, id: Id) -> impl Iterator<Item = (Id, Id)> {
+    pub(super) fn pairs(
+        &self,
+        id: GraphNodeId,
+    ) -> impl Iterator<Item = (GraphNodeId, GraphNodeId)> {
         self.keys(id).map(|key| (key, self.node(key).next)).filter(|&(_, value)| value != NONE)
     }
 
     /// Returns the target of an alias, which may be [`NONE`], or else `id` itself.
-    pub(super) fn resolved(&self, id: Id) -> Id {
-        if let Shape::Alias { target, .. } = self.node(id).shape { target } else { id }
+    pub(super) fn resolved(&self, id: GraphNodeId) -> GraphNodeId {
+        if let GraphNodeShape::Alias { target, .. } = self.node(id).shape { target } else { id }
     }
 
     /// Clears `verbatim` for scalars that do not appear byte for byte in `source`, as can happen
     /// after a repair.
     pub(super) fn verify(&mut self, source: &str) {
         for node in &mut self.nodes {
-            if let Shape::Scalar { text, verbatim, .. } = &mut node.shape
+            if let GraphNodeShape::Scalar { text, verbatim, .. } = &mut node.shape
                 && let Some(at) = *verbatim
                 && !source.get(at as usize..).is_some_and(|it| it.starts_with(&**text))
             {
@@ -157,7 +160,7 @@ impl<'t> Graph<'t> {
         for node in &mut self.nodes {
             moved(&mut node.start);
             moved(&mut node.end);
-            if let Shape::Scalar { verbatim: Some(at), .. } = &mut node.shape {
+            if let GraphNodeShape::Scalar { verbatim: Some(at), .. } = &mut node.shape {
                 moved(at);
             }
         }
@@ -190,7 +193,13 @@ impl<'t> Graph<'t> {
 
     /// Adds a node that Docker reports at `mark`. Returns `None` if the graph is full.
     #[inline]
-    pub(super) fn add(&mut self, shape: Shape<'t>, mark: Mark, start: u32, end: u32) -> Option<Id> {
+    pub(super) fn add(
+        &mut self,
+        shape: GraphNodeShape<'t>,
+        mark: InputPosition,
+        start: u32,
+        end: u32,
+    ) -> Option<GraphNodeId> {
         let id = self.nodes.len();
         // Growing by steps would need twice the memory at the limit.
         if id == MANY_NODES {
@@ -210,13 +219,13 @@ impl<'t> Graph<'t> {
             has_properties: false,
             next: NONE,
         });
-        Some(id as Id)
+        Some(id as GraphNodeId)
     }
 
     /// Gives a node its anchor, as a name with a byte range, and its tag.
     pub(super) fn set_properties(
         &mut self,
-        id: Id,
+        id: GraphNodeId,
         anchor: Option<(&'t str, u32, u32)>,
         tag: Option<String>,
     ) {
@@ -231,7 +240,7 @@ impl<'t> Graph<'t> {
     }
 
     /// Records the use of an anchor, and returns the shape of the alias.
-    pub(super) fn alias(&mut self, name: &'t str, start: u32, end: u32) -> Shape<'t> {
+    pub(super) fn alias(&mut self, name: &'t str, start: u32, end: u32) -> GraphNodeShape<'t> {
         let Some(&at) = self.names.get(name) else {
             if self.unknown.len() < MAX_UNKNOWN {
                 self.unknown.push(UnknownAlias { name, start, end });
@@ -242,19 +251,19 @@ impl<'t> Graph<'t> {
                 }
                 *count += 1;
             }
-            return Shape::Alias { name, target: NONE };
+            return GraphNodeShape::Alias { name, target: NONE };
         };
 
         let anchor = &mut self.anchors[at];
         anchor.uses.push((start, end));
-        Shape::Alias { name, target: anchor.target }
+        GraphNodeShape::Alias { name, target: anchor.target }
     }
 
     /// Makes the node `id` the next child of `parent`.
     #[inline]
-    pub(super) fn link(&mut self, parent: &mut Children, id: Id) {
+    pub(super) fn link(&mut self, parent: &mut Children, id: GraphNodeId) {
         if parent.last == NONE {
-            if let Shape::List { first, .. } | Shape::Map { first, .. } =
+            if let GraphNodeShape::List { first, .. } | GraphNodeShape::Map { first, .. } =
                 &mut self.nodes[parent.id as usize].shape
             {
                 *first = id;
@@ -272,7 +281,9 @@ impl<'t> Graph<'t> {
         let inner = if last == NONE { 0 } else { self.nodes[last as usize].end };
         let node = &mut self.nodes[id as usize];
         node.end = flow_end.unwrap_or_else(|| inner.max(node.end));
-        if let Shape::List { len: it, .. } | Shape::Map { len: it, .. } = &mut node.shape {
+        if let GraphNodeShape::List { len: it, .. } | GraphNodeShape::Map { len: it, .. } =
+            &mut node.shape
+        {
             *it = len;
         }
     }

@@ -32,8 +32,8 @@ pub use trace::{Step, trace};
 use crate::sentence::Sentence;
 use crate::source::{SourceId, Span};
 use crate::yaml::compose::ParseEnd;
-use crate::yaml::graph::{Graph, UnknownAlias};
-use crate::yaml::recover::Repair;
+use crate::yaml::graph::{NodeGraph, UnknownAlias};
+use crate::yaml::recover::SyntaxRecovery;
 
 /// The size in bytes above which only the first syntax error of a file is reported, without a tree.
 const MAX_RECOVERED: usize = 4 << 20;
@@ -194,10 +194,10 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     // go-yaml found these unknown aliases before the failure. Keep them, because a repair may
     // remove them.
     let known = graph.unknown;
-    let mut repair = Repair::new(text);
+    let mut repair = SyntaxRecovery::new(text);
     if text.len() > MAX_RECOVERED {
         repair.give_up(&end);
-        let mut nothing = Graph::default();
+        let mut nothing = NodeGraph::default();
         nothing.end = text.len() as u32;
         let guessed = vec![Span::new(source, 0, text.len())];
         return Document { guessed, ..repaired(source, text, &repair, &end, nothing, known) };
@@ -229,9 +229,9 @@ pub fn parse_json(source: SourceId, text: &str) -> Document {
 fn repaired<'t>(
     source: SourceId,
     text: &'t str,
-    repair: &'t Repair,
+    repair: &'t SyntaxRecovery,
     end: &ParseEnd,
-    mut graph: Graph<'t>,
+    mut graph: NodeGraph<'t>,
     known: Vec<UnknownAlias<'t>>,
 ) -> Document {
     let errors = repair.faults.iter().map(|it| advice::explain(source, text, it)).collect();

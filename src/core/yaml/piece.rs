@@ -1,10 +1,10 @@
 //! The pieces into which an outline divides the input.
 
-use crate::yaml::cursor::Mark;
+use crate::yaml::cursor::InputPosition;
 
 /// The syntax in which a scalar is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Style {
+pub(super) enum ScalarStyle {
     Plain,
     SingleQuoted,
     DoubleQuoted,
@@ -12,10 +12,10 @@ pub(super) enum Style {
     Folded,
 }
 
-/// What a [`Piece`] is.
+/// What a [`YamlPiece`] is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
-    Scalar(Style),
+pub(super) enum YamlPieceKind {
+    Scalar(ScalarStyle),
     /// `*name`
     Alias,
     /// `&name`
@@ -52,15 +52,15 @@ pub(super) enum Kind {
 
 /// A scalar, a name or a punctuation mark, with the role that the layout gives it.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Piece {
-    pub(super) kind: Kind,
+pub(super) struct YamlPiece {
+    pub(super) kind: YamlPieceKind,
     /// Whether a key without `?` may start here.
     pub(super) may_be_key: bool,
     /// Whether such a key does start here.
     pub(super) is_key: bool,
     /// Whether an indented block starts here: a list at a dash, and otherwise a mapping.
     pub(super) opens_block: bool,
-    pub(super) start: Mark,
+    pub(super) start: InputPosition,
     /// The byte offset after the piece.
     pub(super) end: u32,
     /// For a closing bracket, the index of the opening one. For other pieces, the index of their
@@ -68,13 +68,13 @@ pub(super) struct Piece {
     pub(super) link: u32,
 }
 
-/// The value of [`Piece::link`] that refers to nothing.
+/// The value of [`YamlPiece::link`] that refers to nothing.
 pub(super) const NO_LINK: u32 = u32::MAX;
 
-impl Piece {
+impl YamlPiece {
     /// Creates a piece without a width or a role.
     #[inline]
-    pub(super) fn new(kind: Kind, start: Mark) -> Self {
+    pub(super) fn new(kind: YamlPieceKind, start: InputPosition) -> Self {
         Self {
             kind,
             may_be_key: false,

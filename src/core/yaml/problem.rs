@@ -1,10 +1,10 @@
 //! The syntax errors of go-yaml, with its exact messages.
 
-use crate::yaml::cursor::{Cursor, Mark};
+use crate::yaml::cursor::{InputCursor, InputPosition};
 
 /// The kind of a syntax error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub(super) enum Problem {
+pub(super) enum GoYamlProblem {
     #[error("did not find expected comment or line break")]
     NoCommentOrBreak,
     #[error("found an indentation indicator equal to 0")]
@@ -91,7 +91,7 @@ pub(super) enum Problem {
 
 /// The stage of go-yaml that failed. It affects the reported line number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stage {
+pub(super) enum GoYamlStage {
     Reader,
     Scanner,
     Parser,
@@ -99,32 +99,41 @@ pub(super) enum Stage {
 
 /// A syntax error as go-yaml reports it.
 #[derive(Clone, Debug)]
-pub(super) struct Failure {
-    pub(super) stage: Stage,
-    pub(super) problem: Problem,
+pub(super) struct GoYamlError {
+    pub(super) stage: GoYamlStage,
+    pub(super) problem: GoYamlProblem,
     /// The start of the construct that was being read.
-    pub(super) context: Option<Mark>,
-    pub(super) at: Mark,
+    pub(super) context: Option<InputPosition>,
+    pub(super) at: InputPosition,
 }
 
-impl Failure {
+impl GoYamlError {
     /// Creates an error in spelling or layout at `cursor`, for a construct that began at `start`.
     #[cold]
     #[expect(clippy::unnecessary_box_returns, reason = "the error of `ParseResult` is boxed")]
-    pub(super) fn within(problem: Problem, start: Mark, cursor: &Cursor) -> Box<Self> {
-        Box::new(Self { stage: Stage::Scanner, problem, context: Some(start), at: cursor.mark() })
+    pub(super) fn within(
+        problem: GoYamlProblem,
+        start: InputPosition,
+        cursor: &InputCursor,
+    ) -> Box<Self> {
+        Box::new(Self {
+            stage: GoYamlStage::Scanner,
+            problem,
+            context: Some(start),
+            at: cursor.mark(),
+        })
     }
 
     /// Returns the error that Docker prints.
     pub(super) fn docker(&self) -> String {
         let context = self.context.map_or(0, |it| it.line);
         let line = if context > 0 { context } else { self.at.line };
-        let shift = u32::from(self.stage == Stage::Scanner);
+        let shift = u32::from(self.stage == GoYamlStage::Scanner);
         match (self.stage, line) {
-            (Stage::Reader, _) | (_, 0) => format!("yaml: {}", self.problem),
+            (GoYamlStage::Reader, _) | (_, 0) => format!("yaml: {}", self.problem),
             _ => format!("yaml: line {}: {}", line + shift, self.problem),
         }
     }
 }
 
-pub(super) type ParseResult<T> = Result<T, Box<Failure>>;
+pub(super) type ParseResult<T> = Result<T, Box<GoYamlError>>;

@@ -1,9 +1,9 @@
 //! Lists nodes as go-yaml reports them, so that tests can compare the two parsers.
 
 use crate::yaml::compose::Composer;
-use crate::yaml::graph::{Graph, Id, Shape};
-use crate::yaml::outline::Extent;
-use crate::yaml::piece::Style;
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NodeGraph};
+use crate::yaml::outline::OutlineExtent;
+use crate::yaml::piece::ScalarStyle;
 use crate::yaml::resolve;
 
 /// An event in the traversal of a document. Lines and columns are 1-based.
@@ -21,7 +21,7 @@ pub enum Step {
 /// Lists the nodes of all documents up to the first error, and returns Docker's message for that
 /// error.
 pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
-    let mut composer = Composer::new(text, Extent::Everything, false);
+    let mut composer = Composer::new(text, OutlineExtent::Everything, false);
     let mut steps = Vec::new();
     loop {
         let outcome = composer.document();
@@ -44,12 +44,12 @@ pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
 }
 
 enum TraversalStep {
-    Visit(Id),
+    Visit(GraphNodeId),
     Emit(Step),
 }
 
 /// Adds the steps of the tree below `root` in the order of the document, without recursion.
-fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
+fn walk(graph: &NodeGraph, root: GraphNodeId, steps: &mut Vec<Step>) {
     let mut work = vec![TraversalStep::Visit(root)];
     while let Some(next) = work.pop() {
         let id = match next {
@@ -66,29 +66,32 @@ fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
         let properties = node.has_properties;
 
         let end = match &node.shape {
-            Shape::Alias { .. } => {
+            GraphNodeShape::Alias { .. } => {
                 steps.push(Step::Alias { line, column });
                 continue;
             }
-            Shape::Scalar { text, style, .. } => {
-                let untagged =
-                    if *style == Style::Plain { resolve::plain_tag(text) } else { resolve::TEXT };
+            GraphNodeShape::Scalar { text, style, .. } => {
+                let untagged = if *style == ScalarStyle::Plain {
+                    resolve::plain_tag(text)
+                } else {
+                    resolve::TEXT
+                };
                 let tag = node.tag.as_deref().unwrap_or(untagged).to_owned();
                 let text = text.to_string();
                 steps.push(Step::Scalar { line, column, properties, text, tag });
                 continue;
             }
-            &Shape::List { flow, .. } => {
+            &GraphNodeShape::List { flow, .. } => {
                 steps.push(Step::List { line, column, properties, flow });
                 Step::ListEnd
             }
-            &Shape::Map { flow, .. } => {
+            &GraphNodeShape::Map { flow, .. } => {
                 steps.push(Step::Map { line, column, properties, flow });
                 Step::MapEnd
             }
         };
 
-        let children: Vec<Id> = graph.children(id).collect();
+        let children: Vec<GraphNodeId> = graph.children(id).collect();
         work.push(TraversalStep::Emit(end));
         work.extend(children.into_iter().rev().map(TraversalStep::Visit));
     }

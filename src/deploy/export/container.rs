@@ -14,7 +14,7 @@ use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::objects::{self, FileKind};
 use crate::deploy::export::service::ServiceWriter;
-use crate::deploy::export::value::{self, Mapping, literal, number};
+use crate::deploy::export::value::{self, SparseMapping, literal, number};
 
 /// The permissions of a secret or config by default.
 const DEFAULT_MODE: u32 = 0o444;
@@ -25,7 +25,7 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 
     /// Adds the command and its environment.
-    pub(super) fn add_process(&mut self, service: &mut Mapping) {
+    pub(super) fn add_process(&mut self, service: &mut SparseMapping) {
         let container = self.container();
         service.add("entrypoint", self.variables.command(&[], &container.command));
         service.add("command", self.variables.command(&container.command, &container.args));
@@ -48,7 +48,7 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 
     /// Adds mounts, secrets and configs.
-    pub(super) fn add_files(&mut self, service: &mut Mapping) {
+    pub(super) fn add_files(&mut self, service: &mut SparseMapping) {
         let container = self.container();
         service
             .add("volumes", Item::List(container.mounts.iter().map(|it| self.mount(it)).collect()));
@@ -65,7 +65,7 @@ impl<'w> ServiceWriter<'w, '_> {
         {
             let config = container.configs.iter().find(|it| it.runtime.is_some());
             let key = config.map(|it| self.objects.file(FileKind::Config, &it.name));
-            let mut credentials = Mapping::default();
+            let mut credentials = SparseMapping::default();
             credentials.optional("config", key.as_deref().map(literal));
             credentials.text("file", &spec.file, "");
             credentials.text("registry", &spec.registry, "");
@@ -74,7 +74,7 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 
     /// Adds the health check, the labels and the settings of the container runtime.
-    pub(super) fn add_runtime(&mut self, service: &mut Mapping) {
+    pub(super) fn add_runtime(&mut self, service: &mut SparseMapping) {
         let container = self.container();
         service.optional(
             "healthcheck",
@@ -111,7 +111,7 @@ impl<'w> ServiceWriter<'w, '_> {
         let has_only_test =
             || *check == HealthConfig { test: check.test.clone(), ..HealthConfig::default() };
 
-        let mut mapping = Mapping::default();
+        let mut mapping = SparseMapping::default();
         match check.test.as_slice() {
             [kind] if kind == "NONE" && has_only_test() => {
                 mapping.insert("disable", Item::Bool(true));
@@ -136,7 +136,7 @@ impl<'w> ServiceWriter<'w, '_> {
             return literal(&key);
         }
 
-        let mut long = Mapping::default();
+        let mut long = SparseMapping::default();
         long.insert("source", literal(&key));
         long.text("target", &file.name, &key);
         long.text("uid", &file.uid, "0");
@@ -173,7 +173,7 @@ impl<'w> ServiceWriter<'w, '_> {
             return literal(&short);
         }
 
-        let mut long = Mapping::default();
+        let mut long = SparseMapping::default();
         long.insert("type", literal(kind));
         long.text("source", &source, "");
         long.insert("target", literal(&mount.target));
@@ -187,8 +187,8 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 }
 
-fn mount_options(mount: &Mount) -> Mapping {
-    let mut options = Mapping::default();
+fn mount_options(mount: &Mount) -> SparseMapping {
+    let mut options = SparseMapping::default();
     if let Some(bind) = &mount.bind_options {
         options.text("propagation", &bind.propagation, "");
     }
@@ -224,7 +224,7 @@ fn ulimit(limit: &Ulimit) -> (String, Item) {
     if limit.soft == limit.hard && limit.soft != 0 {
         return (limit.name.clone(), number(limit.soft));
     }
-    let mut both = Mapping::default();
+    let mut both = SparseMapping::default();
     both.insert("soft", number(limit.soft));
     both.insert("hard", number(limit.hard));
     (limit.name.clone(), both.into_item())

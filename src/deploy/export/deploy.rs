@@ -13,7 +13,7 @@ use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::objects;
 use crate::deploy::export::service::ServiceWriter;
-use crate::deploy::export::value::{self, Mapping, literal, number};
+use crate::deploy::export::value::{self, SparseMapping, literal, number};
 
 impl ServiceWriter<'_, '_> {
     /// Converts the spec of a running service to its `deploy` section, without the values that are Docker's defaults:
@@ -28,7 +28,7 @@ impl ServiceWriter<'_, '_> {
             Mode::Global(_) | Mode::GlobalJob(_) => None,
         };
 
-        let mut deploy = Mapping::default();
+        let mut deploy = SparseMapping::default();
         deploy.text("mode", spec.mode.kind().as_str(), ServiceMode::Replicated.as_str());
         deploy.optional("replicas", replicas.filter(|count| *count != 1).map(number));
         deploy.text(
@@ -63,7 +63,7 @@ fn placement(placement: &Placement) -> Item {
     let spreads = placement.preferences.iter().filter_map(|it| it.spread.as_ref());
     let spreads =
         spreads.map(|it| Item::Map(vec![("spread".to_owned(), literal(&it.spread_descriptor))]));
-    let mut mapping = Mapping::default();
+    let mut mapping = SparseMapping::default();
     mapping.add("constraints", value::list(&placement.constraints));
     mapping.add("preferences", Item::List(spreads.collect()));
     mapping.add("max_replicas_per_node", number(placement.max_replicas));
@@ -72,13 +72,13 @@ fn placement(placement: &Placement) -> Item {
 
 fn resources(resources: &Resources) -> Item {
     let amounts = |nano_cpus: i64, memory_bytes: i64| {
-        let mut amounts = Mapping::default();
+        let mut amounts = SparseMapping::default();
         amounts.optional("cpus", (nano_cpus != 0).then(|| value::cpus(nano_cpus)));
         amounts.optional("memory", (memory_bytes != 0).then(|| value::size(memory_bytes)));
         amounts
     };
 
-    let mut mapping = Mapping::default();
+    let mut mapping = SparseMapping::default();
     if let Some(limits) = &resources.limits {
         let mut section = amounts(limits.nano_cpus, limits.memory_bytes);
         section.add("pids", number(limits.pids));
@@ -96,14 +96,14 @@ fn resources(resources: &Resources) -> Item {
 /// Returns `None` for a named resource, which a stack file cannot reserve.
 fn generic_resource(resource: &GenericResource) -> Option<Item> {
     let resource = resource.discrete_resource_spec.as_ref()?;
-    let mut spec = Mapping::default();
+    let mut spec = SparseMapping::default();
     spec.insert("kind", literal(&resource.kind));
     spec.insert("value", number(resource.value));
     Some(Item::Map(vec![("discrete_resource_spec".to_owned(), spec.into_item())]))
 }
 
 fn restart_policy(policy: &RestartPolicy) -> Item {
-    let mut mapping = Mapping::default();
+    let mut mapping = SparseMapping::default();
     mapping.text("condition", &policy.condition, "any");
     mapping.optional("delay", policy.delay.map(value::duration));
     mapping.add("max_attempts", number(policy.max_attempts.unwrap_or_default()));
@@ -113,7 +113,7 @@ fn restart_policy(policy: &RestartPolicy) -> Item {
 
 fn update_config(config: &UpdateConfig) -> Item {
     let ratio = config.max_failure_ratio;
-    let mut mapping = Mapping::default();
+    let mut mapping = SparseMapping::default();
     mapping.optional("parallelism", (config.parallelism != 1).then(|| number(config.parallelism)));
     mapping.duration("delay", config.delay);
     mapping.text("order", &config.order, UpdateOrder::StopFirst.as_str());

@@ -25,10 +25,10 @@ use swarm_plan_core::value::release::Release;
 
 use swarm_plan_core::yaml::emit::{self, Item};
 
-use crate::deploy::export::objects::{AddressPool, Keys, Objects};
+use crate::deploy::export::objects::{DefaultAddressPool, ExportedObjects, KeyAllocator};
 use crate::deploy::export::service::ServiceWriter;
-use crate::deploy::export::variables::Variables;
-use crate::deployers::command::Command;
+use crate::deploy::export::variables::ExtractedVariables;
+use crate::deployers::command::SuggestedCommand;
 use crate::secrecy::escape::escaped;
 use crate::secrecy::mask::stream;
 
@@ -44,7 +44,7 @@ const NO_INDENT: usize = 0;
 /// Exports the stacks of one swarm.
 pub(crate) struct Exporter {
     running: Running,
-    pool: AddressPool,
+    pool: DefaultAddressPool,
     /// The release of the Docker CLI that presumably deploys the file.
     release: Release,
     /// The comments that do not follow from the file itself, by the name of the service in the swarm.
@@ -73,7 +73,7 @@ impl Exporter {
         Self {
             notes: notes.collect(),
             running,
-            pool: AddressPool::from_info(&snapshot.info),
+            pool: DefaultAddressPool::from_info(&snapshot.info),
             release: version.and_then(Release::of_version).unwrap_or_default(),
         }
     }
@@ -82,7 +82,7 @@ impl Exporter {
     pub(crate) fn with_defaults(running: Running) -> Self {
         Self {
             running: Running { api: None, ..running },
-            pool: AddressPool::from_info(&Snapshot::default().info),
+            pool: DefaultAddressPool::from_info(&Snapshot::default().info),
             release: Release::default(),
             notes: BTreeMap::new(),
         }
@@ -116,8 +116,11 @@ impl Exporter {
     /// Returns the stack file of a running stack. Unless `show_secrets` is set, passwords become variables.
     pub(crate) fn export(&self, stack: &str, show_secrets: bool) -> String {
         let services = self.services(Some(stack));
-        let mut variables =
-            if show_secrets { Variables::disabled() } else { Variables::new(&services) };
+        let mut variables = if show_secrets {
+            ExtractedVariables::disabled()
+        } else {
+            ExtractedVariables::new(&services)
+        };
         let mut draft = self.draft(stack, &services, &mut variables);
         // The first draft finds passwords by their context, as in `DB_PASSWORD=…`. The same text can also appear
         // where nothing marks it as a password, so a second draft replaces it everywhere.
@@ -155,9 +158,14 @@ impl Exporter {
         self.running.services.values().map(|it| &it.spec)
     }
 
-    fn draft(&self, stack: &str, services: &[&ServiceSpec], variables: &mut Variables) -> Draft {
-        let mut objects = Objects::new(stack, &self.running, &self.pool);
-        let mut keys = Keys::default();
+    fn draft(
+        &self,
+        stack: &str,
+        services: &[&ServiceSpec],
+        variables: &mut ExtractedVariables,
+    ) -> Draft {
+        let mut objects = ExportedObjects::new(stack, &self.running, &self.pool);
+        let mut keys = KeyAllocator::default();
         let mut written = BTreeMap::new();
         // Services with the stack's prefix come first, because only their own key gives their name.
         let namespace = Namespace(stack);
@@ -174,8 +182,8 @@ impl Exporter {
     }
 
     /// Returns the comments at the top of the file: how to deploy it, and what it lacks.
-    fn header(&self, stack: &str, variables: &Variables) -> String {
-        let deploy = Command::local("docker stack deploy --resolve-image changed -c FILE")
+    fn header(&self, stack: &str, variables: &ExtractedVariables) -> String {
+        let deploy = SuggestedCommand::local("docker stack deploy --resolve-image changed -c FILE")
             .argument(stack)
             .to_string();
         // A line break in the name of the stack would end the comment.

@@ -11,20 +11,20 @@ use swarm_plan_core::swarm::spec::{IpamConfig, Map, NetworkSpec, VolumeOptions};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::emit::Item;
 
-use crate::deploy::export::value::{Mapping, literal};
-use crate::deploy::export::variables::Variables;
+use crate::deploy::export::value::{SparseMapping, literal};
+use crate::deploy::export::variables::ExtractedVariables;
 
 /// The option that the Engine adds to every overlay network.
 const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";
 
 /// The subnets that Swarm assigns to networks that do not specify one.
-pub(super) struct AddressPool {
+pub(super) struct DefaultAddressPool {
     ranges: Vec<Subnet>,
     /// The prefix length of each assigned subnet.
     prefix: u64,
 }
 
-impl AddressPool {
+impl DefaultAddressPool {
     /// Reads the pool from the response to `GET /info`, or uses Docker's default.
     pub(super) fn from_info(info: &Value) -> Self {
         let cluster = &info["Swarm"]["Cluster"];
@@ -47,9 +47,9 @@ impl AddressPool {
 
 /// Hands out the distinct keys of one section.
 #[derive(Default)]
-pub(super) struct Keys(BTreeSet<String>);
+pub(super) struct KeyAllocator(BTreeSet<String>);
 
-impl Keys {
+impl KeyAllocator {
     /// Returns a valid, unused key that is as close to `name` as possible.
     pub(super) fn allocate(&mut self, name: &str) -> String {
         let is_valid = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
@@ -68,7 +68,7 @@ impl Keys {
 /// One top-level section, such as `networks`.
 #[derive(Default)]
 struct Section {
-    keys: Keys,
+    keys: KeyAllocator,
     /// The keys and definitions for each name in the swarm. Services can define a volume differently.
     declared: BTreeMap<String, Vec<(String, Option<Item>)>>,
 }
@@ -111,24 +111,24 @@ pub(super) enum FileKind {
 }
 
 /// The objects of one stack file. Each method declares an object and returns its key.
-pub(super) struct Objects<'a> {
+pub(super) struct ExportedObjects<'a> {
     stack: &'a str,
     running: &'a Running,
-    pool: &'a AddressPool,
+    pool: &'a DefaultAddressPool,
     networks: Section,
     volumes: Section,
     secrets: Section,
     configs: Section,
 }
 
-impl<'a> Objects<'a> {
-    pub(super) fn new(stack: &'a str, running: &'a Running, pool: &'a AddressPool) -> Self {
+impl<'a> ExportedObjects<'a> {
+    pub(super) fn new(stack: &'a str, running: &'a Running, pool: &'a DefaultAddressPool) -> Self {
         let [networks, volumes, secrets, configs] = std::array::from_fn(|_| Section::default());
         Self { stack, running, pool, networks, volumes, secrets, configs }
     }
 
     /// Declares a network. It is external unless it belongs to the stack.
-    pub(super) fn network(&mut self, name: &str, variables: &mut Variables) -> String {
+    pub(super) fn network(&mut self, name: &str, variables: &mut ExtractedVariables) -> String {
         let spec = self.running.networks.get(name).map(|it| &it.spec);
         let own = spec.filter(|it| is_of(&it.labels, self.stack));
         let definition = own.map(|it| self.network_definition(it, variables));
@@ -140,11 +140,11 @@ impl<'a> Objects<'a> {
         &mut self,
         name: &str,
         options: Option<&VolumeOptions>,
-        variables: &mut Variables,
+        variables: &mut ExtractedVariables,
     ) -> String {
         let options = options.filter(|it| !it.labels.is_empty() || it.driver_config.is_some());
         let definition = options.map(|options| {
-            let mut volume = Mapping::default();
+            let mut volume = SparseMapping::default();
             if let Some(driver) = &options.driver_config {
                 volume.text("driver", &driver.name, "");
                 if driver.name.is_empty() || !driver.options.is_empty() {
@@ -180,11 +180,11 @@ impl<'a> Objects<'a> {
         filled.map(|(name, entries)| (name.to_owned(), Item::Map(entries))).collect()
     }
 
-    fn network_definition(&self, spec: &NetworkSpec, variables: &mut Variables) -> Item {
+    fn network_definition(&self, spec: &NetworkSpec, variables: &mut ExtractedVariables) -> Item {
         let mut options = spec.options.clone().unwrap_or_default();
         options.remove(VXLAN_OPTION);
 
-        let mut network = Mapping::default();
+        let mut network = SparseMapping::default();
         network.text("driver", &spec.driver, "overlay");
         network.add("driver_opts", variables.map(&options, Context::Option));
         network.add("attachable", Item::Bool(spec.attachable));
@@ -194,7 +194,7 @@ impl<'a> Objects<'a> {
             let chosen = settings.config.iter().flatten().filter(|it| !self.pool.has_assigned(it));
             let subnets =
                 chosen.map(|it| Item::Map(vec![("subnet".to_owned(), literal(&it.subnet))]));
-            let mut ipam = Mapping::default();
+            let mut ipam = SparseMapping::default();
             ipam.text("driver", &settings.driver, "default");
             ipam.add("config", Item::List(subnets.collect()));
             network.add("ipam", ipam.into_item());

@@ -6,23 +6,23 @@ use swarm_plan_core::swarm::spec::{NetworkAttachment, PortConfig, ServiceSpec};
 use swarm_plan_core::value::image;
 use swarm_plan_core::yaml::emit::Item;
 
-use crate::deploy::export::objects::Objects;
-use crate::deploy::export::value::{self, Mapping, literal, number};
-use crate::deploy::export::variables::Variables;
+use crate::deploy::export::objects::ExportedObjects;
+use crate::deploy::export::value::{self, SparseMapping, literal, number};
+use crate::deploy::export::variables::ExtractedVariables;
 
 /// Writes one service, and declares the objects and variables that it uses.
 pub(super) struct ServiceWriter<'w, 'a> {
     /// The service's name in the stack file.
     pub(super) key: &'w str,
     pub(super) spec: &'w ServiceSpec,
-    pub(super) objects: &'w mut Objects<'a>,
-    pub(super) variables: &'w mut Variables,
+    pub(super) objects: &'w mut ExportedObjects<'a>,
+    pub(super) variables: &'w mut ExtractedVariables,
 }
 
 impl ServiceWriter<'_, '_> {
     pub(super) fn write(mut self) -> Item {
         let spec = self.spec;
-        let mut service = Mapping::default();
+        let mut service = SparseMapping::default();
         service.add("image", literal(self.image()));
         self.add_process(&mut service);
 
@@ -33,7 +33,7 @@ impl ServiceWriter<'_, '_> {
         self.add_runtime(&mut service);
 
         if let Some(driver) = &spec.task_template.log_driver {
-            let mut logging = Mapping::default();
+            let mut logging = SparseMapping::default();
             logging.text("driver", &driver.name, "");
             logging.add("options", self.variables.map(&driver.options, Context::Option));
             service.insert("logging", logging.into_item());
@@ -52,7 +52,7 @@ impl ServiceWriter<'_, '_> {
 
     fn networks(&mut self) -> Item {
         let attachments = &self.spec.task_template.networks;
-        let mut entries: Vec<(String, Mapping)> =
+        let mut entries: Vec<(String, SparseMapping)> =
             attachments.iter().map(|it| self.attachment(it)).collect();
         entries.dedup_by(|(a, _), (b, _)| a == b);
         if !entries.iter().all(|(_, options)| options.is_empty()) {
@@ -64,13 +64,13 @@ impl ServiceWriter<'_, '_> {
         }
     }
 
-    fn attachment(&mut self, attachment: &NetworkAttachment) -> (String, Mapping) {
+    fn attachment(&mut self, attachment: &NetworkAttachment) -> (String, SparseMapping) {
         // Docker adds the service's key as the last alias.
         let mut aliases = attachment.aliases.clone();
         if let Some(at) = aliases.iter().rposition(|it| it == self.key) {
             aliases.remove(at);
         }
-        let mut options = Mapping::default();
+        let mut options = SparseMapping::default();
         options.add("aliases", value::list(&aliases));
         options.add("driver_opts", self.variables.map(&attachment.driver_opts, Context::Option));
         (self.objects.network(&attachment.target, self.variables), options)
@@ -106,7 +106,7 @@ fn port(port: &PortConfig) -> Item {
         return Item::Raw(value::quoted(&format!("{published}{target}{protocol}")));
     }
 
-    let mut long = Mapping::default();
+    let mut long = SparseMapping::default();
     long.add("target", number(target));
     long.add("published", number(published));
     long.text("protocol", port.transport(), "tcp");

@@ -12,9 +12,9 @@ const MAX_INLINE: usize = 72;
 
 /// A YAML mapping that skips empty values.
 #[derive(Default)]
-pub(super) struct Mapping(Vec<(String, Item)>);
+pub(super) struct SparseMapping(Vec<(String, Item)>);
 
-impl Mapping {
+impl SparseMapping {
     /// Adds an entry, even if its value is empty.
     pub(super) fn insert(&mut self, key: &str, item: Item) {
         self.0.push((key.to_owned(), item));

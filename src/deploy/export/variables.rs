@@ -19,7 +19,7 @@ const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "U
 const MIN_SEARCHED: usize = 8;
 
 /// The variables of one stack file. Equal passwords share a variable, and different ones never do.
-pub(super) struct Variables {
+pub(super) struct ExtractedVariables {
     is_enabled: bool,
     /// The name of each password's variable.
     names: BTreeMap<String, String>,
@@ -33,7 +33,7 @@ pub(super) struct Variables {
     finder: Option<AhoCorasick>,
 }
 
-impl Variables {
+impl ExtractedVariables {
     pub(super) fn new(services: &[&ServiceSpec]) -> Self {
         // An entry without a value would take the value of a variable with its name.
         let entries = services.iter().flat_map(|it| &it.task_template.container_spec.env);

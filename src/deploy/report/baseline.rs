@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use swarm_plan_core::source::{Files, read_json};
 
-use crate::analysis::tally::{Entry, Tally};
+use crate::analysis::tally::{FindingTally, TallyEntry};
 use crate::deploy::report::StackReport;
-use crate::deploy::{Error, StackDeploy, directory_of, full_path, relative};
+use crate::deploy::{InputError, StackDeploy, directory_of, full_path, relative};
 use crate::models::subject::step;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::shown;
@@ -76,7 +76,7 @@ impl Baseline {
         named: Option<&Path>,
         deploys: &[StackDeploy],
         files: &dyn Files,
-    ) -> Result<Vec<Self>, Error> {
+    ) -> Result<Vec<Self>, InputError> {
         if let Some(path) = named {
             return Ok(vec![Self::read(path, &directory_of(None)?, files)?]);
         }
@@ -93,16 +93,19 @@ impl Baseline {
     }
 
     /// Reads the output of `check --format json` at `path` as a baseline. Its paths are resolved against `folder`.
-    fn read(path: &Path, folder: &Path, files: &dyn Files) -> Result<Self, Error> {
+    fn read(path: &Path, folder: &Path, files: &dyn Files) -> Result<Self, InputError> {
         let bytes = files
             .read(&full_path(path))
-            .map_err(|source| Error::Read { path: path.to_owned(), source })?;
+            .map_err(|source| InputError::Read { path: path.to_owned(), source })?;
         let text =
-            decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })?;
+            decode(bytes).map_err(|source| InputError::Decode { path: path.to_owned(), source })?;
 
         let not_a_report = |why: String| {
             let advice = "save one with `swarm-plan check --format json > FILE`";
-            Error::Invalid(format!("the baseline {} is not a report: {why}; {advice}", shown(path)))
+            InputError::Invalid(format!(
+                "the baseline {} is not a report: {why}; {advice}",
+                shown(path)
+            ))
         };
         let mut saved: SavedReport =
             read_json(&text).map_err(|error| not_a_report(error.to_string()))?;
@@ -152,7 +155,7 @@ impl Baseline {
     }
 
     /// Returns the findings that have subjects. One can have moved if its file is gone, or belongs to `stacks`.
-    fn tally(&self, stacks: &[StackReport]) -> Tally<'_> {
+    fn tally(&self, stacks: &[StackReport]) -> FindingTally<'_> {
         let checked: BTreeSet<_> = stacks
             .iter()
             .flat_map(|it| it.sources.all())
@@ -165,7 +168,7 @@ impl Baseline {
             let can_leave =
                 checked.contains(&saved.path) || self.missing_files.contains(&saved.path);
             let identities = saved.subjects.iter().flatten().filter_map(SavedSubject::identity);
-            identities.map(move |identity| Entry {
+            identities.map(move |identity| TallyEntry {
                 rule: rules::current(&saved.rule),
                 home: home(&saved.path, saved.conflict.is_some()),
                 identity,

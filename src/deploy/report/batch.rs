@@ -5,40 +5,40 @@
 
 use std::sync::Mutex;
 
-use swarm_plan_core::hidden::Clues;
+use swarm_plan_core::hidden::MaskingClues;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{self, Analyzed, Context};
-use crate::deploy::footprint::{Loaded, MAX_KEPT_BYTES};
-use crate::deploy::report::{Options, Report, StackReport, Stacks};
-use crate::deploy::{Error, Inputs};
+use crate::analysis::{self, AnalyzedDeploy, DeployContext};
+use crate::deploy::footprint::{LoadedStack, MAX_KEPT_BYTES};
+use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::{DeployInputs, InputError};
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;
 
 /// A stack whose files have been read.
-struct LoadedStack {
+struct StackInBatch {
     index: usize,
     /// Moved out of `inputs`, because the analysis adds to the sources while it borrows `inputs`.
     sources: Sources,
-    inputs: Inputs,
+    inputs: DeployInputs,
     /// The stack, if it was parsed for its neighbors.
     parsed: Mutex<Option<Stack>>,
     /// Whether the parsed stack can be kept after its check without raising the peak memory use.
     can_stay_in_memory: bool,
 }
 
-impl LoadedStack {
+impl StackInBatch {
     /// Reads the files of the stack at `index` of `stacks.chosen`. If the search for stacks that share a swarm has
     /// already parsed it, `preloaded` is used instead.
     fn read(
         index: usize,
-        preloaded: Option<Loaded>,
-        stacks: &Stacks,
-        options: Options,
-    ) -> Result<Self, Error> {
-        if let Some(Loaded { inputs, sources, stack }) = preloaded {
+        preloaded: Option<LoadedStack>,
+        stacks: &StacksToCheck,
+        options: ReportOptions,
+    ) -> Result<Self, InputError> {
+        if let Some(LoadedStack { inputs, sources, stack }) = preloaded {
             return Ok(Self {
                 index,
                 sources,
@@ -74,15 +74,15 @@ impl LoadedStack {
 ///
 /// Each job is an index into `stacks.chosen`, with the parsed stack if that is already available.
 pub(super) fn check(
-    jobs: Vec<(usize, Option<Loaded>)>,
-    stacks: &Stacks,
-    options: Options,
-) -> Report {
-    let mut report = Report::default();
+    jobs: Vec<(usize, Option<LoadedStack>)>,
+    stacks: &StacksToCheck,
+    options: ReportOptions,
+) -> RepositoryReport {
+    let mut report = RepositoryReport::default();
     let mut readable = Vec::new();
     let job_count = jobs.len();
     for (index, preloaded) in jobs {
-        match LoadedStack::read(index, preloaded, stacks, options) {
+        match StackInBatch::read(index, preloaded, stacks, options) {
             Ok(stack) => readable.push(stack),
             Err(error) => report.unreadable.push((index, error)),
         }
@@ -102,31 +102,31 @@ pub(super) fn check(
 }
 
 /// Whether two consecutive stacks are small enough to be held in memory in parsed form together.
-fn are_small_together(first: &LoadedStack, second: &LoadedStack) -> bool {
+fn are_small_together(first: &StackInBatch, second: &StackInBatch) -> bool {
     first.source_bytes() + second.source_bytes() < LARGE_SOURCE_BYTES
 }
 
 /// Returns one analysis for each stack of the batch, in the same order.
-fn analyze(batch: &mut [LoadedStack]) -> Vec<Analyzed> {
-    let deploys = batch.iter_mut().map(|LoadedStack { sources, inputs, parsed, .. }| {
-        (sources, Context { loaded: Some(parsed), ..inputs.context() })
+fn analyze(batch: &mut [StackInBatch]) -> Vec<AnalyzedDeploy> {
+    let deploys = batch.iter_mut().map(|StackInBatch { sources, inputs, parsed, .. }| {
+        (sources, DeployContext { loaded: Some(parsed), ..inputs.context() })
     });
     analysis::findings_of(deploys.collect())
 }
 
 /// Moves the stack's sources and findings into its result, and releases the parsed files.
 fn finish_stack_report(
-    stack: &mut LoadedStack,
-    mut analysis: Analyzed,
-    options: Options,
+    stack: &mut StackInBatch,
+    mut analysis: AnalyzedDeploy,
+    options: ReportOptions,
 ) -> StackReport {
     // Clues locate the secrets to mask. A comparison can quote even a stack without findings, as for a lost route.
     let has_findings = !analysis.report.findings.is_empty() || !analysis.report.silenced.is_empty();
     let may_be_quoted = has_findings || options.is_compared;
     let clues = if options.show_secrets || !may_be_quoted {
-        Clues::default()
+        MaskingClues::default()
     } else {
-        Clues::of(&analysis.stack, &stack.inputs.environment)
+        MaskingClues::of(&analysis.stack, &stack.inputs.environment)
     };
 
     let sources = std::mem::take(&mut stack.sources);

@@ -4,8 +4,8 @@ use rustc_hash::FxHashMap;
 
 use crate::deploy::report::StackReport;
 use crate::rules;
-use crate::rules::framework::copies::{Copies, first_holders};
-use crate::rules::framework::finding::{Finding, Listing, Origin};
+use crate::rules::framework::copies::{CopyKeys, first_holders};
+use crate::rules::framework::finding::{Finding, FindingOrigin, ListingFacts};
 
 /// Where a finding is in a report, as indexes.
 #[derive(Clone, Copy)]
@@ -17,7 +17,7 @@ pub(super) struct Position {
 /// A finding, with what it has in common with its copies.
 struct Occurrence {
     position: Position,
-    keys: Copies,
+    keys: CopyKeys,
     is_other_side: bool,
 }
 
@@ -78,7 +78,7 @@ fn occurrences(stacks: &[StackReport]) -> Vec<Occurrence> {
             all.push(Occurrence {
                 position: Position { stack: index, finding: at },
                 keys: finding.copies(&stack.sources),
-                is_other_side: finding.origin == Origin::OtherSide,
+                is_other_side: finding.origin == FindingOrigin::OtherSide,
             });
         }
     }
@@ -86,7 +86,7 @@ fn occurrences(stacks: &[StackReport]) -> Vec<Occurrence> {
 }
 
 /// Returns how a `group` of equal findings is listed, or `None` if it is empty.
-fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Option<Listing> {
+fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Option<ListingFacts> {
     if group.is_empty() {
         return None;
     }
@@ -94,7 +94,7 @@ fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Opti
     let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
     labels.dedup();
     let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
-    Some(Listing { labels, is_partial, is_new })
+    Some(ListingFacts { labels, is_partial, is_new })
 }
 
 /// Drops the `unused-ignore` findings for comments that another stack needs.

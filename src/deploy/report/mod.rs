@@ -11,16 +11,16 @@ mod stack;
 mod unproven;
 
 pub(crate) use baseline::{Baseline, SavedFinding};
-pub(crate) use reads::Reads;
+pub(crate) use reads::StackReads;
 pub(crate) use stack::StackReport;
 
 use swarm_plan_core::parallel;
 
-use crate::deploy::{Error, StackDeploy, Workspace, neighbors};
-use crate::remote::progress::Bar;
+use crate::deploy::{InputError, StackDeploy, Workspace, neighbors};
+use crate::remote::progress::TransientProgressBar;
 
 /// The stacks that were found in a tree, each with the settings and the inventory of that tree.
-pub(crate) struct Stacks {
+pub(crate) struct StacksToCheck {
     /// The stacks that the command is about.
     pub chosen: Vec<StackDeploy>,
     /// The other stacks of their repositories.
@@ -32,32 +32,36 @@ pub(crate) struct Stacks {
 
 /// How a report is going to be used.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Options<'a> {
+pub(crate) struct ReportOptions<'a> {
     pub show_secrets: bool,
     /// Whether it is compared with the report of another tree.
     pub is_compared: bool,
     /// Whether the process exits soon after, so that memory need not be freed.
     pub is_last: bool,
     /// Counts the stacks that are done.
-    pub progress: Option<&'a Bar>,
+    pub progress: Option<&'a TransientProgressBar>,
 }
 
 /// The findings of a tree.
 #[derive(Default)]
-pub(crate) struct Report {
+pub(crate) struct RepositoryReport {
     /// In the order of the chosen stacks.
     pub stacks: Vec<StackReport>,
     /// The indexes of the chosen stacks that cannot be read, each with the reason.
-    pub unreadable: Vec<(usize, Error)>,
+    pub unreadable: Vec<(usize, InputError)>,
     /// The number of findings that a baseline has but cannot accept, because Docker refuses the deploy.
     pub refused_in_baseline: usize,
 }
 
-impl Stacks {
+impl StacksToCheck {
     /// Gives the chosen stacks their neighbors, and returns the report of those whose index `is_wanted`.
-    pub(crate) fn report(&mut self, is_wanted: impl Fn(usize) -> bool, options: Options) -> Report {
+    pub(crate) fn report(
+        &mut self,
+        is_wanted: impl Fn(usize) -> bool,
+        options: ReportOptions,
+    ) -> RepositoryReport {
         let wanted: Vec<usize> = (0..self.chosen.len()).filter(|it| is_wanted(*it)).collect();
-        let mut report = Report::default();
+        let mut report = RepositoryReport::default();
         if wanted.is_empty() {
             return report;
         }
@@ -76,7 +80,7 @@ impl Stacks {
     }
 }
 
-impl Report {
+impl RepositoryReport {
     /// Decides how each finding is listed: copies become one, and the baselines accept theirs. It can be called
     /// again after findings were added.
     pub(crate) fn settle(&mut self, baselines: &[Baseline]) {

@@ -5,32 +5,33 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{Context, Depth, prepare};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::lookups::Lookups;
-use crate::deploy::{Inputs, StackDeploy, Workspace};
-use crate::repository::disk::{Record, Recorded};
+use crate::analysis::{DeployContext, PreparationDepth, prepare};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::lookups::ImageLookups;
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::repository::disk::{AccessRecord, RecordingFiles};
 
 /// What preparing a stack asks of its tree. Rules read no files, so its findings depend on no others, except
 /// through its settings, its inventory and its neighbors.
-pub(crate) struct Reads {
-    pub record: Record,
+pub(crate) struct StackReads {
+    pub record: AccessRecord,
     /// `None` if the stack cannot be read.
-    pub stack: Option<(Inputs, Stack)>,
+    pub stack: Option<(DeployInputs, Stack)>,
 }
 
-impl Reads {
+impl StackReads {
     /// Prepares a stack as its report does. The memory of the workspace must not have it yet.
     pub(crate) fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
-        let files = Arc::new(Recorded::new(Arc::clone(&workspace.files), Record::default()));
-        let deploy = StackDeploy { lookups: Lookups::default(), ..deploy.clone() };
-        let loaded = Loaded::read(deploy, &workspace.with_files(files.clone()))
+        let files =
+            Arc::new(RecordingFiles::new(Arc::clone(&workspace.files), AccessRecord::default()));
+        let deploy = StackDeploy { lookups: ImageLookups::default(), ..deploy.clone() };
+        let loaded = LoadedStack::read(deploy, &workspace.with_files(files.clone()))
             .inspect_err(|error| error.log("the list of a stack's inputs is incomplete"))
             .ok();
-        let stack = loaded.map(|Loaded { inputs, mut sources, stack }| {
+        let stack = loaded.map(|LoadedStack { inputs, mut sources, stack }| {
             let stack = Mutex::new(Some(stack));
-            let depth = Depth::Surroundings;
-            let context = Context { loaded: Some(&stack), depth, ..inputs.context() };
+            let depth = PreparationDepth::Surroundings;
+            let context = DeployContext { loaded: Some(&stack), depth, ..inputs.context() };
             let stack = prepare(&mut sources, context).stack;
             (inputs, stack)
         });

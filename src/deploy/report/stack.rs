@@ -4,18 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
-use swarm_plan_core::hidden::{Clues, Hidden};
+use swarm_plan_core::hidden::{Hidden, MaskingClues};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Fact;
 
-use crate::analysis::Analyzed;
-use crate::analysis::not_checked::{Gap, Kind, NotChecked};
-use crate::deploy::{Inputs, make_names_relative};
+use crate::analysis::AnalyzedDeploy;
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::deploy::{DeployInputs, make_names_relative};
 use crate::models::traefik;
 use crate::models::traefik::side;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, Listing};
+use crate::rules::framework::finding::{Finding, ListingFacts};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack, and the files that they refer to.
@@ -47,9 +47,9 @@ pub(crate) struct StackReport {
     /// See [`side::digest`].
     pub routing: Option<u64>,
     /// The stack and its specs, if keeping them takes no further memory. Fixes are compared with them.
-    pub analyzed: Option<Arc<Analyzed>>,
+    pub analyzed: Option<Arc<AnalyzedDeploy>>,
     /// The data needed to locate the secrets in `sources`.
-    clues: Clues,
+    clues: MaskingClues,
     /// The secrets to mask, located on first use.
     hidden: OnceLock<Hidden>,
 }
@@ -61,10 +61,10 @@ impl StackReport {
     /// `index` is the stack's position among the checked stacks. `clues` is used later to find the secrets to mask.
     pub(crate) fn new(
         index: usize,
-        inputs: &Inputs,
+        inputs: &DeployInputs,
         mut sources: Sources,
-        analysis: &mut Analyzed,
-        clues: Clues,
+        analysis: &mut AnalyzedDeploy,
+        clues: MaskingClues,
     ) -> Self {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|cluster| !cluster.nodes.is_empty());
         let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
@@ -74,7 +74,7 @@ impl StackReport {
         // Without an inventory, a severity can rest on a guess about the number of nodes. "Not checked" says so.
         let node_count_gaps =
             findings.iter().filter_map(|finding| assumed_nodes_gap(finding, &sources));
-        not_checked.add(Kind::AssumedNodes, node_count_gaps);
+        not_checked.add(GapKind::AssumedNodes, node_count_gaps);
         // A stack that was exported from a running swarm has no file in which the user could look up a line.
         if inputs.deploy.exported.is_some() {
             name_running_services(&mut findings, &inputs.name);
@@ -116,7 +116,7 @@ impl StackReport {
     /// Returns the report of a file that belongs to no stack. Its `sources` must not have a secret.
     pub(crate) fn of_file(label: String, sources: Sources, mut finding: Finding) -> Self {
         finding.listing =
-            Some(Listing { labels: vec![label.clone()], is_partial: false, is_new: true });
+            Some(ListingFacts { labels: vec![label.clone()], is_partial: false, is_new: true });
         Self { label, sources, findings: vec![finding], ..Self::default() }
     }
 

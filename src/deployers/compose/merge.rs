@@ -17,7 +17,7 @@ const MAPPINGS: [&str; 7] =
 /// Keys that take a list, or a single string.
 const LISTS: [&str; 5] = ["dns", "dns_search", "env_file", "label_file", "tmpfs"];
 
-pub(super) struct Merger<'a> {
+pub(super) struct ComposeMerger<'a> {
     pub(super) sources: &'a Sources,
 }
 
@@ -38,7 +38,7 @@ fn unify_forms(key: &str, base: &mut Node, later: &mut Node) {
     }
 }
 
-impl Merger<'_> {
+impl ComposeMerger<'_> {
     /// Merges the value of `key` in a later file into the earlier value.
     pub(super) fn merge(&self, key: &str, base: &mut Node, mut later: Node) {
         unify_forms(key, base, &mut later);

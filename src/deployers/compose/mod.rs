@@ -21,7 +21,7 @@ use std::cell::RefCell;
 use std::path::Path;
 use std::sync::Arc;
 
-pub(crate) use pipeline::Pipeline;
+pub(crate) use pipeline::ComposePipeline;
 
 use swarm_plan_core::source::{Named, Sources, Spanned, clean};
 use swarm_plan_core::stack::environment::{Environment, Given};
@@ -30,8 +30,8 @@ use swarm_plan_core::stack::{self, Fact, File, Input, Network, Problem, Stack, S
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::deployers::compose::output::Printer;
-use crate::deployers::compose::project::{GivenUp, Paths, Project};
+use crate::deployers::compose::output::ComposeConfigPrinter;
+use crate::deployers::compose::project::{ComposeProject, PathStyle, SkippedProjectPart};
 use crate::deployers::tool_files::ComposeEnvFiles;
 use crate::deployers::{ToolLoader, tree};
 use crate::secrecy::mask::stream;
@@ -50,7 +50,7 @@ pub(crate) const OVERRIDE_FILES: [&str; 4] = [
 
 /// Loads a stack as Docker gets it from `docker compose config`.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let pipeline = loader.method.pipeline.clone().unwrap_or_else(Pipeline::unknown);
+    let pipeline = loader.method.pipeline.clone().unwrap_or_else(ComposePipeline::unknown);
     let mut project = read_project(&pipeline, &loader.root, sources, input);
     let mut documents = std::mem::take(&mut project.documents);
 
@@ -67,10 +67,10 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
 
     // Docker's loader interpolates each file, and leaves the merge to the rules of Compose.
     let raw = RefCell::default();
-    let mut printer = Printer::new(&pipeline, input, &raw);
+    let mut printer = ComposeConfigPrinter::new(&pipeline, input, &raw);
     let mut combine = |files: &[File], sources: &Sources| {
         let roots: Vec<_> = files.iter().map(File::tree).collect();
-        let paths = Paths { base: input.working_dir, variables: None };
+        let paths = PathStyle { base: input.working_dir, variables: None };
         let mut root = project.merge(&roots, &paths, sources);
         if given_name.is_none()
             && let Some(name) = root.get("name").and_then(tree::scalar_text)
@@ -98,7 +98,12 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
 }
 
 /// Reads the files of the project that are in the repository at `root`.
-fn read_project(pipeline: &Pipeline, root: &Path, sources: &mut Sources, input: &Input) -> Project {
+fn read_project(
+    pipeline: &ComposePipeline,
+    root: &Path,
+    sources: &mut Sources,
+    input: &Input,
+) -> ComposeProject {
     let first = input.files.first().map(|it| sources.get(*it).name.clone()).unwrap_or_default();
     let start = Path::new(&first).parent().unwrap_or(Path::new(""));
     let shown = |path: &Path| {
@@ -107,7 +112,7 @@ fn read_project(pipeline: &Pipeline, root: &Path, sources: &mut Sources, input: 
     };
 
     let directory = pipeline.project_directory.as_ref().map(|it| root.join(it));
-    let request = project::Request {
+    let request = project::ProjectRequest {
         files: input.files,
         directory: input.working_dir,
         environment: input.environment,
@@ -121,7 +126,11 @@ fn read_project(pipeline: &Pipeline, root: &Path, sources: &mut Sources, input: 
 }
 
 /// Returns the environment with the variables of included projects, and the name of the project.
-fn with_variables(outer: &Environment, project: &Project, is_name_unknown: bool) -> Environment {
+fn with_variables(
+    outer: &Environment,
+    project: &ComposeProject,
+    is_name_unknown: bool,
+) -> Environment {
     let mut added = project.variables.clone();
     stream::add_stack("", &Environment::from(added.clone()), &Sources::default());
     let mut given = Given::clone(outer.given());
@@ -135,10 +144,10 @@ fn with_variables(outer: &Environment, project: &Project, is_name_unknown: bool)
 }
 
 /// Makes the stack partial if a part of the project is not known, or else reports what Compose refuses.
-fn report_given_up(given_up: &[GivenUp], stack: &mut Stack) {
+fn report_given_up(given_up: &[SkippedProjectPart], stack: &mut Stack) {
     if let Some(partial) = given_up.iter().find_map(|it| it.partial.clone()) {
         Arc::make_mut(&mut stack.unknown).partial.get_or_insert(partial);
-    } else if let Some(GivenUp { reason, .. }) = given_up.first() {
+    } else if let Some(SkippedProjectPart { reason, .. }) = given_up.first() {
         let fact = Fact::Syntax {
             message: reason.message.clone().into(),
             repeats_value: false,

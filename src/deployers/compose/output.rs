@@ -16,13 +16,13 @@ use swarm_plan_core::stack::{Fact, Input, Problem, Stack, Step};
 use swarm_plan_core::value::cast::{Cast, Scalar};
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::deployers::compose::Pipeline;
+use crate::deployers::compose::ComposePipeline;
 use crate::deployers::compose::command::as_compose_splits;
 use crate::deployers::compose::scalars::{self, to_string};
 use crate::deployers::tree;
 
-pub(super) struct Printer<'a> {
-    pipeline: &'a Pipeline,
+pub(super) struct ComposeConfigPrinter<'a> {
+    pipeline: &'a ComposePipeline,
     input: &'a Input<'a>,
     /// Receives the absolute paths of the env files with `format: raw`.
     raw_env_files: &'a RefCell<BTreeSet<PathBuf>>,
@@ -30,9 +30,9 @@ pub(super) struct Printer<'a> {
     refused: Vec<(ComposeForm, Span, String)>,
 }
 
-impl<'a> Printer<'a> {
+impl<'a> ComposeConfigPrinter<'a> {
     pub(super) fn new(
-        pipeline: &'a Pipeline,
+        pipeline: &'a ComposePipeline,
         input: &'a Input<'a>,
         raw_env_files: &'a RefCell<BTreeSet<PathBuf>>,
     ) -> Self {

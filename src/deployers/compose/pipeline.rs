@@ -65,7 +65,7 @@ fn key_and_line(form: ComposeForm) -> Option<(&'static str, &'static str)> {
 
 /// A run of `docker compose config` whose output is deployed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Pipeline {
+pub(crate) struct ComposePipeline {
     /// The value of `--project-name`, which is empty if only the deploy knows it.
     pub(crate) project_name: Option<String>,
     /// The value of `--project-directory`, relative to the root of the repository.
@@ -87,7 +87,7 @@ pub(crate) struct Pipeline {
     unknown_filters: Vec<String>,
 }
 
-impl Default for Pipeline {
+impl Default for ComposePipeline {
     fn default() -> Self {
         Self {
             project_name: None,
@@ -103,7 +103,7 @@ impl Default for Pipeline {
     }
 }
 
-impl Pipeline {
+impl ComposePipeline {
     /// Returns a pipeline whose command was not found.
     pub(super) fn unknown() -> Self {
         Self { unknown_filters: vec![String::new()], ..Self::default() }

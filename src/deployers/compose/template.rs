@@ -4,27 +4,27 @@ use std::collections::BTreeMap;
 
 use crate::deployers::compose::variables::{MAX_DEPTH, closing_brace};
 
-pub(in crate::deployers) type Variables = BTreeMap<String, String>;
+pub(in crate::deployers) type ComposeVariables = BTreeMap<String, String>;
 
 /// The variable that only Compose sets.
 pub(in crate::deployers) const PROJECT: &str = "COMPOSE_PROJECT_NAME";
 
-pub(in crate::deployers) enum Part<'t> {
+pub(in crate::deployers) enum InterpolationPart<'t> {
     /// Characters that stand for themselves. A dollar sign is not doubled.
     Text(&'t str),
-    Variable(Variable<'t>),
+    Variable(VariableReference<'t>),
 }
 
 /// `$NAME`, or `${NAME}` with an optional operator and its argument.
-pub(in crate::deployers) struct Variable<'t> {
+pub(in crate::deployers) struct VariableReference<'t> {
     pub(in crate::deployers) name: &'t str,
     pub(in crate::deployers) is_braced: bool,
     /// One of `-`, `+` and `?`, with or without a leading colon, or empty.
     pub(in crate::deployers) operator: &'t str,
-    pub(in crate::deployers) argument: Vec<Part<'t>>,
+    pub(in crate::deployers) argument: Vec<InterpolationPart<'t>>,
 }
 
-impl Variable<'_> {
+impl VariableReference<'_> {
     /// Returns whether the operator regards this value as set.
     pub(in crate::deployers) fn accepts(&self, value: Option<&String>) -> bool {
         value.is_some_and(|it| !it.is_empty() || !self.operator.starts_with(':'))
@@ -37,37 +37,38 @@ impl Variable<'_> {
 }
 
 /// Splits a text into its parts. Returns `None` if Compose refuses an expression.
-pub(in crate::deployers) fn parse(text: &str) -> Option<Vec<Part<'_>>> {
+pub(in crate::deployers) fn parse(text: &str) -> Option<Vec<InterpolationPart<'_>>> {
     parse_nested(text, 0)
 }
 
 /// Splits text into literal parts and variables, inside `depth` others. Returns `None` for an invalid `${…}`.
-fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
+fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<InterpolationPart<'_>>> {
     let mut parts = Vec::new();
     while let Some((before, after)) = text.split_once('$') {
-        parts.push(Part::Text(before));
+        parts.push(InterpolationPart::Text(before));
         let (name, rest) = split_name(after);
 
         if after.starts_with('{') {
             let end = closing_brace(after).or_else(|| after.rfind('}'))?;
-            parts.push(Part::Variable(parse_braced(&after[1..end], depth)?));
+            parts.push(InterpolationPart::Variable(parse_braced(&after[1..end], depth)?));
             text = &after[end + 1..];
         } else if name.is_empty() {
             // Both `$$` and a lone `$` stand for a dollar sign.
-            parts.push(Part::Text("$"));
+            parts.push(InterpolationPart::Text("$"));
             text = after.strip_prefix('$').unwrap_or(after);
         } else {
-            let variable = Variable { name, is_braced: false, operator: "", argument: Vec::new() };
-            parts.push(Part::Variable(variable));
+            let variable =
+                VariableReference { name, is_braced: false, operator: "", argument: Vec::new() };
+            parts.push(InterpolationPart::Variable(variable));
             text = rest;
         }
     }
-    parts.push(Part::Text(text));
+    parts.push(InterpolationPart::Text(text));
     Some(parts)
 }
 
 /// Parses what is between the braces of a variable, such as `NAME:-default`.
-fn parse_braced(expression: &str, depth: usize) -> Option<Variable<'_>> {
+fn parse_braced(expression: &str, depth: usize) -> Option<VariableReference<'_>> {
     let (name, rest) = split_name(expression);
     if name.is_empty() || depth > MAX_DEPTH {
         return None;
@@ -79,7 +80,7 @@ fn parse_braced(expression: &str, depth: usize) -> Option<Variable<'_>> {
         [":-", ":+", ":?", "-", "+", "?"].into_iter().find(|it| rest.starts_with(it))?
     };
     let argument = parse_nested(&rest[operator.len()..], depth + 1)?;
-    Some(Variable { name, is_braced: true, operator, argument })
+    Some(VariableReference { name, is_braced: true, operator, argument })
 }
 
 /// Splits a text after the name of a variable at its start, which may be empty.
@@ -100,14 +101,14 @@ pub(in crate::deployers) fn is_name(text: &str) -> bool {
 
 /// Returns the value of the parts, or the name of a required variable that has none.
 pub(in crate::deployers) fn evaluate<'t>(
-    parts: &[Part<'t>],
-    variables: &Variables,
+    parts: &[InterpolationPart<'t>],
+    variables: &ComposeVariables,
 ) -> Result<String, &'t str> {
     let mut result = String::new();
     for part in parts {
         match part {
-            Part::Text(text) => result.push_str(text),
-            Part::Variable(it) => match variables.get(it.name) {
+            InterpolationPart::Text(text) => result.push_str(text),
+            InterpolationPart::Variable(it) => match variables.get(it.name) {
                 value if it.uses_argument(value) => result += &evaluate(&it.argument, variables)?,
                 value if it.operator.ends_with('?') && !it.accepts(value) => return Err(it.name),
                 value => result.push_str(value.map_or("", String::as_str)),
@@ -118,15 +119,15 @@ pub(in crate::deployers) fn evaluate<'t>(
 }
 
 /// Returns the present value of a text. It is empty if Compose refuses the text.
-pub(in crate::deployers) fn value(text: &str, variables: &Variables) -> String {
+pub(in crate::deployers) fn value(text: &str, variables: &ComposeVariables) -> String {
     parse(text).and_then(|it| evaluate(&it, variables).ok()).unwrap_or_default()
 }
 
 /// Returns the names of all variables, including nested ones.
-pub(in crate::deployers) fn names<'t>(parts: &[Part<'t>]) -> Vec<&'t str> {
+pub(in crate::deployers) fn names<'t>(parts: &[InterpolationPart<'t>]) -> Vec<&'t str> {
     let mut found = Vec::new();
     for part in parts {
-        if let Part::Variable(variable) = part {
+        if let InterpolationPart::Variable(variable) = part {
             found.push(variable.name);
             found.extend(names(&variable.argument));
         }
@@ -146,13 +147,13 @@ pub(in crate::deployers) fn escape(value: &str) -> String {
 
 /// Writes the parts as a text again, with the texts in `known` in place of their variables.
 pub(in crate::deployers) fn inline(
-    parts: &[Part],
-    known: &Variables,
-    variables: &Variables,
+    parts: &[InterpolationPart],
+    known: &ComposeVariables,
+    variables: &ComposeVariables,
 ) -> String {
-    let part = |part: &Part| match part {
-        Part::Text(text) => escape(text),
-        Part::Variable(it) => {
+    let part = |part: &InterpolationPart| match part {
+        InterpolationPart::Text(text) => escape(text),
+        InterpolationPart::Variable(it) => {
             let argument = inline(&it.argument, known, variables);
             match known.get(it.name) {
                 None => format!("${{{}{}{argument}}}", it.name, it.operator),

@@ -10,8 +10,8 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading, ToolEffects};
 
 use crate::deployers::compose::template::is_name;
-use crate::deployers::loaded::{Loaded, Syntax};
-use crate::deployers::shell_file::{Line, lines, unquoted};
+use crate::deployers::loaded::{EnvFileSyntax, LoadedEnvFiles};
+use crate::deployers::shell_file::{AssignmentLine, lines, unquoted};
 
 /// An env file of a deploy with at least one such line.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,7 +19,7 @@ pub(crate) struct MisreadFile {
     /// The name under which reports show it.
     pub(crate) name: String,
     pub(crate) text: String,
-    pub(crate) syntax: Syntax,
+    pub(crate) syntax: EnvFileSyntax,
     /// Whether a shell gets it with a byte order mark.
     has_mark: bool,
     /// The credentials of which only the start arrives. That can be too short to be recognized and hidden.
@@ -30,14 +30,14 @@ impl MisreadFile {
     /// Returns those of the `loaded` files that have a misread line, given the variables that Docker gets. `read` returns
     /// the name and the text for a path from the root.
     pub(crate) fn among(
-        loaded: &Loaded,
+        loaded: &LoadedEnvFiles,
         environment: &Environment,
         read: impl Fn(&str) -> Option<(String, String)>,
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|loading| {
             let (name, text) = read(&loading.path)?;
             let has_mark = loading.is_sourced() && text.starts_with('\u{feff}');
-            if loading.syntax == Syntax::Shell && !has_mark && is_plain_for_shell(&text) {
+            if loading.syntax == EnvFileSyntax::Shell && !has_mark && is_plain_for_shell(&text) {
                 return None;
             }
 
@@ -74,7 +74,8 @@ impl MisreadFile {
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
-            let is_of_value = self.syntax == Syntax::Shell && cause != Misreading::ByteOrderMark;
+            let is_of_value =
+                self.syntax == EnvFileSyntax::Shell && cause != Misreading::ByteOrderMark;
             let edits = if is_of_value { repair(&line, text) } else { Vec::new() };
             tool.misread_lines.push(MisreadLine {
                 name: name.to_owned(),
@@ -93,22 +94,26 @@ impl MisreadFile {
         &self,
         text: &str,
         environment: &Environment,
-    ) -> impl Iterator<Item = (Line, Misreading)> {
+    ) -> impl Iterator<Item = (AssignmentLine, Misreading)> {
         settings(text).filter_map(move |line| {
             let cause = match self.syntax {
-                Syntax::Shell if self.has_mark && !text[..line.name.start].contains('\n') => {
+                EnvFileSyntax::Shell
+                    if self.has_mark && !text[..line.name.start].contains('\n') =>
+                {
                     Some(Misreading::ByteOrderMark)
                 }
-                Syntax::Shell if line.misreading.is_some() && is_indented(&line, text) => None,
-                Syntax::Shell => line.misreading,
-                Syntax::Words if self.cut_secrets.contains(&text[line.name.clone()]) => {
+                EnvFileSyntax::Shell if line.misreading.is_some() && is_indented(&line, text) => {
+                    None
+                }
+                EnvFileSyntax::Shell => line.misreading,
+                EnvFileSyntax::Words if self.cut_secrets.contains(&text[line.name.clone()]) => {
                     Some(Misreading::Split)
                 }
-                Syntax::Words | Syntax::Lines => {
+                EnvFileSyntax::Words | EnvFileSyntax::Lines => {
                     let real = environment.get(text[line.name.clone()].trim_end())?;
                     difference(text[line.value.clone()].trim_start(), real.trim_end_matches('\r'))
                 }
-                Syntax::Dotenv | Syntax::Compose => None,
+                EnvFileSyntax::Dotenv | EnvFileSyntax::Compose => None,
             };
             Some((line, cause?))
         })
@@ -124,7 +129,7 @@ fn is_plain_for_shell(text: &str) -> bool {
 }
 
 /// Returns the assignments of a file up to its first here-document, whose lines are no settings.
-fn settings(text: &str) -> impl Iterator<Item = Line> {
+fn settings(text: &str) -> impl Iterator<Item = AssignmentLine> {
     lines(text)
         .take_while(|it| !it.as_ref().is_err_and(|it| text[it.range.clone()].contains("<<")))
         .flatten()
@@ -132,7 +137,7 @@ fn settings(text: &str) -> impl Iterator<Item = Line> {
 }
 
 /// Whether a line is indented, as those of a function are.
-fn is_indented(line: &Line, text: &str) -> bool {
+fn is_indented(line: &AssignmentLine, text: &str) -> bool {
     text[..line.name.start].rsplit('\n').next().is_some_and(|it| it.starts_with([' ', '\t']))
 }
 
@@ -167,7 +172,7 @@ fn referenced_names(text: &str) -> BTreeSet<&str> {
 }
 
 /// Returns the edits after which a shell reads a line as it is meant. They repeat nothing of the value.
-fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
+fn repair(line: &AssignmentLine, text: &str) -> Vec<(Range<usize>, String)> {
     let value = text[line.value.clone()].trim_start();
     let start = line.value.end - value.len();
     let end = line.value.end;
@@ -196,7 +201,7 @@ fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
 }
 
 /// Whether a value has a credential. A misread password can look like a reference or a command, so its name suffices.
-fn may_be_secret(line: &Line, text: &str) -> bool {
+fn may_be_secret(line: &AssignmentLine, text: &str) -> bool {
     let name = text[line.name.clone()].trim_end();
     let value = unquoted(text[line.value.clone()].trim_start());
     let mut keys = value

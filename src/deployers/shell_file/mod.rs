@@ -9,14 +9,14 @@ use std::ops::Range;
 
 use swarm_plan_core::shell::quote;
 use swarm_plan_core::stack::loader::Misreading;
-pub(crate) use word::Formula;
+pub(crate) use word::UnexpandedValue;
 
 use crate::deployers::compose::template::is_name;
-use crate::deployers::env_file::{Assignment, EnvFile, GivenUp, check_name};
+use crate::deployers::env_file::{EnvAssignment, EnvFile, SkippedEnvLine, check_name};
 
 /// A line that starts like an assignment. A quoted value can continue on further lines.
 #[derive(Debug)]
-pub(crate) struct Line {
+pub(crate) struct AssignmentLine {
     /// Starts at 1.
     pub(crate) number: usize,
     /// The byte range of all before the `=`, without `export`.
@@ -28,7 +28,7 @@ pub(crate) struct Line {
 }
 
 /// Returns the assignments of a file, and as errors its other lines, except for comments.
-pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<AssignmentLine, SkippedEnvLine>> {
     let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
     Lines { text, newline, end: 0, start: 0, number: 1, has_open_quote: false }
 }
@@ -48,7 +48,7 @@ struct Lines<'t> {
 }
 
 impl Iterator for Lines<'_> {
-    type Item = Result<Line, GivenUp>;
+    type Item = Result<AssignmentLine, SkippedEnvLine>;
 
     fn next(&mut self) -> Option<Self::Item> {
         let line = self.advance()?;
@@ -58,7 +58,7 @@ impl Iterator for Lines<'_> {
 
         Some(match rest.find('=') {
             Some(length) => Ok(self.assignment(line, name_start..name_start + length)),
-            None => Err(GivenUp {
+            None => Err(SkippedEnvLine {
                 range: self.start..self.end,
                 line: self.number,
                 reason: "expected `NAME=value`",
@@ -86,7 +86,7 @@ impl<'t> Lines<'t> {
     }
 
     /// Reads the value after `name` in the current `line`, and judges how a shell takes it.
-    fn assignment(&mut self, line: &str, name: Range<usize>) -> Line {
+    fn assignment(&mut self, line: &str, name: Range<usize>) -> AssignmentLine {
         let text = self.text;
         let from = name.end + 1;
 
@@ -119,7 +119,7 @@ impl<'t> Lines<'t> {
             self.end = self.line_end(word_end);
             if misreading.is_some() { word_end + after.len() } else { word_end }
         };
-        Line { number: self.number, name, value: from..value_end, misreading }
+        AssignmentLine { number: self.number, name, value: from..value_end, misreading }
     }
 
     fn line_end(&self, at: usize) -> usize {
@@ -221,12 +221,12 @@ pub(crate) fn as_meant(text: &str) -> EnvFile {
     file
 }
 
-impl Line {
+impl AssignmentLine {
     /// Returns the assignment that the author meant, even if a shell misreads it. Fails for an invalid name.
-    fn assignment(self, text: &str) -> Result<Assignment, GivenUp> {
+    fn assignment(self, text: &str) -> Result<EnvAssignment, SkippedEnvLine> {
         let name = &text[self.name.clone()];
         let written = &text[self.value.clone()];
-        check_name(name).map_err(|reason| GivenUp {
+        check_name(name).map_err(|reason| SkippedEnvLine {
             range: self.name.start..self.value.end,
             line: self.number,
             reason,
@@ -235,16 +235,17 @@ impl Line {
         let formula = match self.misreading {
             // This is a path on Windows or a pattern.
             None if written.contains('\\') && !written.contains(['"', '\'']) => {
-                Formula::of_word(&format!("\"{}\"", written.replace("\\\\", "\\\\\\\\")))
+                UnexpandedValue::of_word(&format!("\"{}\"", written.replace("\\\\", "\\\\\\\\")))
             }
-            None => Formula::of_word(written),
+            None => UnexpandedValue::of_word(written),
             Some(_) => self
                 .quote(text)
-                .and_then(|it| Formula::of_word(&format!("{it}{}{it}", unquoted(written)))),
+                .and_then(|it| UnexpandedValue::of_word(&format!("{it}{}{it}", unquoted(written)))),
         };
 
-        let Formula(value) = formula.unwrap_or_else(|| Formula::literal(unquoted(written)));
-        Ok(Assignment {
+        let UnexpandedValue(value) =
+            formula.unwrap_or_else(|| UnexpandedValue::literal(unquoted(written)));
+        Ok(EnvAssignment {
             name: name.to_owned(),
             range: self.name,
             line: self.number,

@@ -1,15 +1,15 @@
 //! The exact value that a shell gives to the word after `NAME=`.
 
-use swarm_plan_core::shell::{PieceKind, Pieces, is_name};
+use swarm_plan_core::shell::{PieceKind, ShellPieces, is_name};
 
-use crate::deployers::compose::template::{self, Part};
+use crate::deployers::compose::template::{self, InterpolationPart};
 use crate::deployers::env_file::MAX_VALUE;
 
 /// A value that may still refer to variables. It is written in the syntax of a Compose file.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Formula(pub(crate) String);
+pub(crate) struct UnexpandedValue(pub(crate) String);
 
-impl Formula {
+impl UnexpandedValue {
     /// Returns the formula that stands for exactly this text.
     pub(crate) fn literal(value: &str) -> Self {
         Self(template::escape(value))
@@ -19,7 +19,7 @@ impl Formula {
     /// command substitution, `~` or `${NAME%suffix}`.
     pub(crate) fn of_word(word: &str) -> Option<Self> {
         let mut text = String::new();
-        let mut pieces = Pieces::of(word);
+        let mut pieces = ShellPieces::of(word);
 
         for piece in pieces.by_ref() {
             match piece.kind {
@@ -55,7 +55,9 @@ impl Formula {
             return Some(self.0.clone());
         }
         let parts = template::parse(&self.0)?.into_iter();
-        parts.map(|it| if let Part::Text(text) = it { Some(text) } else { None }).collect()
+        parts
+            .map(|it| if let InterpolationPart::Text(text) = it { Some(text) } else { None })
+            .collect()
     }
 }
 
@@ -78,15 +80,15 @@ fn reference(expansion: &str) -> Option<String> {
     if argument.contains(['\'', '\\', '{', '}']) {
         return None;
     }
-    Some(format!("${{{name}{}}}", Formula::of_word(argument)?.0))
+    Some(format!("${{{name}{}}}", UnexpandedValue::of_word(argument)?.0))
 }
 
-fn fill(parts: &[Part], lookup: &dyn Fn(&str) -> Option<String>) -> Option<String> {
+fn fill(parts: &[InterpolationPart], lookup: &dyn Fn(&str) -> Option<String>) -> Option<String> {
     let mut text = String::new();
     for part in parts {
         match part {
-            Part::Text(it) => text.push_str(&template::escape(it)),
-            Part::Variable(it) => match lookup(it.name) {
+            InterpolationPart::Text(it) => text.push_str(&template::escape(it)),
+            InterpolationPart::Variable(it) => match lookup(it.name) {
                 Some(value) if it.uses_argument(Some(&value)) => {
                     text += &fill(&it.argument, lookup)?;
                 }

@@ -4,7 +4,7 @@ use similar::DiffTag;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::fix;
-use crate::lsp::actions::{Action, ActionContext};
+use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
 use crate::rules::framework::finding::Finding;
@@ -17,13 +17,13 @@ pub(super) const ALL: &str = "source.fixAll.swarm-plan";
 const MAX_FINDINGS: usize = 20;
 
 /// Returns a quick fix for each fixable finding in the requested range.
-pub(super) fn of(context: &ActionContext) -> Vec<Action> {
+pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.report.findings.iter().chain(snapshot.consequences());
     let here: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
     let diagnostics: Vec<_> = here.iter().map(|it| it.diagnostic.clone()).collect();
 
-    let mut found: Vec<Action> = Vec::new();
+    let mut found: Vec<EditorAction> = Vec::new();
     for (finding, masked) in here.into_iter().zip(snapshot.without_secrets(&diagnostics)) {
         let Some(fix) = &finding.fix else { continue };
 
@@ -38,7 +38,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             continue;
         }
 
-        found.push(Action {
+        found.push(EditorAction {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((finding.rule, finding.span.range())),
@@ -63,7 +63,7 @@ fn title(text: &str) -> String {
 }
 
 /// Returns one action that applies all safe fixes, or `None` if there are none.
-pub(super) fn all(context: &ActionContext) -> Option<Action> {
+pub(super) fn all(context: &ActionContext) -> Option<EditorAction> {
     let snapshot = context.snapshot;
     // Copy only the stack files and the inventory. Each analysis adds the env files again.
     let mut texts = Sources::default();
@@ -82,7 +82,7 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
         edits.extend(between(Span::new(file, 0, old.len()), old, new));
     }
 
-    (!edits.is_empty()).then(|| Action {
+    (!edits.is_empty()).then(|| EditorAction {
         title: "Apply all safe fixes".to_owned(),
         kind: ALL,
         resolves: None,

@@ -8,7 +8,7 @@ use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::Analysis;
-use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
+use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
 use crate::rules::framework::diagnostic::Edit;
@@ -18,7 +18,7 @@ use crate::rules::framework::edit::{New, Patch, Site, quoted};
 pub(super) const KIND: &str = "refactor.rewrite";
 
 /// Returns the refactorings that apply at the start of the requested range, and that none of the `fixes` makes.
-pub(super) fn of(context: &ActionContext, fixes: &[Action]) -> Vec<Action> {
+pub(super) fn of(context: &ActionContext, fixes: &[EditorAction]) -> Vec<EditorAction> {
     let offset = context.range.start;
     let stack = &context.snapshot.analysis.stack;
     let Some(file) = stack.files.iter().find(|it| it.source == context.source) else {
@@ -66,7 +66,7 @@ fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
 }
 
 /// Returns an action that switches a port, mount, secret or config between its short and long syntax.
-fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<Action> {
+fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<EditorAction> {
     let is = |key: &str| matches(path, &format!("services.*.{key}.*"));
     let (title, new) = if is("ports") {
         port_form(node)?
@@ -93,7 +93,7 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<A
     let end = span.start() + old.trim_end().len();
     let edit = Edit { span: Span::new(span.source, span.start(), end), replacement };
     let edits = vec![edit];
-    context.preserves_specs(&edits).then(|| Action {
+    context.preserves_specs(&edits).then(|| EditorAction {
         title: title.to_owned(),
         kind: KIND,
         resolves: None,
@@ -224,8 +224,8 @@ fn to_secret(
     context: &ActionContext,
     root: &Node,
     offset: usize,
-    fixes: &[Action],
-) -> Option<Action> {
+    fixes: &[EditorAction],
+) -> Option<EditorAction> {
     let services = root.get("services")?.as_map()?;
     let service = services.entries.iter().find(|it| holds(it.node.span(), offset))?;
     let environment = service.node.get("environment")?.as_map()?;
@@ -251,13 +251,15 @@ fn to_secret(
     let patch = variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(added)?;
 
     let after = context.after(&patch.edits);
-    changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| Action {
-        title: format!("Use the secret `{name}` (create it with `docker secret create`)"),
-        kind: KIND,
-        resolves: None,
-        is_preferred: false,
-        edits: patch.edits,
-        external: None,
+    changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| {
+        EditorAction {
+            title: format!("Use the secret `{name}` (create it with `docker secret create`)"),
+            kind: KIND,
+            resolves: None,
+            is_preferred: false,
+            edits: patch.edits,
+            external: None,
+        }
     })
 }
 

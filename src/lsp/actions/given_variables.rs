@@ -8,8 +8,8 @@ use swarm_plan_core::source::{SourceId, Span};
 use crate::analysis::settings::declare_given;
 use crate::lsp::actions::fixes::between;
 use crate::lsp::actions::unset::VariableNames;
-use crate::lsp::actions::{Action, ActionContext};
-use crate::lsp::project::Projects;
+use crate::lsp::actions::{ActionContext, EditorAction};
+use crate::lsp::project::ProjectCache;
 use crate::rules::framework::diagnostic::{Diagnostic, Edit};
 
 /// Edits to a file outside the stack, such as the settings file.
@@ -22,7 +22,7 @@ pub(in crate::lsp) struct ExternalEdit {
 
 /// Returns the actions for an unset variable in the requested range: one that declares all unset
 /// variables, if there are several, and one that declares only this variable.
-pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
+pub(super) fn of(context: &ActionContext, projects: &ProjectCache) -> Vec<EditorAction> {
     let findings = context.snapshot.findings();
     let names = VariableNames::of(&context.snapshot.analysis.stack);
     let is_about = |finding: &&Diagnostic| {
@@ -46,11 +46,11 @@ pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
 
 fn declare(
     context: &ActionContext,
-    projects: &Projects,
+    projects: &ProjectCache,
     finding: &Diagnostic,
     names: &[String],
     title: String,
-) -> Option<Action> {
+) -> Option<EditorAction> {
     let file = context.snapshot.path(context.source);
     let settings = context.snapshot.job.settings.clone();
     let path = settings.unwrap_or_else(|| projects.default_settings_path(&file, context.files));
@@ -58,7 +58,7 @@ fn declare(
     let old = text.as_ref().map_or("", |it| it.as_str());
     let new = declare_given(old, names)?;
     let edits = between(Span::new(SourceId::default(), 0, old.len()), old, &new);
-    Some(Action {
+    Some(EditorAction {
         title,
         kind: "quickfix",
         resolves: Some((finding.rule, finding.span.range())),

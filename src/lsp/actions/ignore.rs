@@ -3,7 +3,7 @@
 use swarm_plan_core::source::Span;
 
 use crate::analysis::Analysis;
-use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
+use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::id;
 
@@ -12,9 +12,9 @@ const MAX_FINDINGS: usize = 20;
 
 /// Returns an action for each rule with a finding in the requested range. A comment is offered only
 /// if it suppresses the finding and leaves the deploy unchanged.
-pub(super) fn of(context: &ActionContext) -> Vec<Action> {
+pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
     let here = context.snapshot.findings().iter().filter(|it| context.touches(it.span));
-    let mut found: Vec<Action> = Vec::new();
+    let mut found: Vec<EditorAction> = Vec::new();
     for finding in here.take(MAX_FINDINGS) {
         let title = format!("Ignore `{}` here", finding.rule);
         if found.iter().any(|action| action.title == title) {
@@ -23,7 +23,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
 
         let mut candidates = edits(context, finding.rule, finding.span).into_iter();
         let edit = candidates.find(|edit| suppresses(context, edit, finding.rule));
-        found.extend(edit.map(|edit| Action {
+        found.extend(edit.map(|edit| EditorAction {
             title,
             kind: "quickfix",
             resolves: Some((finding.rule, finding.span.range())),
@@ -53,7 +53,7 @@ fn suppresses(context: &ActionContext, edit: &Edit, rule: &str) -> bool {
 
 /// Returns an action for each harm of the change since the last commit that can be planned. Its comment accepts only
 /// that harm.
-fn acceptances(context: &ActionContext) -> Vec<Action> {
+fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
     let harms = context.snapshot.consequences().iter();
     let here = harms.filter(|it| it.can_be_planned() && context.touches(it.span));
 
@@ -65,7 +65,7 @@ fn acceptances(context: &ActionContext) -> Vec<Action> {
         }
         let mut candidates = edits(context, &name, harm.span).into_iter();
         let edit = candidates.rfind(|it| context.preserves_specs(std::slice::from_ref(it)))?;
-        Some(Action {
+        Some(EditorAction {
             title: format!("Accept this change with `ignore[{name}]`"),
             kind: "quickfix",
             resolves: Some((harm.rule, harm.span.range())),

@@ -2,18 +2,18 @@
 
 use swarm_plan_core::cluster::{Kind, Problem};
 
-use crate::lsp::actions::{Action, ActionContext};
+use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::models::words;
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::id;
 
 /// Returns a quick fix for each misspelled word in the requested range.
-pub(super) fn of(context: &ActionContext) -> Vec<Action> {
+pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
     let here = context.snapshot.inventory.iter().filter(|it| context.touches(it.span));
     here.filter_map(|it| correction(it, context.text())).collect()
 }
 
-fn correction(problem: &Problem, text: &str) -> Option<Action> {
+fn correction(problem: &Problem, text: &str) -> Option<EditorAction> {
     let (Kind::UnknownKey { key: word, known } | Kind::UnknownWord { word, known, .. }) =
         &problem.kind
     else {
@@ -23,7 +23,7 @@ fn correction(problem: &Problem, text: &str) -> Option<Action> {
     let start = text.get(problem.span.range())?.find(word.as_str())?;
 
     let span = problem.span.part(start, start + word.len());
-    Some(Action {
+    Some(EditorAction {
         title: format!("Change to `{meant}`"),
         kind: "quickfix",
         resolves: Some((id::INVALID_INVENTORY, problem.span.range())),

@@ -22,15 +22,15 @@ use swarm_plan_core::stack::verdict;
 use crate::analysis::Analysis;
 use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::check::SharedSnapshot;
-use crate::lsp::convert::{Lines, path_of};
-use crate::lsp::files::{Document, Overlay};
-use crate::lsp::project::Role;
+use crate::lsp::convert::{LineStarts, path_of};
+use crate::lsp::files::{EditorFiles, OpenDocument};
+use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 use crate::lsp::{diagnostics, edits};
 use crate::rules::framework::diagnostic::Edit;
 
 /// A code action before its conversion to the protocol's format.
-pub(super) struct Action {
+pub(super) struct EditorAction {
     pub title: String,
     pub kind: &'static str,
     /// The rule and the byte range of the finding that the action resolves.
@@ -46,7 +46,7 @@ pub(super) struct ActionContext<'a> {
     pub snapshot: &'a SharedSnapshot,
     pub source: SourceId,
     pub range: Range<usize>,
-    pub files: &'a Overlay,
+    pub files: &'a EditorFiles,
 }
 
 /// Handles `textDocument/codeAction`.
@@ -56,7 +56,7 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         return Vec::new();
     }
 
-    if matches!(server.role(&path), Role::Settings) && is_requested("quickfix", params) {
+    if matches!(server.role(&path), DocumentRole::Settings) && is_requested("quickfix", params) {
         return settings::of(server, &path, params);
     }
 
@@ -84,9 +84,9 @@ fn snapshots(server: &mut Server, path: &Path) -> Vec<SharedSnapshot> {
     let files = server.files();
     let mut jobs = server.projects.jobs(document, &files);
     match server.role(path) {
-        Role::Stack | Role::Draft => {}
-        Role::Inventory => jobs.retain(|it| it.key.files.is_empty()),
-        Role::Settings | Role::Nothing => return Vec::new(),
+        DocumentRole::Stack | DocumentRole::Draft => {}
+        DocumentRole::Inventory => jobs.retain(|it| it.key.files.is_empty()),
+        DocumentRole::Settings | DocumentRole::Nothing => return Vec::new(),
     }
     jobs.into_iter().map(|it| server.current_snapshot(it, &files)).collect()
 }
@@ -144,7 +144,11 @@ fn is_requested(kind: &str, params: &CodeActionParams) -> bool {
 }
 
 /// Whether an action resolves one of the diagnostics of a document.
-fn resolves_any(action: &Action, diagnostics: &[Diagnostic], document: &Document) -> bool {
+fn resolves_any(
+    action: &EditorAction,
+    diagnostics: &[Diagnostic],
+    document: &OpenDocument,
+) -> bool {
     let Some((rule, bytes)) = &action.resolves else { return false };
     let range = document.lines.range(&document.text, bytes.clone());
     diagnostics
@@ -154,10 +158,10 @@ fn resolves_any(action: &Action, diagnostics: &[Diagnostic], document: &Document
 
 /// Converts an action to the protocol's format, and links it to the diagnostics that the client `sent`.
 fn to_json(
-    action: Action,
+    action: EditorAction,
     server: &Server,
     snapshot: &SharedSnapshot,
-    document: &Document,
+    document: &OpenDocument,
     sent: &[Value],
 ) -> Value {
     let edit = match &action.external {
@@ -184,7 +188,7 @@ fn to_json(
 /// client supports that.
 fn external(server: &Server, it: &ExternalEdit) -> Value {
     let text = it.text.as_ref().map_or("", |it| it.as_str());
-    let lines = Lines::of(text, server.client.encoding);
+    let lines = LineStarts::of(text, server.client.encoding);
     let edit =
         |own: &Edit| TextEdit::new(lines.range(text, own.span.range()), own.replacement.clone());
     let edits = it.edits.iter().map(edit).collect();
@@ -209,7 +213,7 @@ fn by_file(
     let mut found: BTreeMap<PathBuf, Vec<TextEdit>> = BTreeMap::new();
     for it in edits {
         let text = &snapshot.sources.get(it.span.source).text;
-        let lines = Lines::of(text, server.client.encoding);
+        let lines = LineStarts::of(text, server.client.encoding);
         let edit = TextEdit::new(lines.range(text, it.span.range()), it.replacement.clone());
         found.entry(snapshot.path(it.span.source)).or_default().push(edit);
     }

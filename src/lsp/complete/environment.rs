@@ -7,21 +7,21 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use gen_lsp_types::CompletionItemKind;
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::complete::names::elsewhere;
-use crate::lsp::cursor::Slot;
+use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
 use crate::rules::framework::edit::{New, Patch, Site};
 
 /// Completes the value in `NAME: VALUE` or `NAME=VALUE`.
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if !context.is_at("services.*.environment.*") {
         return Vec::new();
     }
 
     let typed = context.typed();
-    let (before, name, value) = if context.place.slot == Slot::Value {
+    let (before, name, value) = if context.place.slot == ExpectedElement::Value {
         ("", context.place.path.last().map_or("", String::as_str), typed)
     } else {
         let Some((name, value)) = typed.split_once('=') else { return Vec::new() };
@@ -35,16 +35,16 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
         hosts(context, &upper, value)
     };
 
-    let whole = |item: Item| {
+    let whole = |item: CompletionCandidate| {
         let text = format!("{before}{}", item.label);
-        Item { label: text.clone(), insert: text, ..item }
+        CompletionCandidate { label: text.clone(), insert: text, ..item }
     };
     found.into_iter().map(whole).collect()
 }
 
 /// Offers the paths of the service's secrets, and then of other secrets, which are also added to
 /// the service. Secrets named like the variable come first.
-fn secrets(context: &Context, variable: &str) -> Vec<Item> {
+fn secrets(context: &CompletionInputs, variable: &str) -> Vec<CompletionCandidate> {
     let service = context.service();
     let listed = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
     let mut mounted = FxHashSet::default();
@@ -56,7 +56,7 @@ fn secrets(context: &Context, variable: &str) -> Vec<Item> {
 
         let target = secret.get("target").and_then(Node::as_text).unwrap_or(source);
         let directory = if target.starts_with('/') { "" } else { "/run/secrets/" };
-        let item = Item::word(&format!("{directory}{target}")).detail("secret");
+        let item = CompletionCandidate::word(&format!("{directory}{target}")).detail("secret");
         found.push((source.to_owned(), item));
     }
 
@@ -66,9 +66,12 @@ fn secrets(context: &Context, variable: &str) -> Vec<Item> {
             let service = top.child("services")?.child(context.place.path.get(1)?)?;
             list_secret(&service, &name)
         });
-        let item = Item::word(&format!("/run/secrets/{name}"));
+        let item = CompletionCandidate::word(&format!("/run/secrets/{name}"));
         let what = if also.is_some() { "secret; also adds it to the service" } else { "secret" };
-        found.push((name, Item { also: also.unwrap_or_default(), ..item.detail(what) }));
+        found.push((
+            name,
+            CompletionCandidate { also: also.unwrap_or_default(), ..item.detail(what) },
+        ));
     }
 
     let variable = variable.to_ascii_lowercase();
@@ -118,7 +121,7 @@ fn scheme_of(protocol: &str) -> Option<&'static str> {
 
 /// Offers the services that share a network with this one, if the variable's name suggests an
 /// address.
-fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
+fn hosts(context: &CompletionInputs, variable: &str, value: &str) -> Vec<CompletionCandidate> {
     let name_has = |words: &[&str]| variable.split(['_', '.']).any(|it| words.contains(&it));
     let is_url = name_has(&URLS) || value.contains("//");
     let has_port = is_url || name_has(&ADDRESSES);
@@ -132,7 +135,7 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
     let caller_networks = context.service().map(networks).unwrap_or_default();
     let services = context.trees.iter().filter_map(|it| it.document.root.get("services")?.as_map());
 
-    let mut found: Vec<Item> = Vec::new();
+    let mut found: Vec<CompletionCandidate> = Vec::new();
     for service in services.flat_map(|it| &it.entries) {
         if Some(&service.key.text) == caller
             || networks(&service.node).is_disjoint(&caller_networks)
@@ -153,7 +156,7 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
         let text = format!("{}{scheme}{}{port}", &value[..start], service.key.text);
 
         if found.iter().all(|item| item.label != text) {
-            let item = Item::word(&text).of_kind(CompletionItemKind::Reference);
+            let item = CompletionCandidate::word(&text).of_kind(CompletionItemKind::Reference);
             found.push(item.detail(format!("service, {image}").trim_end_matches(", ")));
         }
     }

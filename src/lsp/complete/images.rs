@@ -8,9 +8,9 @@ use swarm_plan_core::image;
 
 use gen_lsp_types::CompletionItemKind;
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
-use crate::lsp::files::Overlay;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::files::EditorFiles;
 use crate::lsp::server::Server;
 use crate::repository::disk::clock;
 
@@ -18,7 +18,7 @@ use crate::repository::disk::clock;
 const MAX_STACK_FILES: usize = 300;
 
 /// Offers values for `image`: first those of the repository, then well-known ones.
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if !context.is_at("services.*.image") {
         return Vec::new();
     }
@@ -41,13 +41,13 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     let mut seen = FxHashSet::default();
     texts.retain(|(text, _)| seen.insert(text.clone()));
     let item = |(text, what): (String, &str)| {
-        Item::word(&text).of_kind(CompletionItemKind::Module).detail(what)
+        CompletionCandidate::word(&text).of_kind(CompletionItemKind::Module).detail(what)
     };
     texts.into_iter().map(item).collect()
 }
 
 /// Returns the well-known images: first those named like the service, then the official ones.
-fn ranked_names(context: &Context) -> Vec<&'static str> {
+fn ranked_names(context: &CompletionInputs) -> Vec<&'static str> {
     let service = context.place.path.get(1).map(String::as_str);
     let mut names = image::names();
     names.sort_by_key(|it| (it.rsplit('/').next() != service, it.contains('/')));
@@ -56,7 +56,7 @@ fn ranked_names(context: &Context) -> Vec<&'static str> {
 
 impl Server {
     /// Returns the images used by the stacks in the same project, most frequent first.
-    pub(super) fn images(&self, path: &Path, files: &Overlay) -> Vec<String> {
+    pub(super) fn images(&self, path: &Path, files: &EditorFiles) -> Vec<String> {
         let project = self.projects.project_at(&self.projects.folder_of(path), files);
         let paths: BTreeSet<&String> = project.stacks.iter().flat_map(|it| &it.files).collect();
 

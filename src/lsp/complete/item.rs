@@ -7,9 +7,9 @@ use gen_lsp_types::{
 use serde_json::{Value, json};
 use swarm_plan_core::stack::keys;
 
-use crate::lsp::client::Client;
-use crate::lsp::cursor::{Place, Slot};
-use crate::lsp::files::Document;
+use crate::lsp::client::EditorClient;
+use crate::lsp::cursor::{CursorContext, ExpectedElement};
+use crate::lsp::files::OpenDocument;
 use crate::lsp::hover;
 use crate::lsp::server::Server;
 use crate::rules;
@@ -17,7 +17,7 @@ use crate::rules::framework::diagnostic::Edit;
 
 /// A completion, before it is adapted to the client.
 #[derive(Clone, Debug)]
-pub(super) struct Item {
+pub(super) struct CompletionCandidate {
     pub label: String,
     pub kind: CompletionItemKind,
     /// The text or snippet to insert. Continuation lines are indented relative to the key.
@@ -32,7 +32,7 @@ pub(super) struct Item {
     pub also: Vec<Edit>,
 }
 
-impl Item {
+impl CompletionCandidate {
     /// Creates an item that inserts its label.
     pub(super) fn word(text: &str) -> Self {
         Self {
@@ -78,15 +78,15 @@ impl Item {
 }
 
 /// Converts items to LSP completions for one cursor position.
-pub(super) struct Writer<'a> {
-    pub client: &'a Client,
-    pub document: &'a Document,
-    pub place: &'a Place,
+pub(super) struct CompletionWriter<'a> {
+    pub client: &'a EditorClient,
+    pub document: &'a OpenDocument,
+    pub place: &'a CursorContext,
 }
 
-impl Writer<'_> {
+impl CompletionWriter<'_> {
     /// Converts an item to its LSP form. `rank` is its position in the list that the user sees.
-    pub(super) fn write(&self, rank: usize, item: Item) -> CompletionItem {
+    pub(super) fn write(&self, rank: usize, item: CompletionCandidate) -> CompletionItem {
         let text = &self.document.text;
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
@@ -103,7 +103,7 @@ impl Writer<'_> {
         };
         let new = self.adapt(new, keeps_snippet);
 
-        let end = if renames || self.place.slot != Slot::Value {
+        let end = if renames || self.place.slot != ExpectedElement::Value {
             self.place.end
         } else {
             text.len().min(self.place.typed.end)
@@ -141,7 +141,7 @@ impl Writer<'_> {
 
     /// Removes what the client cannot insert.
     fn adapt(&self, mut text: String, is_snippet: bool) -> String {
-        let begins_list = self.place.slot == Slot::Key && text.starts_with("- ");
+        let begins_list = self.place.slot == ExpectedElement::Key && text.starts_with("- ");
         if begins_list && !is_snippet {
             text = plain(&text);
         }

@@ -4,13 +4,13 @@ use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::stack::keys::{self, KeyDoc, NEWEST, Shape, Type, Usage};
 use swarm_plan_core::yaml::Node;
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
-use crate::lsp::cursor::Slot;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
 
 /// Offers the keys that are valid here and not yet present, or list items if a list is expected.
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let shapes = context.shapes();
     let mut found = Vec::new();
     let present = present(context);
@@ -22,15 +22,17 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
                     .known(NEWEST)
                     .filter(|entry| present.iter().all(|name| name != entry.name));
                 for entry in missing {
-                    if !found.iter().any(|item: &Item| item.label == entry.name) {
+                    if !found.iter().any(|item: &CompletionCandidate| item.label == entry.name) {
                         found.push(key(context, entry, record.required.contains(&entry.name)));
                     }
                 }
             }
-            Shape::List { .. } if context.place.slot == Slot::Key && !context.place.flow => {
+            Shape::List { .. }
+                if context.place.slot == ExpectedElement::Key && !context.place.flow =>
+            {
                 found.extend(items(context));
             }
-            Shape::Map(_) if context.place.slot == Slot::Key => {
+            Shape::Map(_) if context.place.slot == ExpectedElement::Key => {
                 found.extend(super::names::keys(context));
                 found.extend(super::variables::keys(context));
                 found.extend(super::traefik::keys(context));
@@ -52,7 +54,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 }
 
 /// Returns the keys of the mapping, except the one that is being typed.
-fn present(context: &Context) -> Vec<String> {
+fn present(context: &CompletionInputs) -> Vec<String> {
     let map = trees::at(context.root, &context.place.path).and_then(Node::as_map);
     let typed = &context.place.typed;
     let others = map.into_iter().flat_map(|it| &it.entries).filter(|entry| {
@@ -63,14 +65,18 @@ fn present(context: &Context) -> Vec<String> {
 }
 
 /// Offers the first item of a new list, including its dash.
-fn items(context: &Context) -> Vec<Item> {
+fn items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     // Complete as if the dash were already there.
     let mut path = context.place.path.clone();
     path.push("0".to_owned());
-    let place = crate::lsp::cursor::Place { path, slot: Slot::Item, ..context.place.clone() };
+    let place = crate::lsp::cursor::CursorContext {
+        path,
+        slot: ExpectedElement::Item,
+        ..context.place.clone()
+    };
     let folder = context.folder.clone();
     let found_here = Vec::new();
-    let inner = Context { place: &place, folder, found_here, ..*context };
+    let inner = CompletionInputs { place: &place, folder, found_here, ..*context };
 
     let mut found = super::values(&inner);
     found.extend(of(&inner));
@@ -84,15 +90,16 @@ fn items(context: &Context) -> Vec<Item> {
     }
 
     if found.is_empty() {
-        found.push(Item::word("- ").detail("list item"));
+        found.push(CompletionCandidate::word("- ").detail("list item"));
     }
     found
 }
 
-fn key(context: &Context, entry: &'static KeyDoc, required: bool) -> Item {
+fn key(context: &CompletionInputs, entry: &'static KeyDoc, required: bool) -> CompletionCandidate {
     let mut path = context.place.path.clone();
     path.push(entry.name.to_owned());
-    let mut item = Item::word(entry.name).of_kind(CompletionItemKind::Property).key(&path);
+    let mut item =
+        CompletionCandidate::word(entry.name).of_kind(CompletionItemKind::Property).key(&path);
 
     item = item.snippet(if context.place.flow {
         format!("{}: {}", entry.name, inline_snippet(entry.shape))

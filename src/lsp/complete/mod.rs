@@ -20,26 +20,26 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 use swarm_plan_core::yaml::Node;
 
-use crate::lsp::complete::item::Item;
+use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::convert::path_of;
-use crate::lsp::cursor::{self, Place, Slot};
-use crate::lsp::files::{Document, Overlay};
-use crate::lsp::project::Role;
+use crate::lsp::cursor::{self, CursorContext, ExpectedElement};
+use crate::lsp::files::{EditorFiles, OpenDocument};
+use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 use crate::lsp::toml;
-use crate::lsp::trees::{self, Tree};
+use crate::lsp::trees::{self, ParsedStackFile};
 use crate::rules;
 
 pub(super) use item::resolve;
 
 /// The inputs of a completion request in a stack file.
-struct Context<'a> {
-    document: &'a Document,
-    place: &'a Place,
+struct CompletionInputs<'a> {
+    document: &'a OpenDocument,
+    place: &'a CursorContext,
     /// The tree of the current file.
     root: &'a Node,
     /// The trees of all files of the stack.
-    trees: &'a [Tree],
+    trees: &'a [ParsedStackFile],
     cluster: Option<&'a Cluster>,
     environment: &'a Environment,
     /// The names of the variables in the stack's env files.
@@ -51,11 +51,11 @@ struct Context<'a> {
     found_here: Vec<&'static str>,
 }
 
-impl Context<'_> {
+impl CompletionInputs<'_> {
     /// Returns the shapes that are valid at the cursor.
     fn shapes(&self) -> Vec<&'static Shape> {
         let path: Vec<&str> = self.place.path.iter().map(String::as_str).collect();
-        let (Slot::Item, Some((_, list))) = (self.place.slot, path.split_last()) else {
+        let (ExpectedElement::Item, Some((_, list))) = (self.place.slot, path.split_last()) else {
             return shapes(&path, NEWEST);
         };
         // After a dash, only the list form applies, even if the key also accepts a mapping.
@@ -127,21 +127,24 @@ fn items(
 
     let offset = document.lines.offset(&document.text, position);
     let (place, found) = match role {
-        Role::Stack | Role::Draft => in_stack(server, path, &document, offset, &files)?,
-        Role::Inventory => {
+        DocumentRole::Stack | DocumentRole::Draft => {
+            in_stack(server, path, &document, offset, &files)?
+        }
+        DocumentRole::Inventory => {
             let place = cursor::place(&document.text, offset)?;
             let found = schema::inventory(&server.tree(path)?.document.root, &place);
             (place, found)
         }
-        Role::Settings => {
+        DocumentRole::Settings => {
             let place = toml::place(&document.text, offset)?;
             let found = schema::settings(&document, &place, &server.projects.folder_of(path));
             (place, found)
         }
-        Role::Nothing => return None,
+        DocumentRole::Nothing => return None,
     };
 
-    let writer = item::Writer { client: &server.client, document: &document, place: &place };
+    let writer =
+        item::CompletionWriter { client: &server.client, document: &document, place: &place };
     Some(found.into_iter().enumerate().map(|(rank, item)| writer.write(rank, item)).collect())
 }
 
@@ -149,13 +152,13 @@ fn items(
 fn in_stack(
     server: &mut Server,
     path: &Path,
-    document: &Document,
+    document: &OpenDocument,
     offset: usize,
-    files: &Overlay,
-) -> Option<(Place, Vec<Item>)> {
+    files: &EditorFiles,
+) -> Option<(CursorContext, Vec<CompletionCandidate>)> {
     let place = cursor::place(&document.text, offset)?;
     if let Some((word, found)) = traefik::values(server, path, &document.text, offset) {
-        return Some((Place { typed: word.start..offset, end: word.end, ..place }, found));
+        return Some((CursorContext { typed: word.start..offset, end: word.end, ..place }, found));
     }
 
     let (parsed, trees) = server.completion_trees(path, offset)?;
@@ -166,7 +169,7 @@ fn in_stack(
     let is_image = matches(&place.path, "services.*.image");
     let images = if is_image { server.images(path, files) } else { Vec::new() };
 
-    let found = candidates(&Context {
+    let found = candidates(&CompletionInputs {
         document,
         place: &place,
         root: &parsed.root,
@@ -182,15 +185,18 @@ fn in_stack(
 }
 
 /// Offers the ids of all rules, first those with a finding on this line.
-fn rule_ids(context: &Context) -> Vec<Item> {
+fn rule_ids(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let mut rules: Vec<_> = rules::ALL.iter().map(|it| it.rule).collect();
     rules.sort_by_key(|it| !context.found_here.contains(&it.id));
-    rules.into_iter().map(|it| Item::word(it.id).detail(it.summary).rule(it.id)).collect()
+    rules
+        .into_iter()
+        .map(|it| CompletionCandidate::word(it.id).detail(it.summary).rule(it.id))
+        .collect()
 }
 
 /// Returns what can be written at the cursor in a stack file.
-fn candidates(context: &Context) -> Vec<Item> {
-    if context.place.slot == Slot::Rule {
+fn candidates(context: &CompletionInputs) -> Vec<CompletionCandidate> {
+    if context.place.slot == ExpectedElement::Rule {
         return rule_ids(context);
     }
 
@@ -199,9 +205,9 @@ fn candidates(context: &Context) -> Vec<Item> {
     }
 
     match context.place.slot {
-        Slot::Key => keys::of(context),
-        Slot::Value => values(context),
-        Slot::Item => {
+        ExpectedElement::Key => keys::of(context),
+        ExpectedElement::Value => values(context),
+        ExpectedElement::Item => {
             let mut found = values(context);
             // In a flow list, keys are valid only inside their own braces.
             if !context.place.flow {
@@ -209,12 +215,12 @@ fn candidates(context: &Context) -> Vec<Item> {
             }
             found
         }
-        Slot::Rule => Vec::new(),
+        ExpectedElement::Rule => Vec::new(),
     }
 }
 
 /// Offers completions for a value or a list item.
-fn values(context: &Context) -> Vec<Item> {
+fn values(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let mut found = nodes::of(context);
     found.extend(images::of(context));
     found.extend(names::of(context));

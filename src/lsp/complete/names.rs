@@ -7,8 +7,8 @@ use swarm_plan_core::image;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{Anchor, Node};
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::{symbols, trees};
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::{New, Patch, Site};
@@ -26,7 +26,7 @@ const USES: &[(&str, &str)] = &[
     ("services.*.depends_on.*", "services"),
 ];
 
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let Some((pattern, section)) = USES.iter().find(|(pattern, _)| context.is_at(pattern)) else {
         return Vec::new();
     };
@@ -36,27 +36,27 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     let word = |name: &str| {
         let path = if is_mount { data_of(context) } else { "" };
         let text = if is_mount { format!("{name}:{path}") } else { name.to_owned() };
-        Item::word(&text).of_kind(CompletionItemKind::Reference)
+        CompletionCandidate::word(&text).of_kind(CompletionItemKind::Reference)
     };
 
     let known = others.iter().map(|it| word(it).detail(describe(context, section, it)));
-    let mut found: Vec<Item> = known.collect();
+    let mut found: Vec<CompletionCandidate> = known.collect();
     for (name, what, value) in undeclared(context, section) {
         let also = declare(context, section, &name, value).unwrap_or_default();
-        found.push(Item { also, ..word(&name).detail(what) });
+        found.push(CompletionCandidate { also, ..word(&name).detail(what) });
     }
     found
 }
 
 /// Returns the directory in which the service's image stores its data, or an empty string.
-fn data_of(context: &Context) -> &'static str {
+fn data_of(context: &CompletionInputs) -> &'static str {
     let image = context.image().and_then(image::known);
     image.and_then(|it| it.data()).unwrap_or_default()
 }
 
 /// Returns names that are not declared yet: objects that exist in the swarm, or a conventional name
 /// if the section is empty. Each comes with a description and the value that declares it.
-fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, New)> {
+fn undeclared(context: &CompletionInputs, section: &str) -> Vec<(String, &'static str, New)> {
     let external = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
     let plain = || New::Inline("{}".to_owned());
 
@@ -100,14 +100,14 @@ fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, Ne
 }
 
 /// Returns the edits that declare `name`, or `None` if the file does not currently parse.
-fn declare(context: &Context, section: &str, name: &str, value: New) -> Option<Vec<Edit>> {
+fn declare(context: &CompletionInputs, section: &str, name: &str, value: New) -> Option<Vec<Edit>> {
     elsewhere(context, |top| top.insert(&[section, name], value))
 }
 
 /// Builds edits elsewhere in the file by calling `edit` on its root. Returns `None` if the file
 /// does not currently parse.
 pub(super) fn elsewhere(
-    context: &Context,
+    context: &CompletionInputs,
     edit: impl FnOnce(&Site) -> Option<Patch>,
 ) -> Option<Vec<Edit>> {
     let own = context.trees.iter().find(|it| it.path == context.document.path)?;
@@ -124,7 +124,7 @@ pub(super) fn elsewhere(
 }
 
 /// Offers names that are written as keys, such as a service's networks in the long syntax.
-pub(super) fn keys(context: &Context) -> Vec<Item> {
+pub(super) fn keys(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let section = if context.is_at("services.*.networks") {
         "networks"
     } else if context.is_at("services.*.depends_on") {
@@ -134,7 +134,7 @@ pub(super) fn keys(context: &Context) -> Vec<Item> {
     };
 
     let item = |name: &String| {
-        Item::word(name)
+        CompletionCandidate::word(name)
             .of_kind(CompletionItemKind::Property)
             .snippet(format!("{name}:$0"))
             .detail(describe(context, section, name))
@@ -143,7 +143,7 @@ pub(super) fn keys(context: &Context) -> Vec<Item> {
 }
 
 /// In a top-level section, offers the names that services use and nothing declares.
-fn missing(context: &Context) -> Vec<Item> {
+fn missing(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let [section] = &context.place.path[..] else { return Vec::new() };
     let declared = trees::declared(context.trees, section);
     let used = context.trees.iter().flat_map(symbols::of);
@@ -151,7 +151,7 @@ fn missing(context: &Context) -> Vec<Item> {
     let names: BTreeSet<_> = used.map(|it| it.name).filter(|it| !declared.contains(it)).collect();
 
     let item = |name: &String| {
-        Item::word(name)
+        CompletionCandidate::word(name)
             .of_kind(CompletionItemKind::Property)
             .snippet(format!("{name}:$0"))
             .detail("used, but not declared")
@@ -160,7 +160,7 @@ fn missing(context: &Context) -> Vec<Item> {
 }
 
 /// Returns the declared names that the current list does not have yet.
-fn others(context: &Context, section: &str) -> Vec<String> {
+fn others(context: &CompletionInputs, section: &str) -> Vec<String> {
     let own = context.place.path.get(1);
     let mut found = trees::declared(context.trees, section);
     let holder = context.place.path.split_last().map_or(&[][..], |(_, parents)| parents);
@@ -180,7 +180,7 @@ fn others(context: &Context, section: &str) -> Vec<String> {
 }
 
 /// Returns a short description of a declared object.
-fn describe(context: &Context, section: &str, name: &str) -> String {
+fn describe(context: &CompletionInputs, section: &str, name: &str) -> String {
     let found = context.trees.iter().find_map(|it| it.document.root.get(section)?.get(name));
     let is_external = found.is_some_and(|node| match node.get("external") {
         Some(node) => node.as_bool() == Some(true) || node.as_map().is_some(),
@@ -203,7 +203,7 @@ fn names_mapping(anchor: &Anchor, text: &str) -> bool {
 }
 
 /// Offers anchors after a `*`. For a merge key, offers only anchors of mappings.
-pub(super) fn anchors(context: &Context) -> Vec<Item> {
+pub(super) fn anchors(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let is_merge = context.place.path.iter().rev().take(2).any(|it| it == "<<");
     let is_begun = context.typed().starts_with('*') || is_merge && context.typed().is_empty();
     if !is_begun {
@@ -218,7 +218,7 @@ pub(super) fn anchors(context: &Context) -> Vec<Item> {
     let anchors = own.into_iter().flat_map(|it| &it.document.anchors).filter(fits);
 
     let item = |anchor: &Anchor| {
-        Item::word(&format!("*{}", anchor.name))
+        CompletionCandidate::word(&format!("*{}", anchor.name))
             .of_kind(CompletionItemKind::Reference)
             .detail("anchor")
     };

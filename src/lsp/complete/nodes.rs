@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::cluster::{Cluster, Node};
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::hover;
 
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if context.is_at("services.*.deploy.placement.constraints.*") {
         // Keep the operator that the user has started to type.
         let sign = if context.typed().contains('!') { "!=" } else { "==" };
@@ -19,7 +19,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     } else if context.is_at("services.*.deploy.placement.preferences.*") {
         let found = preferences(context.cluster).into_iter();
         found
-            .map(|it| Item {
+            .map(|it| CompletionCandidate {
                 label: format!("spread: {}", it.label),
                 insert: format!("spread: {}", it.insert),
                 ..it
@@ -31,7 +31,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 }
 
 /// Offers constraints such as `node.role == manager`, with `sign` as their operator.
-fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
+fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<CompletionCandidate> {
     let condition = |key: &str, value: &str| condition(cluster, key, sign, value);
     let mut found = vec![condition("node.role", "manager"), condition("node.role", "worker")];
     for (name, values) in labels(cluster, |it| &it.labels) {
@@ -58,18 +58,18 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
 
     // Without known nodes, offer forms to fill in.
     if nodes.is_empty() {
-        let label = Item::word(&format!("node.labels.NAME {sign} VALUE"));
+        let label = CompletionCandidate::word(&format!("node.labels.NAME {sign} VALUE"));
         found.push(label.snippet(format!("node.labels.${{1:zone}} {sign} ${{2:a}}")));
-        let host = Item::word(&format!("node.hostname {sign} NAME"));
+        let host = CompletionCandidate::word(&format!("node.hostname {sign} NAME"));
         found.push(host.snippet(format!("node.hostname {sign} ${{1:name}}")));
     }
     found
 }
 
 /// Creates the item for a constraint, with the matching nodes as its detail.
-fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> Item {
+fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> CompletionCandidate {
     let text = format!("{key} {sign} {value}");
-    let item = Item::word(&text).of_kind(CompletionItemKind::Value);
+    let item = CompletionCandidate::word(&text).of_kind(CompletionItemKind::Value);
     let Some(cluster) = cluster.filter(|it| !it.nodes.is_empty()) else { return item };
     match hover::nodes_that_meet(&text, cluster) {
         Some(nodes) => item.detail(nodes),
@@ -77,19 +77,19 @@ fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> I
     }
 }
 
-fn preferences(cluster: Option<&Cluster>) -> Vec<Item> {
+fn preferences(cluster: Option<&Cluster>) -> Vec<CompletionCandidate> {
     let labels = labels(cluster, |it| &it.labels);
-    let mut found: Vec<Item> = labels
+    let mut found: Vec<CompletionCandidate> = labels
         .iter()
         .map(|(name, values)| {
             let values: Vec<&str> = values.iter().map(String::as_str).collect();
-            Item::word(&format!("node.labels.{name}"))
+            CompletionCandidate::word(&format!("node.labels.{name}"))
                 .of_kind(CompletionItemKind::Value)
                 .detail(values.join(", "))
         })
         .collect();
     if found.is_empty() {
-        found.push(Item::word("node.labels.NAME").snippet("node.labels.${1:zone}"));
+        found.push(CompletionCandidate::word("node.labels.NAME").snippet("node.labels.${1:zone}"));
     }
     found
 }

@@ -7,10 +7,10 @@ use serde_json::Value;
 use swarm_plan_core::plan::Survive;
 use swarm_plan_core::yaml::Node;
 
-use crate::lsp::complete::item::Item;
+use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::complete::{matches, words};
-use crate::lsp::cursor::{Place, Slot};
-use crate::lsp::files::Document;
+use crate::lsp::cursor::{CursorContext, ExpectedElement};
+use crate::lsp::files::OpenDocument;
 use crate::lsp::{schema, toml, trees};
 use crate::rules;
 
@@ -19,7 +19,7 @@ const FILES: &[&str] =
     &["nodes", "stacks.*.files.*", "stacks.*.env-files.*", "stacks.*.rewritten-by"];
 
 /// Offers completions in an inventory.
-pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
+pub(super) fn inventory(root: &Node, place: &CursorContext) -> Vec<CompletionCandidate> {
     // The key at the cursor does not count as present.
     let map = trees::at(root, &place.path).and_then(Node::as_map);
     let others = map.into_iter().flat_map(|it| &it.entries);
@@ -29,14 +29,14 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
     let present: Vec<String> = others.map(|it| it.key.text.clone()).collect();
 
     let mut found = Vec::new();
-    if matches(&place.path, "nodes") && place.slot == Slot::Key && !place.flow {
+    if matches(&place.path, "nodes") && place.slot == ExpectedElement::Key && !place.flow {
         let node = "${1:w1}: { role: ${2|worker,manager|}, cpus: ${3:4}, memory: ${4:8GiB} }";
-        found.push(Item::word("NAME").snippet(node).detail("a node of the swarm"));
+        found.push(CompletionCandidate::word("NAME").snippet(node).detail("a node of the swarm"));
     }
 
     for subschema in schema::at(schema::nodes(), &place.path) {
         found.extend(schema::enum_values(subschema).into_iter().map(word));
-        if place.slot == Slot::Value {
+        if place.slot == ExpectedElement::Value {
             if schema::accepts(subschema, "boolean") {
                 found.extend(["true", "false"].map(word));
             }
@@ -67,12 +67,16 @@ fn yaml(value: &Value, flow: bool) -> String {
 }
 
 /// Offers completions in a settings file.
-pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec<Item> {
+pub(super) fn settings(
+    document: &OpenDocument,
+    place: &CursorContext,
+    folder: &Path,
+) -> Vec<CompletionCandidate> {
     let text = &document.text;
     let typed = text.get(place.typed.clone()).unwrap_or_default();
-    let quoted = |item: Item| {
+    let quoted = |item: CompletionCandidate| {
         let insert = if place.quoted { item.insert } else { format!("\"{}\"", item.insert) };
-        Item { insert, ..item }
+        CompletionCandidate { insert, ..item }
     };
 
     if FILES.iter().any(|it| matches(&place.path, it)) {
@@ -84,7 +88,7 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
 
     let root = schema::settings();
     let subschemas = schema::at(root, &place.path).into_iter();
-    if place.slot != Slot::Key {
+    if place.slot != ExpectedElement::Key {
         if subschemas.clone().any(|it| schema::accepts(it, "boolean")) {
             return ["true", "false"].map(word).into();
         }
@@ -138,7 +142,7 @@ fn in_line(value: &Value) -> String {
 }
 
 /// Offers table names after an opening bracket.
-fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
+fn headers(root: &Value, text: &str, place: &CursorContext) -> Vec<CompletionCandidate> {
     let before = text.get(..place.typed.start).unwrap_or_default();
     let open = before.len() - before.trim_end_matches('[').len();
     let after = text.get(place.end..).unwrap_or_default();
@@ -156,7 +160,7 @@ fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
         let brackets = |sign: &str, there: usize| sign.repeat(depth - depth.min(there));
         let insert = format!("{}{name}{}", brackets("[", open), brackets("]", closed));
         let description = schema::description(root, std::slice::from_ref(name)).unwrap_or_default();
-        let item = Item::word(name).of_kind(CompletionItemKind::Module);
+        let item = CompletionCandidate::word(name).of_kind(CompletionItemKind::Module);
         Some(item.inserting(insert).detail(description))
     };
     properties.filter_map(header).collect()
@@ -168,10 +172,12 @@ fn keys(
     schema: &Value,
     present: &[String],
     snippet: impl Fn(&str, &Value) -> String,
-) -> Vec<Item> {
+) -> Vec<CompletionCandidate> {
     let key = |name: &str, value: &Value| {
         let value = schema::alternatives(root, value).into_iter().next().unwrap_or(&Value::Null);
-        Item::word(name).of_kind(CompletionItemKind::Property).snippet(snippet(name, value))
+        CompletionCandidate::word(name)
+            .of_kind(CompletionItemKind::Property)
+            .snippet(snippet(name, value))
     };
 
     if schema.get("propertyNames").is_some() {
@@ -190,6 +196,6 @@ fn keys(
     others.map(item).collect()
 }
 
-fn word(text: &str) -> Item {
-    Item::word(text).of_kind(CompletionItemKind::EnumMember)
+fn word(text: &str) -> CompletionCandidate {
+    CompletionCandidate::word(text).of_kind(CompletionItemKind::EnumMember)
 }

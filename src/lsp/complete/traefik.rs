@@ -7,11 +7,11 @@ use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::image;
 use swarm_plan_core::image::program::Role;
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
-use crate::lsp::cursor::Slot;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::server::Server;
-use crate::lsp::traefik::{Choice, Setting};
+use crate::lsp::traefik::{SettingChoice, TraefikSetting};
 
 /// Labels that nearly every service behind Traefik has, with their usual values.
 const USUAL: &[(&str, &str)] = &[
@@ -24,14 +24,18 @@ const USUAL: &[(&str, &str)] = &[
 ];
 
 /// Labels as items of a list, options of the command.
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let is_option = context.is_at("services.*.command.*") || context.is_at("services.*.command");
     if is_option {
         return options(context);
     }
     let is_label =
         context.is_at("services.*.labels.*") || context.is_at("services.*.deploy.labels.*");
-    if is_label && context.place.slot == Slot::Item { labels(context, "=") } else { Vec::new() }
+    if is_label && context.place.slot == ExpectedElement::Item {
+        labels(context, "=")
+    } else {
+        Vec::new()
+    }
 }
 
 /// Returns the values that fit at an offset in a label or an option, and the bytes that they replace.
@@ -40,12 +44,13 @@ pub(super) fn values(
     path: &Path,
     text: &str,
     offset: usize,
-) -> Option<(Range<usize>, Vec<Item>)> {
-    let setting = Setting::at(text, offset)?;
+) -> Option<(Range<usize>, Vec<CompletionCandidate>)> {
+    let setting = TraefikSetting::at(text, offset)?;
 
-    let item = |Choice { name, noun, values }| {
-        let item =
-            Item::word(&name).of_kind(CompletionItemKind::Value).detail(format!("Traefik {noun}"));
+    let item = |SettingChoice { name, noun, values }| {
+        let item = CompletionCandidate::word(&name)
+            .of_kind(CompletionItemKind::Value)
+            .detail(format!("Traefik {noun}"));
         match values {
             0 => item,
             _ if text[setting.word.end..].starts_with('(') => item,
@@ -58,23 +63,25 @@ pub(super) fn values(
 }
 
 /// Labels as keys of a mapping.
-pub(super) fn keys(context: &Context) -> Vec<Item> {
+pub(super) fn keys(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let is_label = context.is_at("services.*.labels") || context.is_at("services.*.deploy.labels");
     if is_label { labels(context, ": ") } else { Vec::new() }
 }
 
 /// Returns the common Traefik labels, and all others too once the user has started typing.
-fn labels(context: &Context, sign: &str) -> Vec<Item> {
+fn labels(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidate> {
     let typed = context.typed();
     if typed.contains('=') {
         return Vec::new();
     }
 
     let label = |pattern: &str, value: &str| label_item(context, pattern, sign, value);
-    let is_usual =
-        |item: &Item| USUAL.iter().any(|(pattern, _)| label(pattern, "").label == item.label);
+    let is_usual = |item: &CompletionCandidate| {
+        USUAL.iter().any(|(pattern, _)| label(pattern, "").label == item.label)
+    };
 
-    let mut found: Vec<Item> = USUAL.iter().map(|(pattern, value)| label(pattern, value)).collect();
+    let mut found: Vec<CompletionCandidate> =
+        USUAL.iter().map(|(pattern, value)| label(pattern, value)).collect();
     if !typed.is_empty() {
         let others = image::traefik_labels().map(|pattern| label(&pattern, "$0"));
         found.extend(others.filter(|it| !is_usual(it)));
@@ -83,12 +90,17 @@ fn labels(context: &Context, sign: &str) -> Vec<Item> {
 }
 
 /// Offers the label `traefik.PATTERN` with a value. `sign` is `=` in a list, and `: ` in a mapping.
-fn label_item(context: &Context, pattern: &str, sign: &str, value: &str) -> Item {
+fn label_item(
+    context: &CompletionInputs,
+    pattern: &str,
+    sign: &str,
+    value: &str,
+) -> CompletionCandidate {
     let service = context.place.path.get(1).map_or("NAME", String::as_str);
     let name = named(&format!("traefik.{pattern}"), context.typed(), service);
     // Docker refuses a boolean in a mapping of labels.
     let value = if value == "true" && sign == ": " { "\"true\"" } else { value };
-    let item = Item::word(&name).snippet(format!("{name}{sign}{value}"));
+    let item = CompletionCandidate::word(&name).snippet(format!("{name}{sign}{value}"));
 
     let kind = if sign == "=" { CompletionItemKind::Value } else { CompletionItemKind::Property };
     let is_under_deploy = context.place.path.get(2).is_some_and(|it| it == "deploy");
@@ -97,7 +109,7 @@ fn label_item(context: &Context, pattern: &str, sign: &str, value: &str) -> Item
     item.of_kind(kind).detail(detail)
 }
 
-fn options(context: &Context) -> Vec<Item> {
+fn options(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let typed = context.typed();
     let is_traefik = |name: &str| {
         image::has_role(name, Role::Traefik) || image::repository(name).ends_with("/traefik")
@@ -114,7 +126,7 @@ fn options(context: &Context) -> Vec<Item> {
         let sign = if all.iter().any(|it| it.starts_with(&section)) { "" } else { "=" };
         let usual = if pattern.starts_with("entrypoints") { "web" } else { "le" };
         let name = named(&format!("--{pattern}"), typed, usual);
-        let item = Item::word(&name).of_kind(CompletionItemKind::Value);
+        let item = CompletionCandidate::word(&name).of_kind(CompletionItemKind::Value);
         item.inserting(format!("{name}{sign}")).detail("Traefik option")
     };
     all.iter().map(option).collect()

@@ -8,10 +8,10 @@ use swarm_plan_core::value::env_file;
 use swarm_plan_core::value::interpolation;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
-use crate::lsp::cursor::Slot;
-use crate::lsp::files::Overlay;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::cursor::ExpectedElement;
+use crate::lsp::files::EditorFiles;
 use crate::lsp::server::Server;
 use crate::lsp::trees;
 use std::path::{Path, PathBuf};
@@ -20,8 +20,8 @@ use std::path::{Path, PathBuf};
 const ENVIRONMENT: &str = "services.*.environment";
 
 /// Offers variable names after `$` or `${`. Returns `None` if the cursor is not in a variable.
-pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
-    if context.place.slot == Slot::Key && !context.typed().contains('$') {
+pub(super) fn open(context: &CompletionInputs) -> Option<Vec<CompletionCandidate>> {
+    if context.place.slot == ExpectedElement::Key && !context.typed().contains('$') {
         return None;
     }
 
@@ -45,7 +45,7 @@ pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
 }
 
 /// Offers `${name}`, and keeps the text that was typed `before` its `$`.
-fn variable_item(context: &Context, before: &str, name: &str) -> Item {
+fn variable_item(context: &CompletionInputs, before: &str, name: &str) -> CompletionCandidate {
     let source = if context.settings_variables.iter().any(|it| it == name) {
         "from an env file"
     } else if context.environment.contains_key(name) {
@@ -56,7 +56,7 @@ fn variable_item(context: &Context, before: &str, name: &str) -> Item {
 
     let rest = context.document.text.get(context.place.end..).unwrap_or_default();
     let end = if rest.starts_with('}') { "" } else { "}" };
-    let item = Item::word(name).of_kind(CompletionItemKind::Variable).detail(source);
+    let item = CompletionCandidate::word(name).of_kind(CompletionItemKind::Variable).detail(source);
     item.inserting(format!("{before}${{{name}{end}"))
 }
 
@@ -79,14 +79,14 @@ fn used(node: &Node, found: &mut BTreeSet<String>) {
 }
 
 /// Offers the image's variables as list items, in the form `NAME=`.
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let is_environment = context.is_at("services.*.environment.*");
-    if !is_environment || context.place.slot != Slot::Item {
+    if !is_environment || context.place.slot != ExpectedElement::Item {
         return Vec::new();
     }
     let item = |(name, path): (String, Option<String>)| {
         let text = format!("{name}={}", path.clone().unwrap_or_default());
-        Item::word(&text)
+        CompletionCandidate::word(&text)
             .of_kind(CompletionItemKind::Variable)
             .detail(detail(context, path.as_ref()))
     };
@@ -94,19 +94,19 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 }
 
 /// Offers the image's variables as keys of a mapping.
-pub(super) fn keys(context: &Context) -> Vec<Item> {
+pub(super) fn keys(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if !context.is_at(ENVIRONMENT) {
         return Vec::new();
     }
     let item = |(name, path): (String, Option<String>)| {
         let text = format!("{name}: {}", path.clone().unwrap_or_default());
-        let item = Item::word(&name).of_kind(CompletionItemKind::Property);
+        let item = CompletionCandidate::word(&name).of_kind(CompletionItemKind::Property);
         item.inserting(text).detail(detail(context, path.as_ref()))
     };
     image_variables(context).into_iter().map(item).collect()
 }
 
-fn detail(context: &Context, path: Option<&String>) -> String {
+fn detail(context: &CompletionInputs, path: Option<&String>) -> String {
     let image = context.image().unwrap_or_default();
     let name = image::repository(image);
     match path {
@@ -117,7 +117,7 @@ fn detail(context: &Context, path: Option<&String>) -> String {
 
 /// Returns the variables of the service's image. Those that name a file come first, with a
 /// suggested path.
-fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
+fn image_variables(context: &CompletionInputs) -> Vec<(String, Option<String>)> {
     let Some(image) = context.image() else { return Vec::new() };
     let known = image::file_variables(image);
     let others = image::variables(image).filter(|it| known.iter().all(|(name, _)| name != it));
@@ -148,7 +148,11 @@ fn secret_like<'s>(variable: &str, secrets: &[&'s str]) -> Option<&'s str> {
 impl Server {
     /// Returns the variable names from the stack's configured env files and from the `.env` in the
     /// file's directory.
-    pub(in crate::lsp) fn settings_variables(&self, path: &Path, files: &Overlay) -> Vec<String> {
+    pub(in crate::lsp) fn settings_variables(
+        &self,
+        path: &Path,
+        files: &EditorFiles,
+    ) -> Vec<String> {
         let jobs = self.projects.stacks_of(path, files);
         let mut paths: Vec<PathBuf> = jobs
             .into_iter()

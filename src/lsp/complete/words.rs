@@ -6,8 +6,8 @@ use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::stack::keys::{Shape, Type};
 use swarm_plan_core::value::keyword::ServiceMode;
 
-use crate::lsp::complete::Context;
-use crate::lsp::complete::item::Item;
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::item::CompletionCandidate;
 
 /// The values for each path, most common first.
 const WORDS: &[(&str, &[&str])] = &[
@@ -79,7 +79,7 @@ const MOUNTED: &[&str] = &["services.*.volumes.*", "services.*.volumes.*.source"
 const MAX_FILES: usize = 200;
 
 /// Offers paths, common values, or what the schema allows for the key at the cursor.
-pub(super) fn of(context: &Context) -> Vec<Item> {
+pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if FILES.iter().any(|it| context.is_at(it)) {
         return files(&context.folder, context.typed(), "./");
     }
@@ -98,7 +98,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 
     let mut found = Vec::new();
     if context.is_at("services.*.ports.*") && !context.place.quoted {
-        let port = Item::word("\"8080:80\"").snippet("\"${1:8080}:${2:80}\"");
+        let port = CompletionCandidate::word("\"8080:80\"").snippet("\"${1:8080}:${2:80}\"");
         found.push(port.detail("published port, target port"));
     }
 
@@ -118,13 +118,13 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     found
 }
 
-fn word(text: &str) -> Item {
-    Item::word(text).of_kind(CompletionItemKind::EnumMember)
+fn word(text: &str) -> CompletionCandidate {
+    CompletionCandidate::word(text).of_kind(CompletionItemKind::EnumMember)
 }
 
 /// Offers the entries of the directory in `typed`, directories first. `start` is prepended if
 /// `typed` has no directory.
-pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<Item> {
+pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<CompletionCandidate> {
     let (directory, start) = match typed.rfind('/') {
         Some(0) => ("/", "/"),
         Some(slash) => (&typed[..slash], &typed[..=slash]),
@@ -142,10 +142,10 @@ pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<Item> {
 
         let end = if is_folder { "/" } else { "" };
         let kind = if is_folder { CompletionItemKind::Folder } else { CompletionItemKind::File };
-        found.push(Item::word(&format!("{start}{name}{end}")).of_kind(kind));
+        found.push(CompletionCandidate::word(&format!("{start}{name}{end}")).of_kind(kind));
     }
 
-    let is_file = |item: &Item| item.kind == CompletionItemKind::File;
+    let is_file = |item: &CompletionCandidate| item.kind == CompletionItemKind::File;
     found.sort_by(|a, b| (is_file(a), &a.label).cmp(&(is_file(b), &b.label)));
     found
 }

@@ -14,12 +14,12 @@ use swarm_plan_core::stack::keys::{KeyDoc, Usage};
 
 use crate::lsp::complete::{keys, matches};
 use crate::lsp::convert::path_of;
-use crate::lsp::project::Role;
+use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
-use crate::lsp::symbols::{self, Kind};
-use crate::lsp::target::{Target, target};
+use crate::lsp::symbols::{self, SymbolCategory};
+use crate::lsp::target::{NodeAtOffset, target};
 use crate::lsp::traefik;
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 use crate::rules;
 
 pub(super) use value::nodes_that_meet;
@@ -35,10 +35,10 @@ pub(super) fn hover(server: &mut Server, params: &HoverParams) -> Option<Hover> 
     let document = server.documents.get(&path)?.clone();
     let offset = document.lines.offset(&document.text, position.position);
     let (text, span) = match server.role(&path) {
-        Role::Stack | Role::Draft => text_at(server, &path, &document.text, offset),
-        Role::Inventory => schema::inventory(&server.tree(&path)?.document.root, offset),
-        Role::Settings => schema::settings(&document.text, offset),
-        Role::Nothing => None,
+        DocumentRole::Stack | DocumentRole::Draft => text_at(server, &path, &document.text, offset),
+        DocumentRole::Inventory => schema::inventory(&server.tree(&path)?.document.root, offset),
+        DocumentRole::Settings => schema::settings(&document.text, offset),
+        DocumentRole::Nothing => None,
     }?;
 
     let kind = if server.client.markdown { MarkupKind::Markdown } else { MarkupKind::PlainText };
@@ -72,7 +72,7 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     if let Some(symbol) = symbols::at(&trees, path, offset) {
         span = Span::new(span.source, symbol.range.start, symbol.range.end);
         parts.extend(object::describe(&trees, symbol.kind, &symbol.name));
-        if symbol.is_declaration && symbol.kind == Kind::Service {
+        if symbol.is_declaration && symbol.kind == SymbolCategory::Service {
             parts.extend(value::placement(server, path, &symbol.name));
         }
     }
@@ -148,7 +148,7 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
 }
 
 /// Describes the anchor or alias at `offset`.
-fn anchor(tree: &Tree, offset: usize) -> Option<(String, Span)> {
+fn anchor(tree: &ParsedStackFile, offset: usize) -> Option<(String, Span)> {
     let holds = |it: &Span| crate::lsp::target::holds(*it, offset);
     for anchor in &tree.document.anchors {
         let name = &anchor.name;
@@ -166,6 +166,6 @@ fn anchor(tree: &Tree, offset: usize) -> Option<(String, Span)> {
 }
 
 /// Whether the path of `target` matches `pattern`.
-fn is_at(target: &Target, pattern: &str) -> bool {
+fn is_at(target: &NodeAtOffset, pattern: &str) -> bool {
     matches(&target.path, pattern)
 }

@@ -4,12 +4,16 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::yaml::Node;
 
-use crate::lsp::symbols::{self, Kind};
-use crate::lsp::trees::Tree;
+use crate::lsp::symbols::{self, SymbolCategory};
+use crate::lsp::trees::ParsedStackFile;
 use crate::output::few;
 
 /// Describes a declared service, network, volume, secret or config.
-pub(super) fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
+pub(super) fn describe(
+    trees: &[ParsedStackFile],
+    kind: SymbolCategory,
+    name: &str,
+) -> Option<String> {
     let section = kind.section()?;
     let found = trees.iter().find_map(|it| it.document.root.get(section)?.get(name))?;
 
@@ -42,9 +46,9 @@ pub(super) fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String>
 }
 
 /// Names the services that use a volume, a network, a secret or a config.
-fn used_by(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
+fn used_by(trees: &[ParsedStackFile], kind: SymbolCategory, name: &str) -> Option<String> {
     // Services can use each other, and the default network, without listing them.
-    if kind == Kind::Service || (kind == Kind::Network && name == "default") {
+    if kind == SymbolCategory::Service || (kind == SymbolCategory::Network && name == "default") {
         return None;
     }
 
@@ -54,18 +58,18 @@ fn used_by(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
 }
 
 /// Explains how Swarm treats an object that the stack creates with the default driver.
-fn default_behavior(kind: Kind) -> Option<&'static str> {
+fn default_behavior(kind: SymbolCategory) -> Option<&'static str> {
     match kind {
-        Kind::Volume => Some(
+        SymbolCategory::Volume => Some(
             "Each node has its own copy of this volume. If a task moves to another node, its data \
              does not move with it.",
         ),
-        Kind::Network => {
+        SymbolCategory::Network => {
             Some("Services on this overlay network can reach each other by name, across nodes.")
         }
-        Kind::Secret | Kind::Config => {
+        SymbolCategory::Secret | SymbolCategory::Config => {
             Some("Its content cannot change once it is deployed. To update it, use a new `name`.")
         }
-        Kind::Service | Kind::Anchor => None,
+        SymbolCategory::Service | SymbolCategory::Anchor => None,
     }
 }

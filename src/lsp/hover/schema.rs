@@ -3,7 +3,7 @@
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::yaml::Node;
 
-use crate::lsp::cursor::Slot;
+use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::target::target;
 use crate::lsp::{schema, toml};
 use crate::rules;
@@ -27,7 +27,7 @@ pub(super) fn settings(text: &str, offset: usize) -> Option<(String, Span)> {
     let word = text.get(place.typed.start..place.end)?.trim();
 
     let mut path = place.path;
-    if place.slot == Slot::Key {
+    if place.slot == ExpectedElement::Key {
         path.push(word.trim_matches('"').to_owned());
     }
 

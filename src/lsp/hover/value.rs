@@ -10,16 +10,16 @@ use swarm_plan_core::stack::keys::{self, NEWEST, Shape};
 use swarm_plan_core::value::{constraint, duration, port, size};
 
 use crate::lsp::hover::is_at;
-use crate::lsp::placement::Placement;
+use crate::lsp::placement::PlacementSummary;
 use crate::lsp::server::Server;
-use crate::lsp::target::Target;
+use crate::lsp::target::NodeAtOffset;
 use crate::repository::disk::clock;
 
 /// The maximum number of names in a list.
 const MAX_NAMES: usize = 12;
 
 /// Explains the value at `target`. Returns nothing if it needs no explanation.
-pub(super) fn meaning(server: &mut Server, path: &Path, target: &Target) -> Vec<String> {
+pub(super) fn meaning(server: &mut Server, path: &Path, target: &NodeAtOffset) -> Vec<String> {
     let Some(text) = target.node.as_text().map(str::to_owned).or_else(|| number(target)) else {
         return Vec::new();
     };
@@ -42,14 +42,14 @@ pub(super) fn meaning(server: &mut Server, path: &Path, target: &Target) -> Vec<
     found.into_iter().collect()
 }
 
-fn number(target: &Target) -> Option<String> {
+fn number(target: &NodeAtOffset) -> Option<String> {
     match target.node.value {
         swarm_plan_core::yaml::Value::Int(it) => Some(it.to_string()),
         _ => None,
     }
 }
 
-fn is_duration(target: &Target) -> bool {
+fn is_duration(target: &NodeAtOffset) -> bool {
     let path: Vec<&str> = target.path.iter().map(String::as_str).collect();
     keys::shapes(&path, NEWEST).iter().any(|it| matches!(it, Shape::Duration { .. }))
 }
@@ -175,7 +175,7 @@ fn spelled(nanoseconds: i64) -> String {
 pub(super) fn placement(server: &mut Server, path: &Path, service: &str) -> Option<String> {
     let change = server.cached_preview(path).and_then(|it| it.preview.hover_text(service));
     let found = server.placements(path).unwrap_or_default();
-    let place = found.iter().find(|it| it.service == service).map(Placement::long);
+    let place = found.iter().find(|it| it.service == service).map(PlacementSummary::long);
     let parts: Vec<String> = change.into_iter().chain(place).collect();
     (!parts.is_empty()).then(|| parts.join("\n\n"))
 }

@@ -9,12 +9,12 @@ use swarm_plan_core::source::{Place, Span, Written};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 
 use crate::deployers::shell_file;
-use crate::lsp::files::Overlay;
-use crate::lsp::hover::Target;
-use crate::lsp::project::Job;
+use crate::lsp::files::EditorFiles;
+use crate::lsp::hover::NodeAtOffset;
+use crate::lsp::project::CheckJob;
 use crate::lsp::server::Server;
 use crate::lsp::target::target;
-use crate::lsp::trees::Tree;
+use crate::lsp::trees::ParsedStackFile;
 
 /// The longest value that is shown, in characters.
 const MAX_VALUE_CHARS: usize = 200;
@@ -23,8 +23,8 @@ const MAX_VALUE_CHARS: usize = 200;
 pub(super) fn at(
     server: &mut Server,
     path: &Path,
-    tree: &Tree,
-    target: &Target,
+    tree: &ParsedStackFile,
+    target: &NodeAtOffset,
     offset: usize,
 ) -> Option<(String, Span)> {
     let (used, span) = use_at(target, offset)?;
@@ -49,7 +49,7 @@ pub(in crate::lsp) fn definitions(
     Some(found.collect::<Vec<_>>()).filter(|it| !it.is_empty())
 }
 
-fn use_at(target: &Target, offset: usize) -> Option<(VariableUse, Span)> {
+fn use_at(target: &NodeAtOffset, offset: usize) -> Option<(VariableUse, Span)> {
     let text = target.node.as_text().filter(|it| !target.on_key && it.contains('$'))?;
     let Place { written: Written::Verbatim(start), .. } = target.node.place else { return None };
     let start = start as usize;
@@ -96,7 +96,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
 }
 
 /// Returns the value that env files give a variable, and the name of the file. A later file wins.
-fn value_in_files(name: &str, jobs: &[Job], files: &Overlay) -> Option<(String, String)> {
+fn value_in_files(name: &str, jobs: &[CheckJob], files: &EditorFiles) -> Option<(String, String)> {
     let mut env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
     env_files.find_map(|file| {
         let text = files.text(file)?;

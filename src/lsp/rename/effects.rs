@@ -1,9 +1,9 @@
 //! What the next deploy does because of a rename.
 
-use crate::analysis::{Analysis, Depth};
+use crate::analysis::{Analysis, PreparationDepth};
 use crate::change::consequences;
 use crate::change::old_state::OldState;
-use crate::deploy::footprint::Loaded;
+use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::output::few;
 use crate::rules::id;
@@ -18,9 +18,9 @@ pub(super) fn left_running(
     before: &Workspace,
     after: &Workspace,
 ) -> Result<Option<String>, String> {
-    let Ok(old) = Loaded::read(deploy.clone(), before) else { return Ok(None) };
+    let Ok(old) = LoadedStack::read(deploy.clone(), before) else { return Ok(None) };
     let Ok(new) = deploy.read_from(after) else { return Ok(None) };
-    let old = OldState::revision(old, "HEAD", Depth::Specs);
+    let old = OldState::revision(old, "HEAD", PreparationDepth::Specs);
     let findings = consequences(&new, None, &old, false).findings;
 
     let describe = |rule: &str| {

@@ -9,8 +9,8 @@ use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::lsp::rename::Rename;
 use crate::lsp::server::Server;
-use crate::lsp::symbols::{Kind, SECRETS, entries, items};
-use crate::lsp::trees::Tree;
+use crate::lsp::symbols::{SECRETS, SymbolCategory, entries, items};
+use crate::lsp::trees::ParsedStackFile;
 use crate::rules::framework::edit::{New, Patch, Site, quoted};
 
 /// The name that an object has in the swarm.
@@ -24,13 +24,13 @@ enum RealName {
 
 /// An item in a service's list of secrets or configs that has no `target`.
 struct Use<'t> {
-    tree: &'t Tree,
+    tree: &'t ParsedStackFile,
     service: &'t Node,
     item: &'t Node,
 }
 
 impl<'t> Use<'t> {
-    fn all(trees: &'t [Tree], section: &str, name: &str) -> Vec<Self> {
+    fn all(trees: &'t [ParsedStackFile], section: &str, name: &str) -> Vec<Self> {
         let mut uses = Vec::new();
         for tree in trees {
             for service in entries(tree.document.root.get("services")) {
@@ -60,7 +60,7 @@ impl Rename<'_> {
         let kind = self.symbol.kind;
         let old = self.symbol.name.clone();
         let section = match kind.section() {
-            Some(section) if kind != Kind::Service => section,
+            Some(section) if kind != SymbolCategory::Service => section,
             _ => return Ok(()),
         };
         let advice = || {
@@ -104,7 +104,7 @@ impl Rename<'_> {
     }
 
     /// Returns the name that the stacks of `tree` give the object, which `texts` may mention.
-    fn real_name(&self, tree: &Tree, texts: &[Arc<String>]) -> RealName {
+    fn real_name(&self, tree: &ParsedStackFile, texts: &[Arc<String>]) -> RealName {
         let mut deploys =
             self.jobs.iter().map(|it| &it.deploy).filter(|it| it.files.contains(&tree.path));
         let mut names: BTreeSet<_> = deploys
@@ -113,7 +113,7 @@ impl Rename<'_> {
             .collect();
 
         let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
-        if self.symbol.kind != Kind::Volume && !is_used {
+        if self.symbol.kind != SymbolCategory::Volume && !is_used {
             return RealName::Unused;
         }
 
@@ -129,14 +129,17 @@ impl Rename<'_> {
     pub(super) fn keep_paths(&mut self, server: &Server) -> Result<(), String> {
         let kind = self.symbol.kind;
         let section = match kind.section() {
-            Some(section) if matches!(kind, Kind::Secret | Kind::Config) => section,
+            Some(section) if matches!(kind, SymbolCategory::Secret | SymbolCategory::Config) => {
+                section
+            }
             _ => return Ok(()),
         };
 
         let trees = self.trees.clone();
         let path = format!("{SECRETS}{}", self.symbol.name);
         let uses = Use::all(&trees, section, &self.symbol.name);
-        let are_all_told = kind == Kind::Secret && uses.iter().all(|it| it.is_told(&path));
+        let are_all_told =
+            kind == SymbolCategory::Secret && uses.iter().all(|it| it.is_told(&path));
 
         // The path may change only if the edits cover every mention of it.
         let mut without_paths = self.edits.clone();
@@ -155,7 +158,7 @@ impl Rename<'_> {
     }
 
     /// Gives a use the old name as its `target`. Fails with advice if that is not possible.
-    fn add_target(&mut self, tree: &Tree, item: &Node) -> Result<(), String> {
+    fn add_target(&mut self, tree: &ParsedStackFile, item: &Node) -> Result<(), String> {
         let old = &self.symbol.name;
         let edit = if item.as_text().is_some() {
             // The long form replaces the edit of the name.
@@ -197,7 +200,7 @@ impl Rename<'_> {
         paths.iter().filter_map(|it| files.text(it)).collect()
     }
 
-    fn apply(&mut self, tree: &Tree, patch: Patch) {
+    fn apply(&mut self, tree: &ParsedStackFile, patch: Patch) {
         for it in patch.edits {
             self.edits.insert((tree.path.clone(), it.span.start(), it.span.end()), it.replacement);
         }
@@ -205,7 +208,7 @@ impl Rename<'_> {
 }
 
 /// Returns the patch that adds `name:` to a declaration.
-fn with_name(tree: &Tree, entry: &Entry, name: &str) -> Option<Patch> {
+fn with_name(tree: &ParsedStackFile, entry: &Entry, name: &str) -> Option<Patch> {
     let node = &entry.node;
     if entry.key.via.is_none()
         && let Some(alias) = node.place.via
@@ -223,7 +226,7 @@ fn with_name(tree: &Tree, entry: &Entry, name: &str) -> Option<Patch> {
     })
 }
 
-fn site(tree: &Tree, span: Span) -> Option<Site<'_>> {
+fn site(tree: &ParsedStackFile, span: Span) -> Option<Site<'_>> {
     Site::top(span.source, &tree.text, &tree.document.root).find(span)
 }
 

@@ -14,12 +14,12 @@ use serde_json::{Value, json};
 use swarm_plan_core::stack::keys::Names;
 
 use crate::lsp::edits;
-use crate::lsp::hosts::Stacks;
-use crate::lsp::navigate::{Cursor, Locator};
-use crate::lsp::project::Job;
+use crate::lsp::hosts::StacksAroundFile;
+use crate::lsp::navigate::{LocationConverter, NavigationCursor};
+use crate::lsp::project::CheckJob;
 use crate::lsp::server::{RequestError, Server};
-use crate::lsp::symbols::{self, Kind, Symbol};
-use crate::lsp::trees::Tree;
+use crate::lsp::symbols::{self, Symbol, SymbolCategory};
+use crate::lsp::trees::ParsedStackFile;
 use crate::output::few;
 
 /// A rename and its edits.
@@ -27,8 +27,8 @@ struct Rename<'a> {
     symbol: Symbol,
     new: &'a str,
     /// The stacks that have the name, and all their files.
-    jobs: Vec<Job>,
-    trees: Vec<Tree>,
+    jobs: Vec<CheckJob>,
+    trees: Vec<ParsedStackFile>,
     /// The new text for each file and range of bytes.
     edits: BTreeMap<(PathBuf, usize, usize), String>,
 }
@@ -39,7 +39,7 @@ impl<'a> Rename<'a> {
         let files = server.files();
         let mut pending = vec![symbol.path.clone()];
         let mut jobs = BTreeMap::new();
-        let mut trees = Vec::<Tree>::new();
+        let mut trees = Vec::<ParsedStackFile>::new();
 
         while let Some(path) = pending.pop() {
             let stacks = server.projects.stacks_of(&path, &files);
@@ -86,7 +86,7 @@ impl<'a> Rename<'a> {
         let mut warnings = Vec::new();
 
         let mut places = self.places()?;
-        if is_changed && self.symbol.kind == Kind::Service {
+        if is_changed && self.symbol.kind == SymbolCategory::Service {
             warnings.extend(add_hosts(server, &self.symbol, &self.trees, &mut places));
         }
         for (path, range) in places {
@@ -103,7 +103,7 @@ impl<'a> Rename<'a> {
 
     fn into_workspace_edit(self, server: &Server) -> Value {
         let mut by_file: BTreeMap<_, Vec<TextEdit>> = BTreeMap::new();
-        let mut locator = Locator::new(server);
+        let mut locator = LocationConverter::new(server);
         for ((path, start, end), text) in self.edits {
             if let Some(place) = locator.locate(&path, &(start..end)) {
                 by_file.entry(path).or_default().push(TextEdit::new(place.range, text));
@@ -115,9 +115,9 @@ impl<'a> Rename<'a> {
 
 /// Handles `textDocument/prepareRename`. Returns null if there is no symbol at the position.
 pub(super) fn prepare(server: &mut Server, params: &PrepareRenameParams) -> Value {
-    let cursor = Cursor::at(server, &params.text_document_position_params);
+    let cursor = NavigationCursor::at(server, &params.text_document_position_params);
     let range = cursor.and_then(|it| it.renamed(server)).and_then(|symbol| {
-        let range = Locator::new(server).symbol(&symbol)?.range;
+        let range = LocationConverter::new(server).symbol(&symbol)?.range;
         Some(json!({ "range": range, "placeholder": symbol.name }))
     });
     range.unwrap_or_default()
@@ -132,7 +132,7 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
     server.watching.must_look = true;
     server.follow_disk();
 
-    let cursor = Cursor::at(server, &params.text_document_position_params);
+    let cursor = NavigationCursor::at(server, &params.text_document_position_params);
     let symbol = cursor
         .and_then(|it| it.renamed(server))
         .ok_or_else(|| fail("there is no name to rename here".to_owned()))?;
@@ -152,7 +152,7 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
 /// Fails with the reason if a symbol cannot get this name.
 fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
     let fits = match symbol.kind {
-        Kind::Anchor => {
+        SymbolCategory::Anchor => {
             let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
             !new.is_empty() && !new.contains(bad)
         }
@@ -165,7 +165,7 @@ fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
         ));
     }
 
-    if symbol.kind == Kind::Network && [new, symbol.name.as_str()].contains(&"default") {
+    if symbol.kind == SymbolCategory::Network && [new, symbol.name.as_str()].contains(&"default") {
         return Err("`default` is reserved for services that do not list any networks".to_owned());
     }
     Ok(())
@@ -176,14 +176,14 @@ fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
 fn add_hosts(
     server: &Server,
     service: &Symbol,
-    trees: &[Tree],
+    trees: &[ParsedStackFile],
     names: &mut Vec<(PathBuf, Range<usize>)>,
 ) -> Option<String> {
-    let stacks = Stacks::of(server, &service.path);
+    let stacks = StacksAroundFile::of(server, &service.path);
     let own = stacks.own_hosts();
 
     let mut left = Vec::new();
-    let mut locator = Locator::new(server);
+    let mut locator = LocationConverter::new(server);
     for host in stacks.callers(&stacks.services_named(&service.name), own.clone()) {
         let is_in_stack_file = trees.iter().any(|it| it.path == host.path);
         if is_in_stack_file && let Some(range) = stacks.certain_name(&host, &service.name, &own) {

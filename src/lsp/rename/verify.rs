@@ -4,10 +4,10 @@ use serde_json::Value;
 use swarm_plan_core::stack::verdict;
 
 use crate::analysis::Analysis;
-use crate::lsp::files::Overlay;
+use crate::lsp::files::EditorFiles;
 use crate::lsp::rename::{Rename, effects};
 use crate::lsp::server::Server;
-use crate::lsp::symbols::{Kind, SECRETS};
+use crate::lsp::symbols::{SECRETS, SymbolCategory};
 use crate::rules::framework::diagnostic::Severity;
 
 impl Rename<'_> {
@@ -29,7 +29,7 @@ impl Rename<'_> {
 
             self.require_same_deploy(&before, &after, &job.deploy.label())?;
 
-            if self.symbol.kind == Kind::Service {
+            if self.symbol.kind == SymbolCategory::Service {
                 let [old, new] = &workspaces;
                 warnings.extend(effects::left_running(deploy.with_unknown_variables(), old, new)?);
             }
@@ -65,7 +65,7 @@ impl Rename<'_> {
         Ok(())
     }
 
-    fn applied(&self, mut files: Overlay) -> Overlay {
+    fn applied(&self, mut files: EditorFiles) -> EditorFiles {
         for tree in &self.trees {
             let mut text = tree.text.to_string();
             let edits = self.edits.iter().filter(|((path, ..), _)| *path == tree.path);
@@ -87,11 +87,13 @@ impl Rename<'_> {
         let line = |(keys, value): (String, String)| {
             let has = |key: &str| keys.to_lowercase().contains(key);
             let may_differ = match self.symbol.kind {
-                Kind::Anchor | Kind::Volume => false,
-                Kind::Service => !has("/containerspec/image") && !has("/containerspec/mounts"),
-                Kind::Network => has("networks"),
-                Kind::Secret => has("/secrets") || value.contains(SECRETS),
-                Kind::Config => has("/configs") || has("/credentialspec"),
+                SymbolCategory::Anchor | SymbolCategory::Volume => false,
+                SymbolCategory::Service => {
+                    !has("/containerspec/image") && !has("/containerspec/mounts")
+                }
+                SymbolCategory::Network => has("networks"),
+                SymbolCategory::Secret => has("/secrets") || value.contains(SECRETS),
+                SymbolCategory::Config => has("/configs") || has("/credentialspec"),
             };
             let blank = |it: &str| it.replace(names[1], "\0").replace(names[0], "\0");
             format!("{}={}", blank(&keys), if may_differ { blank(&value) } else { value })

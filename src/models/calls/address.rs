@@ -10,7 +10,7 @@ use crate::models::calls::call::TASKS;
 
 /// An address, as byte ranges of the text that has it.
 #[derive(Clone, Debug)]
-pub(super) struct Address {
+pub(super) struct AddressRanges {
     /// Empty unless the address is a URL.
     pub scheme: Range<usize>,
     pub host: Range<usize>,
@@ -21,7 +21,7 @@ pub(super) struct Address {
 
 /// The kind of value that a string is expected to hold, given where it is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Expect {
+pub(super) enum ExpectedValue {
     /// A single word is a host.
     Host,
     /// `word:number` is an address, and a single word may be a host.
@@ -63,19 +63,20 @@ fn is_protocol(scheme: &str) -> bool {
 
 /// Returns the host of the first URL or `host:port` in `text`.
 pub(crate) fn first_host(text: &str) -> Option<&str> {
-    let mut all = addresses(text, Expect::Address).into_iter();
+    let mut all = addresses(text, ExpectedValue::Address).into_iter();
     all.find(|it| !it.is_guess || !it.scheme.is_empty()).map(|it| &text[it.host])
 }
 
 /// Returns the addresses in `text`. Skips hosts that contain an unknown value such as `${NAME}`.
-pub(super) fn addresses(text: &str, expect: Expect) -> Vec<Address> {
+pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges> {
     let mut scanner = Scanner { text, found: Vec::new() };
-    if expect == Expect::Anything && !text.contains([':', '=']) && !text.contains(TASKS) {
+    if expect == ExpectedValue::Anything && !text.contains([':', '=']) && !text.contains(TASKS) {
         return scanner.found;
     }
     // The words of a sentence are not hosts.
     let is_sentence = text.trim().contains(' ') && !text.contains(", ");
-    let expect = if is_sentence && expect == Expect::Host { Expect::Address } else { expect };
+    let expect =
+        if is_sentence && expect == ExpectedValue::Host { ExpectedValue::Address } else { expect };
 
     for mut word in text.split_whitespace() {
         while let Some((before, rest)) = word.split_once("://") {
@@ -146,7 +147,7 @@ fn is_host(name: &str) -> bool {
 
 struct Scanner<'a> {
     text: &'a str,
-    found: Vec<Address>,
+    found: Vec<AddressRanges>,
 }
 
 impl Scanner<'_> {
@@ -154,7 +155,7 @@ impl Scanner<'_> {
         if is_host(host) && self.found.len() < MAX_ADDRESSES {
             let scheme = range_in(self.text, scheme);
             let host = range_in(self.text, host);
-            self.found.push(Address { scheme, host, port, is_guess });
+            self.found.push(AddressRanges { scheme, host, port, is_guess });
         }
     }
 
@@ -177,12 +178,12 @@ impl Scanner<'_> {
     }
 
     /// Adds the addresses of a list without URLs, such as `db1:5432,db2:5432` or `host=db port=5432`.
-    fn list(&mut self, list: &str, expect: Expect) {
+    fn list(&mut self, list: &str, expect: ExpectedValue) {
         // The password before `@` can contain any character, including another `@`.
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
         let is_settings = list.contains('=');
-        let expects_hosts = expect != Expect::Anything && !is_settings && !has_user;
+        let expects_hosts = expect != ExpectedValue::Anything && !is_settings && !has_user;
 
         for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
             let ListItem { key, host, port, has_prefix, is_bare } = ListItem::parse(item);
@@ -196,9 +197,9 @@ impl Scanner<'_> {
                 is_announced && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
 
             let is_guess = if number.is_some() {
-                expect == Expect::Anything
+                expect == ExpectedValue::Anything
             } else if may_be_host && port.is_none_or(is_placeholder) {
-                expect != Expect::Host
+                expect != ExpectedValue::Host
             } else {
                 continue;
             };
@@ -237,9 +238,9 @@ impl<'a> ListItem<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Expect, addresses};
+    use super::{ExpectedValue, addresses};
 
-    fn found(text: &str, expect: Expect) -> String {
+    fn found(text: &str, expect: ExpectedValue) -> String {
         let all = addresses(text, expect).into_iter().map(|it| {
             let port = it.port.map(|it| format!(":{it}")).unwrap_or_default();
             format!("{}{port}{}", &text[it.host], if it.is_guess { "?" } else { "" })
@@ -267,23 +268,23 @@ mod tests {
             ("http://${PREFIX}db http://db${SUFFIX} unix:///run/x.sock s3://bucket", ""),
             ("1000:1000 12:30 é://é", ""),
         ] {
-            assert_eq!(found(text, Expect::Anything), expected, "{text}");
+            assert_eq!(found(text, ExpectedValue::Anything), expected, "{text}");
         }
     }
 
     #[test]
     fn a_single_word_needs_a_setting_for_hosts() {
-        assert_eq!(found("one, two:80", Expect::Host), "one two:80");
-        assert_eq!(found("one,two:80", Expect::Address), "one? two:80");
-        assert_eq!(found("one,two:80", Expect::Anything), "two:80?");
-        assert_eq!(found("true", Expect::Host), "");
+        assert_eq!(found("one, two:80", ExpectedValue::Host), "one two:80");
+        assert_eq!(found("one,two:80", ExpectedValue::Address), "one? two:80");
+        assert_eq!(found("one,two:80", ExpectedValue::Anything), "two:80?");
+        assert_eq!(found("true", ExpectedValue::Host), "");
     }
 
     #[test]
     fn no_part_of_a_password_is_an_address() {
         for password in ["12;ab", "12,ab:34", "a@b/c", "a/b", "a#b", "a@b", "a(b:1)", "12/ab"] {
             for text in [format!("redis://app:{password}@db"), format!("app:{password}@db")] {
-                let found = found(&text, Expect::Host);
+                let found = found(&text, ExpectedValue::Host);
                 assert!(matches!(found.as_str(), "db" | ""), "{text}: {found}");
             }
         }

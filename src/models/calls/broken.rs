@@ -7,8 +7,8 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::calls::call::{Call, Resolution, Role, ServiceId};
-use crate::models::calls::dns::{Dns, Joined, Member, Query};
+use crate::models::calls::call::{AddressRole, HostResolution, ServiceCall, ServiceId};
+use crate::models::calls::dns::{Dns, DnsMember, DnsQuery, JoinedNetwork};
 
 /// A name that a service has on a network before a deploy, but not in the new stack file.
 pub(crate) struct LostName<'a> {
@@ -38,18 +38,18 @@ pub(crate) fn lost_names<'a>(diff: &Diff<'a>) -> Vec<LostName<'a>> {
 
 impl LostName<'_> {
     /// Whether a call reached the service under this name, and nothing that we know answers it now.
-    pub(crate) fn breaks(&self, call: &Call, stack: &Stack, running: &Running) -> bool {
+    pub(crate) fn breaks(&self, call: &ServiceCall, stack: &Stack, running: &Running) -> bool {
         let is_unanswered = match &call.resolution {
-            Resolution::Service(target) => target.shares_network == Some(false),
-            other => matches!(other, Resolution::Missing | Resolution::Unseen),
+            HostResolution::Service(target) => target.shares_network == Some(false),
+            other => matches!(other, HostResolution::Missing | HostResolution::Unseen),
         };
-        if call.role != Role::Connect || !is_unanswered {
+        if call.role != AddressRole::Connect || !is_unanswered {
             return false;
         }
 
         let host = call.host.to_ascii_lowercase();
-        let network = [Joined::named(self.network)];
-        if !Query::parse(&host, &network).name.eq_ignore_ascii_case(self.name) {
+        let network = [JoinedNetwork::named(self.network)];
+        if !DnsQuery::parse(&host, &network).name.eq_ignore_ascii_case(self.name) {
             return false;
         }
 
@@ -66,7 +66,7 @@ impl LostName<'_> {
             return true;
         }
 
-        let own = stack.services.iter().map(|it| Member::own(it, stack));
+        let own = stack.services.iter().map(|it| DnsMember::own(it, stack));
         own.chain(Dns::new(stack).in_stack(&service.stack))
             .filter(|member| member.id() == *service)
             .flat_map(|member| member.networks(None))

@@ -7,8 +7,8 @@ use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::address::Address;
-use crate::models::calls::config::Program;
+use crate::models::calls::address::AddressRanges;
+use crate::models::calls::config::ConfiguredProgram;
 
 /// A service of the swarm.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -41,7 +41,7 @@ impl ServiceId {
 
 /// An address that a service names. It never holds the user, the password or the path of a URL.
 #[derive(Clone, Debug)]
-pub(crate) struct Call {
+pub(crate) struct ServiceCall {
     pub caller: ServiceId,
     pub host: String,
     pub port: Option<u16>,
@@ -49,8 +49,8 @@ pub(crate) struct Call {
     pub scheme: String,
     /// The variable, option or directive that has the address. Empty for a plain argument.
     pub setting: String,
-    pub source: Source,
-    pub role: Role,
+    pub source: CallSource,
+    pub role: AddressRole,
     pub balancing: Balancing,
     /// Whether the text only looks like an address, as `redis:7` does, and names no known service. An address in an
     /// env file that several services share is a guess too.
@@ -61,13 +61,13 @@ pub(crate) struct Call {
     /// The bytes of the host, if a stack file or an env file has them literally.
     pub span: Option<Span>,
     /// The location of the host in a config.
-    pub file: Option<FilePart>,
-    pub resolution: Resolution,
+    pub file: Option<ExternalFileRange>,
+    pub resolution: HostResolution,
 }
 
 /// A part of a file that is not among the sources of a stack.
 #[derive(Clone, Debug)]
-pub(crate) struct FilePart {
+pub(crate) struct ExternalFileRange {
     /// The absolute path.
     pub path: String,
     /// The one-based line.
@@ -78,7 +78,7 @@ pub(crate) struct FilePart {
 
 /// The kind of text in which an address is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Source {
+pub(crate) enum CallSource {
     Variable,
     EnvFile,
     /// A word of the entrypoint or the command.
@@ -88,10 +88,10 @@ pub(crate) enum Source {
     HealthCheck,
     /// The health check of the image or its Dockerfile.
     ImageHealthCheck,
-    Config(Program),
+    Config(ConfiguredProgram),
 }
 
-impl Source {
+impl CallSource {
     /// Returns the name that machine-readable output uses.
     pub(crate) fn name(self) -> &'static str {
         match self {
@@ -110,7 +110,7 @@ impl Source {
 
 /// How a service uses an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Role {
+pub(crate) enum AddressRole {
     Connect,
     Listen,
     /// The service advertises the address to its peers or clients.
@@ -132,8 +132,8 @@ pub(crate) enum Balancing {
 
 /// The result of resolving a host name in the caller's containers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Resolution {
-    Service(Target),
+pub(crate) enum HostResolution {
+    Service(CallTarget),
     /// A loopback address, or the `hostname` of the container.
     Itself,
     /// A domain, an IP address, an entry of `extra_hosts`, or the node.
@@ -146,14 +146,14 @@ pub(crate) enum Resolution {
     Unknown,
 }
 
-impl Resolution {
+impl HostResolution {
     /// Returns the name that machine-readable output uses.
     pub(crate) fn name(&self) -> &'static str {
         match self {
             Self::Service(target) => match target.answer {
-                Answer::VirtualAddress => "virtual-address",
-                Answer::Tasks => "tasks",
-                Answer::Unknown => "service",
+                DnsAnswer::VirtualAddress => "virtual-address",
+                DnsAnswer::Tasks => "tasks",
+                DnsAnswer::Unknown => "service",
             },
             Self::Itself => "itself",
             Self::Outside => "outside",
@@ -165,12 +165,12 @@ impl Resolution {
 
 /// The service that a host names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Target {
+pub(crate) struct CallTarget {
     pub service: ServiceId,
     /// Whether its stack is not that of the caller.
     pub is_in_other_stack: bool,
     pub name: NameKind,
-    pub answer: Answer,
+    pub answer: DnsAnswer,
     /// Whether the caller is on a network where the service has this name. `None` if that is unknown.
     pub shares_network: Option<bool>,
     /// The other services that answer the caller under the same name.
@@ -181,7 +181,7 @@ pub(crate) struct Target {
     pub passed_over: Option<ServiceId>,
 }
 
-impl Target {
+impl CallTarget {
     /// Returns all services that answer.
     pub(crate) fn owners(&self) -> impl Iterator<Item = &ServiceId> {
         std::iter::once(&self.service).chain(&self.others)
@@ -202,7 +202,7 @@ pub(crate) enum NameKind {
 
 /// The addresses that Docker returns for a name of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Answer {
+pub(crate) enum DnsAnswer {
     /// The one address of the service's load balancer.
     VirtualAddress,
     /// The address of each running, healthy task.
@@ -211,14 +211,14 @@ pub(crate) enum Answer {
     Unknown,
 }
 
-impl Call {
+impl ServiceCall {
     /// Returns an unresolved call for an address that was found in `text`.
     pub(super) fn new(
         caller: ServiceId,
-        source: Source,
+        source: CallSource,
         place: Place,
         text: &str,
-        address: &Address,
+        address: &AddressRanges,
     ) -> Self {
         Self {
             caller,
@@ -227,36 +227,36 @@ impl Call {
             scheme: text[address.scheme.clone()].to_owned(),
             setting: String::new(),
             source,
-            role: Role::Connect,
+            role: AddressRole::Connect,
             balancing: Balancing::Any,
             is_guess: address.is_guess,
             place,
             span: None,
             file: None,
-            resolution: Resolution::Unknown,
+            resolution: HostResolution::Unknown,
         }
     }
 
     /// Whether the caller connects to the address.
     pub(crate) fn is_connection(&self) -> bool {
-        self.role == Role::Connect && !self.is_guess
+        self.role == AddressRole::Connect && !self.is_guess
     }
 
-    pub(crate) fn target(&self) -> Option<&Target> {
+    pub(crate) fn target(&self) -> Option<&CallTarget> {
         match &self.resolution {
-            Resolution::Service(target) => Some(target),
+            HostResolution::Service(target) => Some(target),
             _ => None,
         }
     }
 
     /// Returns the target if it is the calling service.
-    pub(crate) fn own_service(&self) -> Option<&Target> {
+    pub(crate) fn own_service(&self) -> Option<&CallTarget> {
         self.target().filter(|it| it.service == self.caller)
     }
 
     /// Whether nginx resolves the host when it starts, and exits if that fails.
     pub(crate) fn stops_nginx(&self) -> bool {
-        self.source == Source::Config(Program::Nginx)
+        self.source == CallSource::Config(ConfiguredProgram::Nginx)
             && !matches!(&*self.setting, "resolve" | "set")
     }
 

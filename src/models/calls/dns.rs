@@ -7,14 +7,16 @@ use std::net::Ipv4Addr;
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::{Field, could_start_with};
+use swarm_plan_core::stack::field::{FieldValue, could_start_with};
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighborhood::{Key, Resident, StackName};
+use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey, StackName};
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
+use crate::models::calls::call::{
+    CallTarget, DnsAnswer, HostResolution, NameKind, ServiceCall, ServiceId, TASKS,
+};
 use crate::models::calls::networks::{
     SwarmName, has_key, is_internal, is_isolated, networks, swarm_name,
 };
@@ -25,7 +27,7 @@ const TOP_LEVEL_DOMAINS: &[&str] =
 
 /// A service of the checked stack or of another stack in its swarm.
 #[derive(Clone, Copy)]
-pub(super) struct Member<'a> {
+pub(super) struct DnsMember<'a> {
     pub service: &'a Named<Service>,
     home: Home<'a>,
 }
@@ -37,7 +39,7 @@ enum Home<'a> {
 }
 
 /// A network that a service is on.
-pub(super) struct Joined<'a> {
+pub(super) struct JoinedNetwork<'a> {
     /// Its key in the checked stack.
     key: Option<&'a str>,
     /// Its name in the swarm, if that is known.
@@ -46,7 +48,7 @@ pub(super) struct Joined<'a> {
     is_internal: bool,
 }
 
-impl<'a> Joined<'a> {
+impl<'a> JoinedNetwork<'a> {
     /// Returns the network that has this name in the swarm.
     pub(super) fn named(name: &'a str) -> Self {
         Self { key: None, name: Some(name.into()), is_internal: false }
@@ -64,7 +66,7 @@ impl<'a> Joined<'a> {
     }
 }
 
-impl<'a> Member<'a> {
+impl<'a> DnsMember<'a> {
     pub(super) fn own(service: &'a Named<Service>, stack: &'a Stack) -> Self {
         Self { service, home: Home::Own(stack) }
     }
@@ -93,7 +95,7 @@ impl<'a> Member<'a> {
     }
 
     /// Returns the networks of the service, or only those on which it has an alias.
-    pub(super) fn networks(self, alias: Option<&str>) -> Vec<Joined<'a>> {
+    pub(super) fn networks(self, alias: Option<&str>) -> Vec<JoinedNetwork<'a>> {
         match self.home {
             Home::Own(stack) => {
                 let keys = networks(self.service).into_iter();
@@ -112,13 +114,13 @@ impl<'a> Member<'a> {
     }
 
     /// Returns the network with this key in the checked stack.
-    fn own_network(self, key: &'a str, stack: &'a Stack) -> Joined<'a> {
+    fn own_network(self, key: &'a str, stack: &'a Stack) -> JoinedNetwork<'a> {
         let name = match swarm_name(key, stack) {
             SwarmName::Exact(name) => Some(name.into()),
             SwarmName::Prefixed(key) => Some(self.prefixed(key)),
             SwarmName::Unknown => None,
         };
-        Joined { key: Some(key), name, is_internal: is_internal(key, stack) }
+        JoinedNetwork { key: Some(key), name, is_internal: is_internal(key, stack) }
     }
 
     /// Like [`Self::networks`], for a service of another stack.
@@ -126,9 +128,9 @@ impl<'a> Member<'a> {
         self,
         neighbor: &'a NeighborService,
         alias: Option<&str>,
-    ) -> Vec<Joined<'a>> {
+    ) -> Vec<JoinedNetwork<'a>> {
         let mut joined = Vec::new();
-        let mut add = |name| joined.push(Joined { key: None, name, is_internal: false });
+        let mut add = |name| joined.push(JoinedNetwork { key: None, name, is_internal: false });
         for (network, name) in &neighbor.names {
             if alias.is_none_or(|it| it.eq_ignore_ascii_case(name)) {
                 add((!network.is_empty()).then(|| network.as_str().into()));
@@ -149,7 +151,7 @@ impl<'a> Member<'a> {
     /// Returns the names that the service has in the swarm, as keys.
     pub(super) fn dns_names(self) -> Vec<DnsName> {
         let mut keys = vec![DnsName::Full(self.id().full_name().to_ascii_lowercase())];
-        let mut add = |name: &str, networks: &[Joined]| {
+        let mut add = |name: &str, networks: &[JoinedNetwork]| {
             let name = name.to_ascii_lowercase();
             let networks = networks.iter().map(|it| it.name.as_deref().unwrap_or_default());
             keys.extend(networks.map(|it| DnsName::On(it.to_owned(), name.clone())));
@@ -168,11 +170,15 @@ impl<'a> Member<'a> {
 
     /// Returns the networks on which Docker looks for an answer, unless another stack has one: those up to
     /// the first on which a service of `stack`, the caller's own, answers.
-    pub(super) fn asked_networks(self, stack: &NeighborStack, host: &str) -> Vec<Joined<'a>> {
+    pub(super) fn asked_networks(
+        self,
+        stack: &NeighborStack,
+        host: &str,
+    ) -> Vec<JoinedNetwork<'a>> {
         let mut networks = self.networks(None);
         networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
-        let query = Query::parse(host, &networks);
-        let own = stack.services.iter().map(|it| Member::neighbor(stack, it));
+        let query = DnsQuery::parse(host, &networks);
+        let own = stack.services.iter().map(|it| DnsMember::neighbor(stack, it));
         let first = own.filter_map(|it| Candidate::new(self, &networks, it, &query)?.turn).min();
         networks.truncate(first.map_or(networks.len(), |it| it + 1));
         networks
@@ -187,7 +193,7 @@ impl<'a> Member<'a> {
         let is_name = |it: &str| it.eq_ignore_ascii_case(name);
         let key = self.service.name.as_str();
         let has_alias = || match self.home {
-            Home::Own(_) => self.aliases().any(|it| Field::of(it).is(|it| is_name(it))),
+            Home::Own(_) => self.aliases().any(|it| FieldValue::of(it).is(|it| is_name(it))),
             Home::Neighbor(_, neighbor) => neighbor.names.iter().any(|(_, alias)| is_name(alias)),
         };
 
@@ -201,7 +207,9 @@ impl<'a> Member<'a> {
         } else if has_alias() {
             Some(NameKind::Alias)
         } else {
-            Field::of(&self.service.hostname).is(|it| is_name(it)).then_some(NameKind::Hostname)
+            FieldValue::of(&self.service.hostname)
+                .is(|it| is_name(it))
+                .then_some(NameKind::Hostname)
         }
     }
 
@@ -219,8 +227,8 @@ impl<'a> Member<'a> {
     }
 }
 
-impl<'a> From<Resident<'a>> for Member<'a> {
-    fn from(it: Resident<'a>) -> Self {
+impl<'a> From<IndexedService<'a>> for DnsMember<'a> {
+    fn from(it: IndexedService<'a>) -> Self {
         Self::neighbor(it.stack, it.service)
     }
 }
@@ -236,19 +244,19 @@ pub(super) enum DnsName {
     Full(String),
 }
 
-impl Key for DnsName {
+impl NeighborKey for DnsName {
     fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
-        Member::neighbor(stack, service).dns_names()
+        DnsMember::neighbor(stack, service).dns_names()
     }
 }
 
 /// Whether a name has a template or an unknown part.
 fn is_open(name: &Text) -> bool {
-    Field::of(name).is_unknown() || name.contains("{{")
+    FieldValue::of(name).is_unknown() || name.contains("{{")
 }
 
 /// A host without the parts that only select among the answers.
-pub(super) struct Query<'h> {
+pub(super) struct DnsQuery<'h> {
     /// The name of a service, in lower case.
     pub name: &'h str,
     /// Whether `tasks.` precedes it.
@@ -257,9 +265,9 @@ pub(super) struct Query<'h> {
     network: Option<&'h str>,
 }
 
-impl<'h> Query<'h> {
+impl<'h> DnsQuery<'h> {
     /// Parses a host in lower case. It can end with the name of one of the caller's networks.
-    pub(super) fn parse(host: &'h str, networks: &[Joined]) -> Self {
+    pub(super) fn parse(host: &'h str, networks: &[JoinedNetwork]) -> Self {
         let host = host.strip_suffix('.').unwrap_or(host);
         let mut names = networks.iter().filter_map(|it| it.name.as_deref());
         let name = names.find_map(|it| host.strip_suffix(it)?.strip_suffix('.'));
@@ -285,9 +293,9 @@ pub(super) struct Dns<'a> {
 #[derive(Default)]
 struct Index<'a> {
     /// By key, alias and host name, in lower case.
-    by_name: FxHashMap<String, Vec<Member<'a>>>,
+    by_name: FxHashMap<String, Vec<DnsMember<'a>>>,
     /// Those with a name that has a template or an unknown part.
-    open: Vec<Member<'a>>,
+    open: Vec<DnsMember<'a>>,
 }
 
 impl<'a> Dns<'a> {
@@ -296,13 +304,18 @@ impl<'a> Dns<'a> {
     }
 
     /// Returns the services of the other stacks that have this name.
-    pub(super) fn in_stack(&self, name: &str) -> impl Iterator<Item = Member<'a>> + use<'a> {
+    pub(super) fn in_stack(&self, name: &str) -> impl Iterator<Item = DnsMember<'a>> + use<'a> {
         let stacks = self.stack.neighborhood().stacks(StackName(name.to_owned()));
-        stacks.flat_map(|(stack, _)| stack.services.iter().map(|it| Member::neighbor(stack, it)))
+        stacks.flat_map(|(stack, _)| stack.services.iter().map(|it| DnsMember::neighbor(stack, it)))
     }
 
     /// Returns the services of other stacks that can decide how a query from these networks resolves.
-    fn neighbors(&self, caller: Member<'a>, networks: &[Joined], name: &str) -> Vec<Member<'a>> {
+    fn neighbors(
+        &self,
+        caller: DnsMember<'a>,
+        networks: &[JoinedNetwork],
+        name: &str,
+    ) -> Vec<DnsMember<'a>> {
         let others = self.stack.neighborhood();
         if others.is_alone() {
             return Vec::new();
@@ -317,14 +330,14 @@ impl<'a> Dns<'a> {
         // One is enough to show that a network with an unknown name may have an answer.
         if networks.iter().any(|it| it.name.is_none()) {
             let mut anywhere = others.services(DnsName::Anywhere(name.to_owned()));
-            found.extend(anywhere.find(|it| !Member::from(*it).is_in_stack_of(caller)));
+            found.extend(anywhere.find(|it| !DnsMember::from(*it).is_in_stack_of(caller)));
         }
 
         // A caller in another stack gets all services of that stack, each once.
-        let mut members: Vec<_> = found.into_iter().map(Member::from).collect();
+        let mut members: Vec<_> = found.into_iter().map(DnsMember::from).collect();
         if let Home::Neighbor(stack, _) = caller.home {
             members.retain(|it| !it.is_in_stack_of(caller));
-            members.extend(stack.services.iter().map(|it| Member::neighbor(stack, it)));
+            members.extend(stack.services.iter().map(|it| DnsMember::neighbor(stack, it)));
         }
         members
     }
@@ -333,7 +346,7 @@ impl<'a> Dns<'a> {
         self.index.get_or_init(|| {
             let mut index = Index::default();
             for service in &self.stack.services {
-                let member = Member::own(service, self.stack);
+                let member = DnsMember::own(service, self.stack);
                 let names = std::iter::once(&service.name).chain(&service.hostname);
                 for name in names.chain(member.aliases()) {
                     let all = if is_open(name) {
@@ -351,7 +364,7 @@ impl<'a> Dns<'a> {
     }
 
     /// Sets the resolution of the calls of one service.
-    pub(super) fn resolve_all(&self, caller: Member<'a>, calls: &mut [Call]) {
+    pub(super) fn resolve_all(&self, caller: DnsMember<'a>, calls: &mut [ServiceCall]) {
         let mut networks = caller.networks(None);
         networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
         let is_on_host =
@@ -361,52 +374,64 @@ impl<'a> Dns<'a> {
             let host = call.host.to_ascii_lowercase();
             let is_local = call.is_loopback() || host == "0.0.0.0";
             call.resolution = match from_hosts_file(caller.service, &host) {
-                _ if is_local && is_on_host => Resolution::Outside,
-                _ if is_local && networks.iter().any(|it| it.name.is_none()) => Resolution::Unknown,
-                _ if is_local => Resolution::Itself,
-                _ if host.parse::<Ipv4Addr>().is_ok() => Resolution::Outside,
+                _ if is_local && is_on_host => HostResolution::Outside,
+                _ if is_local && networks.iter().any(|it| it.name.is_none()) => {
+                    HostResolution::Unknown
+                }
+                _ if is_local => HostResolution::Itself,
+                _ if host.parse::<Ipv4Addr>().is_ok() => HostResolution::Outside,
                 Some(resolution) => resolution,
-                None if host.contains('{') => Resolution::Unknown,
+                None if host.contains('{') => HostResolution::Unknown,
                 // Such a task asks the name servers of its node.
-                None if is_on_host && host.contains('.') => Resolution::Outside,
-                None if is_on_host => Resolution::Unknown,
-                None => self.look_up(caller, &networks, &Query::parse(&host, &networks)),
+                None if is_on_host && host.contains('.') => HostResolution::Outside,
+                None if is_on_host => HostResolution::Unknown,
+                None => self.look_up(caller, &networks, &DnsQuery::parse(&host, &networks)),
             };
 
             // A word that resolves to a known place was really meant as a host.
-            if is_local || matches!(call.resolution, Resolution::Service(_)) {
+            if is_local || matches!(call.resolution, HostResolution::Service(_)) {
                 call.is_guess = false;
             }
         }
     }
 
     /// Resolves a query that a caller on these `networks` sends to Docker's DNS server.
-    fn look_up(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Resolution {
+    fn look_up(
+        &self,
+        caller: DnsMember<'a>,
+        networks: &[JoinedNetwork],
+        query: &DnsQuery,
+    ) -> HostResolution {
         let candidates = self.candidates(caller, networks, query);
         if let Some(target) = answering(&candidates) {
-            return Resolution::Service(target);
+            return HostResolution::Service(target);
         }
 
-        let targets: Vec<Target> = candidates.into_iter().map(|it| it.target).collect();
+        let targets: Vec<CallTarget> = candidates.into_iter().map(|it| it.target).collect();
         // Many stacks have a service with the same short name.
-        let is_meant = |it: &Target| !it.is_in_other_stack || it.name == NameKind::Full;
+        let is_meant = |it: &CallTarget| !it.is_in_other_stack || it.name == NameKind::Full;
         let has_open_alias =
-            |it: &Member| it.aliases().any(|name| it.could_be_called(name, query.name));
+            |it: &DnsMember| it.aliases().any(|name| it.could_be_called(name, query.name));
         if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
             || self.index().open.iter().any(has_open_alias) && !query.is_domain()
         {
-            return Resolution::Unknown;
+            return HostResolution::Unknown;
         }
 
         match targets.into_iter().find(is_meant) {
-            Some(target) => Resolution::Service(target),
-            None if query.is_domain() => Resolution::Outside,
+            Some(target) => HostResolution::Service(target),
+            None if query.is_domain() => HostResolution::Outside,
             None => self.without_service(caller, query),
         }
     }
 
     /// Returns the services with the name of a query, in the order in which they answer.
-    fn candidates(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Vec<Candidate> {
+    fn candidates(
+        &self,
+        caller: DnsMember<'a>,
+        networks: &[JoinedNetwork],
+        query: &DnsQuery,
+    ) -> Vec<Candidate> {
         let candidate = |member| Candidate::new(caller, networks, member, query);
         let key = Namespace(&self.stack.surroundings.stack_name).key_of_host(query.name);
         let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
@@ -426,7 +451,7 @@ impl<'a> Dns<'a> {
     }
 
     /// Returns the host names with a template or an unknown part that can become the name of a query.
-    fn open_hostnames(&self, query: &Query) -> Vec<&'a Text> {
+    fn open_hostnames(&self, query: &DnsQuery) -> Vec<&'a Text> {
         if query.wants_tasks {
             return Vec::new();
         }
@@ -437,30 +462,30 @@ impl<'a> Dns<'a> {
     }
 
     /// Resolves a name that is neither a domain nor the name of a known service.
-    fn without_service(&self, caller: Member<'a>, query: &Query) -> Resolution {
+    fn without_service(&self, caller: DnsMember<'a>, query: &DnsQuery) -> HostResolution {
         let hostnames = self.open_hostnames(query).into_iter();
         let (of_nodes, others): (Vec<_>, Vec<_>) =
             hostnames.partition(|it| it.replace(' ', "") == "{{.Node.Hostname}}");
         let has_search_domains = caller.service.dns_search.is_some();
 
         if !others.is_empty() || has_search_domains || self.may_be_full_name(query) {
-            Resolution::Unknown
+            HostResolution::Unknown
         } else if of_nodes.is_empty() && self.sees_all_answers(caller, query) {
-            Resolution::Missing
+            HostResolution::Missing
         } else {
-            Resolution::Unseen
+            HostResolution::Unseen
         }
     }
 
     /// Whether a query can be `STACK_SERVICE` for a service in a stack whose name is unknown.
-    fn may_be_full_name(&self, query: &Query) -> bool {
+    fn may_be_full_name(&self, query: &DnsQuery) -> bool {
         let fits = |service: &Named<Service>| has_key(query.name, &service.name);
         let fits_own = self.stack.unknown.name && self.stack.services.iter().any(fits);
         fits_own || self.in_stack("").any(|it| fits(it.service))
     }
 
     /// Whether nothing but the known services of this stack can answer the query of a caller.
-    fn sees_all_answers(&self, caller: Member<'a>, query: &Query) -> bool {
+    fn sees_all_answers(&self, caller: DnsMember<'a>, query: &DnsQuery) -> bool {
         let stack = self.stack;
         let is_in_other_stack = || {
             let keys = [DnsName::Anywhere, DnsName::Full].map(|key| key(query.name.to_owned()));
@@ -478,17 +503,19 @@ impl<'a> Dns<'a> {
 }
 
 /// Resolves a host that the `/etc/hosts` of a service's containers may have.
-fn from_hosts_file(service: &Service, host: &str) -> Option<Resolution> {
+fn from_hosts_file(service: &Service, host: &str) -> Option<HostResolution> {
     let has_host = |entry: &str, separators: &[char]| {
         entry.split(separators).next().is_some_and(|it| it.eq_ignore_ascii_case(host))
     };
-    let hostname = Field::of(&service.hostname);
+    let hostname = FieldValue::of(&service.hostname);
     if service.extra_hosts.iter().any(|it| has_host(it, &[':', '='])) {
-        Some(Resolution::Outside)
+        Some(HostResolution::Outside)
     } else if service.extra_hosts.iter().any(|it| could_start_with(it, host)) {
-        Some(Resolution::Unknown)
+        Some(HostResolution::Unknown)
     } else {
-        hostname.is(|it| has_host(it, &[]) || has_host(it, &['.'])).then_some(Resolution::Itself)
+        hostname
+            .is(|it| has_host(it, &[]) || has_host(it, &['.']))
+            .then_some(HostResolution::Itself)
     }
 }
 
@@ -497,12 +524,17 @@ fn from_hosts_file(service: &Service, host: &str) -> Option<Resolution> {
 struct Candidate {
     /// The index of the first of the caller's networks on which it answers.
     turn: Option<usize>,
-    target: Target,
+    target: CallTarget,
 }
 
 impl Candidate {
     /// Returns `member` as a candidate for the query of a caller on these `networks`, if it has that name.
-    fn new(caller: Member, networks: &[Joined], member: Member, query: &Query) -> Option<Self> {
+    fn new(
+        caller: DnsMember,
+        networks: &[JoinedNetwork],
+        member: DnsMember,
+        query: &DnsQuery,
+    ) -> Option<Self> {
         let name = member.name_kind(query.name)?;
         if name == NameKind::Hostname && query.wants_tasks {
             return None;
@@ -520,7 +552,7 @@ impl Candidate {
 
         // The default network of another stack can be any network.
         let is_vague =
-            |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
+            |it: DnsMember| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
         let may_meet_on_default = name == NameKind::Full && (is_vague(caller) || is_vague(member));
         let has_unknown_network =
             networks.iter().chain(&theirs).any(|it| it.name.is_none()) || may_meet_on_default;
@@ -530,7 +562,7 @@ impl Candidate {
             None => Some(false),
         };
 
-        let target = Target {
+        let target = CallTarget {
             service: member.id(),
             is_in_other_stack: !member.is_in_stack_of(caller),
             name,
@@ -545,13 +577,13 @@ impl Candidate {
 }
 
 /// Returns the first of the sorted candidates with its rivals, if it answers on a network of the caller.
-fn answering(candidates: &[Candidate]) -> Option<Target> {
+fn answering(candidates: &[Candidate]) -> Option<CallTarget> {
     let (first, rest) = candidates.split_first()?;
     let turn = first.turn?;
 
     let others = rest.iter().filter(|it| it.turn == Some(turn));
     let own = rest.iter().find(|it| first.target.is_in_other_stack && !it.target.is_in_other_stack);
-    Some(Target {
+    Some(CallTarget {
         others: others.map(|it| it.target.service.clone()).collect(),
         passed_over: own.map(|it| it.target.service.clone()),
         ..first.target.clone()
@@ -559,17 +591,22 @@ fn answering(candidates: &[Candidate]) -> Option<Target> {
 }
 
 /// Returns which addresses a caller gets for a `name` of a service.
-fn answer(caller: Member, service: &Named<Service>, name: NameKind, query: &Query) -> Answer {
+fn answer(
+    caller: DnsMember,
+    service: &Named<Service>,
+    name: NameKind,
+    query: &DnsQuery,
+) -> DnsAnswer {
     if query.wants_tasks || name == NameKind::Hostname {
-        return Answer::Tasks;
+        return DnsAnswer::Tasks;
     }
 
     let may_be_own_hostname =
         std::ptr::eq(caller.service, service) && service.hostname.as_ref().is_some_and(is_open);
     match service.endpoint_mode() {
-        Field::Known(mode) if mode.value == "dnsrr" => Answer::Tasks,
-        Field::Unknown(_) => Answer::Unknown,
-        _ if may_be_own_hostname => Answer::Unknown,
-        _ => Answer::VirtualAddress,
+        FieldValue::Known(mode) if mode.value == "dnsrr" => DnsAnswer::Tasks,
+        FieldValue::Unknown(_) => DnsAnswer::Unknown,
+        _ if may_be_own_hostname => DnsAnswer::Unknown,
+        _ => DnsAnswer::VirtualAddress,
     }
 }

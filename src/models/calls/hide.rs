@@ -6,7 +6,7 @@ use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::call::{Call, Source};
+use crate::models::calls::call::{CallSource, ServiceCall};
 use crate::secrecy::confidential::{is_outside, is_outside_variable};
 
 /// The places of a stack that have hidden values.
@@ -46,11 +46,11 @@ impl<'a> HiddenPlaces<'a> {
     }
 
     /// Removes the parts of an unresolved call that may come from a hidden value.
-    pub(super) fn apply(&self, call: &mut Call) {
+    pub(super) fn apply(&self, call: &mut ServiceCall) {
         let span = call.place.span;
         match &call.file {
             Some(file) if self.configs.contains(file.path.as_str()) => reduce(call),
-            None if call.source == Source::ImageHealthCheck || !self.contains(span) => {}
+            None if call.source == CallSource::ImageHealthCheck || !self.contains(span) => {}
             None if self.files.contains(&span.source) || call.span.is_none() => reduce(call),
             None => {
                 let written =
@@ -66,7 +66,7 @@ impl<'a> HiddenPlaces<'a> {
 }
 
 /// Makes a call a guess, which is shown only if its host is the name of a service.
-pub(super) fn reduce(call: &mut Call) {
+pub(super) fn reduce(call: &mut ServiceCall) {
     call.port = None;
     call.is_guess = true;
     call.scheme.clear();

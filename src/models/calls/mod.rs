@@ -19,9 +19,10 @@ mod settings;
 
 pub(crate) use address::first_host;
 pub(crate) use call::{
-    Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
+    AddressRole, Balancing, CallSource, CallTarget, DnsAnswer, HostResolution, NameKind,
+    ServiceCall, ServiceId, TASKS,
 };
-pub(crate) use config::Program;
+pub(crate) use config::ConfiguredProgram;
 pub(crate) use settings::command_line;
 
 use std::ops::Range;
@@ -30,7 +31,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::dns::{Dns, Member};
+use crate::models::calls::dns::{Dns, DnsMember};
 use crate::models::calls::hide::HiddenPlaces;
 
 /// The number of calls after which the remaining services of a stack are not read. YAML aliases can repeat
@@ -39,13 +40,13 @@ const MAX_CALLS: usize = 200_000;
 
 /// The addresses that the services of one stack name.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Calls {
-    calls: Vec<Call>,
+pub(crate) struct ServiceCalls {
+    calls: Vec<ServiceCall>,
     /// The part of `calls` that belongs to each service that has any.
     by_service: FxHashMap<String, Range<usize>>,
 }
 
-impl Calls {
+impl ServiceCalls {
     /// Finds and resolves the calls of a stack whose surroundings and neighbors are set.
     pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
         let mut table = Self::default();
@@ -54,7 +55,7 @@ impl Calls {
         let shared = settings::shared_env_files(stack);
 
         for service in &stack.services {
-            let caller = Member::own(service, stack);
+            let caller = DnsMember::own(service, stack);
             let start = table.calls.len();
             if start > MAX_CALLS {
                 break;
@@ -79,17 +80,17 @@ impl Calls {
     }
 
     /// Returns all calls in the order of the services, with listeners, public names and guesses.
-    pub(crate) fn all(&self) -> &[Call] {
+    pub(crate) fn all(&self) -> &[ServiceCall] {
         &self.calls
     }
 
     /// Like [`Self::all`], for the service with this key.
-    pub(crate) fn of(&self, service: &str) -> &[Call] {
+    pub(crate) fn of(&self, service: &str) -> &[ServiceCall] {
         self.by_service.get(service).map_or(&[], |it| &self.calls[it.clone()])
     }
 
     /// Returns the addresses that services connect to.
-    pub(crate) fn connections(&self) -> impl Iterator<Item = &Call> {
+    pub(crate) fn connections(&self) -> impl Iterator<Item = &ServiceCall> {
         self.calls.iter().filter(|it| it.is_connection())
     }
 }

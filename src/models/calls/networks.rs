@@ -1,6 +1,6 @@
 //! The names that the networks of a stack have in the swarm.
 
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Network, Service, Stack};
 
 /// The network of services that have no `networks` key.
@@ -30,22 +30,24 @@ fn declared<'a>(key: &str, stack: &'a Stack) -> Option<&'a Network> {
 
 pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
     let declared = declared(key, stack);
-    let external = Field::of(declared.and_then(|it| it.external.as_ref()));
-    match Field::of(declared.and_then(|it| it.name.as_ref())) {
-        Field::Unknown(_) => SwarmName::Unknown,
-        Field::Known(name) => SwarmName::Exact(&name.value),
-        Field::Absent if external.is(|it| *it) => SwarmName::Exact(key),
-        Field::Absent if external.is_unknown() || declared.is_none() && key != DEFAULT_NETWORK => {
+    let external = FieldValue::of(declared.and_then(|it| it.external.as_ref()));
+    match FieldValue::of(declared.and_then(|it| it.name.as_ref())) {
+        FieldValue::Unknown(_) => SwarmName::Unknown,
+        FieldValue::Known(name) => SwarmName::Exact(&name.value),
+        FieldValue::Absent if external.is(|it| *it) => SwarmName::Exact(key),
+        FieldValue::Absent
+            if external.is_unknown() || declared.is_none() && key != DEFAULT_NETWORK =>
+        {
             SwarmName::Unknown
         }
-        Field::Absent => SwarmName::Prefixed(key),
+        FieldValue::Absent => SwarmName::Prefixed(key),
     }
 }
 
 /// Whether the stack creates the network with `internal: true`.
 pub(crate) fn is_internal(key: &str, stack: &Stack) -> bool {
     declared(key, stack).is_some_and(|it| {
-        Field::of(&it.internal).is(|it| *it) && !Field::of(&it.external).may_be(|it| *it)
+        FieldValue::of(&it.internal).is(|it| *it) && !FieldValue::of(&it.external).may_be(|it| *it)
     })
 }
 
@@ -58,7 +60,7 @@ pub(crate) fn has_key(name: &str, key: &str) -> bool {
 pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
     networks(service).iter().all(|key| {
         let is_attachable =
-            declared(key, stack).is_some_and(|it| Field::of(&it.attachable).may_be(|it| *it));
+            declared(key, stack).is_some_and(|it| FieldValue::of(&it.attachable).may_be(|it| *it));
         !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))
     })
 }

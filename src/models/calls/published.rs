@@ -6,14 +6,14 @@ use std::net::Ipv4Addr;
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::address::{Expect, addresses};
-use crate::models::calls::dns::Member;
+use crate::models::calls::address::{ExpectedValue, addresses};
+use crate::models::calls::dns::DnsMember;
 use crate::models::calls::networks::networks;
-use crate::models::calls::{Call, Role, ServiceId, settings};
+use crate::models::calls::{AddressRole, ServiceCall, ServiceId, settings};
 
 /// The names and addresses under which a container reaches its own node.
 const GATEWAYS: [&str; 3] = ["172.17.0.1", "172.18.0.1", "host.docker.internal"];
@@ -24,13 +24,13 @@ const FLUENTD: &str = "localhost:24224";
 /// A service that needs a published port.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct PortUser {
-    pub purpose: Purpose,
+    pub purpose: PortNeed,
     pub service: ServiceId,
 }
 
 /// Why a service needs a port.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Purpose {
+pub(crate) enum PortNeed {
     /// The Engine sends its logs there.
     Logs,
     /// The Engine pulls its image from there.
@@ -57,7 +57,7 @@ struct CalledPort {
     has_domain: bool,
 }
 
-impl Key for CalledPort {
+impl NeighborKey for CalledPort {
     fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
         let key = |host: &str, port: Option<u16>| {
             Some(Self {
@@ -66,7 +66,7 @@ impl Key for CalledPort {
             })
         };
         let mut calls = Vec::new();
-        settings::read(Member::neighbor(stack, service), None, &mut calls);
+        settings::read(DnsMember::neighbor(stack, service), None, &mut calls);
         calls.retain(|it| !it.is_loopback() || networks(&service.service).contains(&"host"));
         let of_engine =
             engine_calls(&service.service).filter_map(|(_, host, port)| key(host, port));
@@ -75,21 +75,21 @@ impl Key for CalledPort {
 }
 
 /// Returns the hosts and ports that the Engine calls for a service.
-fn engine_calls(service: &Service) -> impl Iterator<Item = (Purpose, &str, Option<u16>)> {
+fn engine_calls(service: &Service) -> impl Iterator<Item = (PortNeed, &str, Option<u16>)> {
     let options = service.logging.iter().flat_map(|it| it.options.iter().flatten());
     let targets = options.filter(|it| it.name.ends_with("-address") || it.name.ends_with("-url"));
-    let mut values: Vec<_> = targets.map(|it| (Purpose::Logs, it.value.as_str())).collect();
+    let mut values: Vec<_> = targets.map(|it| (PortNeed::Logs, it.value.as_str())).collect();
     if values.is_empty()
         && service.logging.as_ref().is_some_and(|it| text(it.driver.as_ref()) == "fluentd")
     {
-        values.push((Purpose::Logs, FLUENTD));
+        values.push((PortNeed::Logs, FLUENTD));
     }
     if let Some((registry, _)) = text(service.image.as_ref()).split_once('/') {
-        values.push((Purpose::Image, registry));
+        values.push((PortNeed::Image, registry));
     }
 
     values.into_iter().flat_map(|(purpose, value)| {
-        addresses(value, Expect::Address)
+        addresses(value, ExpectedValue::Address)
             .into_iter()
             .map(move |it| (purpose, &value[it.host], it.port))
     })
@@ -97,13 +97,13 @@ fn engine_calls(service: &Service) -> impl Iterator<Item = (Purpose, &str, Optio
 
 impl PublishedPort<'_> {
     /// Returns its users in a stack with these `calls`, and in the other stacks of the swarm.
-    pub(crate) fn users(self, stack: &Stack, calls: &[Call]) -> BTreeSet<PortUser> {
+    pub(crate) fn users(self, stack: &Stack, calls: &[ServiceCall]) -> BTreeSet<PortUser> {
         let mut keys = vec![CalledPort { number: self.published, has_domain: true }];
         // A host without a domain can only be a node that is known.
         if !self.nodes.is_empty() {
             keys.push(CalledPort { number: self.published, has_domain: false });
         }
-        let others = stack.neighborhood().services_with_any(keys).into_iter().map(Member::from);
+        let others = stack.neighborhood().services_with_any(keys).into_iter().map(DnsMember::from);
 
         let mut calls_of_others = Vec::new();
         for member in others.clone() {
@@ -112,24 +112,26 @@ impl PublishedPort<'_> {
 
         // The Engine can call the port on behalf of a service.
         let mut users = BTreeSet::new();
-        for member in stack.services.iter().map(|it| Member::own(it, stack)).chain(others) {
+        for member in stack.services.iter().map(|it| DnsMember::own(it, stack)).chain(others) {
             let purpose = self.use_by_engine(member.service);
             users.extend(purpose.map(|purpose| PortUser { purpose, service: member.id() }));
         }
 
         // A call that reaches no service by its name can mean the port on a node.
-        for call in calls.iter().chain(&calls_of_others).filter(|it| it.role == Role::Connect) {
+        for call in
+            calls.iter().chain(&calls_of_others).filter(|it| it.role == AddressRole::Connect)
+        {
             let is_on_node =
                 || call.caller.find(stack).is_some_and(|it| networks(it).contains(&"host"));
             if call.target().is_none() && self.is_at(&call.host, call.port, is_on_node) {
-                users.insert(PortUser { purpose: Purpose::Call, service: call.caller.clone() });
+                users.insert(PortUser { purpose: PortNeed::Call, service: call.caller.clone() });
             }
         }
         users
     }
 
     /// Returns why the Engine calls the port for a service.
-    fn use_by_engine(self, service: &Service) -> Option<Purpose> {
+    fn use_by_engine(self, service: &Service) -> Option<PortNeed> {
         engine_calls(service)
             .find(|(_, host, port)| self.is_at(host, *port, || true))
             .map(|(purpose, ..)| purpose)

@@ -8,7 +8,7 @@ use crate::models::calls::ServiceId;
 
 /// One alternative of a rule.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Requests {
+pub(crate) struct RequestPattern {
     pub host: Option<String>,
     /// The regular expression for the host.
     pub host_pattern: Option<String>,
@@ -31,7 +31,7 @@ pub(crate) enum Presence {
 pub(crate) struct Route {
     /// The whole rule, as it is written.
     pub rule: String,
-    pub requests: Requests,
+    pub requests: RequestPattern,
     /// The requests in a few words, such as `shop.example.org/api`.
     pub address: String,
     /// The name of the service in the swarm, or else that of a Traefik service, such as `api@internal`.

@@ -2,7 +2,9 @@
 
 use memchr::memmem;
 
-use crate::models::calls::address::{Address, Expect, MAX_ADDRESSES, addresses, range_in};
+use crate::models::calls::address::{
+    AddressRanges, ExpectedValue, MAX_ADDRESSES, addresses, range_in,
+};
 
 /// Programs whose arguments are hosts. Scripts with names such as `wait-for` count too.
 const CLIENTS: &[&str] =
@@ -34,7 +36,7 @@ const TEXT_TOOLS: &[&str] = &["echo", "grep", "printf"];
 
 /// Reads a command word by word.
 #[derive(Default)]
-pub(super) struct Script<'a> {
+pub(super) struct CommandScanner<'a> {
     previous: &'a str,
     /// Whether the current command is one of the [`CLIENTS`].
     is_client: bool,
@@ -47,9 +49,9 @@ fn without_comment(line: &str) -> &str {
     memmem::find(line.as_bytes(), b" #").map_or(line, |start| &line[..start])
 }
 
-impl<'a> Script<'a> {
+impl<'a> CommandScanner<'a> {
     /// Returns the addresses in the next part of the command, each with the option that it follows.
-    pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, Address)> {
+    pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, AddressRanges)> {
         let mut found = Vec::new();
         let lines = text.lines().filter(|line| !line.starts_with('#')).map(without_comment);
         for command in lines.flat_map(|line| line.split([';', '|', '&', '(', '`'])) {
@@ -71,7 +73,12 @@ impl<'a> Script<'a> {
     }
 
     /// Adds the addresses of one `command` in `text`, with their ranges in that text.
-    fn read_command(&mut self, command: &'a str, text: &str, found: &mut Vec<(&'a str, Address)>) {
+    fn read_command(
+        &mut self,
+        command: &'a str,
+        text: &str,
+        found: &mut Vec<(&'a str, AddressRanges)>,
+    ) {
         let ends_word = |it: char| it.is_whitespace() || matches!(it, '"' | '\'' | ')' | '<' | '>');
         for word in command.split(ends_word).filter(|it| !it.is_empty()) {
             let (option, value) = self.word(word);
@@ -112,10 +119,10 @@ impl<'a> Script<'a> {
         (option, if is_other { no_value } else { value })
     }
 
-    fn addresses(&self, option: &str, value: &str) -> Vec<Address> {
+    fn addresses(&self, option: &str, value: &str) -> Vec<AddressRanges> {
         const DEVICE: &str = "/dev/tcp/";
         if let Some((host, port)) = value.strip_prefix(DEVICE).and_then(|it| it.split_once('/')) {
-            let mut found = addresses(host, Expect::Host);
+            let mut found = addresses(host, ExpectedValue::Host);
             for it in &mut found {
                 it.host = it.host.start + DEVICE.len()..it.host.end + DEVICE.len();
                 it.port = port.parse().ok();
@@ -127,13 +134,13 @@ impl<'a> Script<'a> {
             return Vec::new();
         }
         let may_be_host = self.is_client || matches!(option, "-h" | "--host");
-        addresses(value, if may_be_host { Expect::Address } else { Expect::Anything })
+        addresses(value, if may_be_host { ExpectedValue::Address } else { ExpectedValue::Anything })
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Script;
+    use super::CommandScanner;
 
     #[test]
     fn clients_and_their_options_name_hosts() {
@@ -149,7 +156,7 @@ mod tests {
             ("curl -u app:1234 -H 'Origin: http://web' localhost/up | grep db:1", "localhost"),
             ("# curl http://old\necho see http://web", ""),
         ] {
-            let found = Script::default().read(text);
+            let found = CommandScanner::default().read(text);
             let hosts: Vec<_> = found.into_iter().map(|it| &text[it.1.host]).collect();
             assert_eq!(hosts.join(" "), expected, "{text}");
         }

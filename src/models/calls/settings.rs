@@ -8,11 +8,11 @@ use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::address::{Address, Expect, addresses};
-use crate::models::calls::call::{Call, Role, Source};
-use crate::models::calls::dns::Member;
+use crate::models::calls::address::{AddressRanges, ExpectedValue, addresses};
+use crate::models::calls::call::{AddressRole, CallSource, ServiceCall};
+use crate::models::calls::dns::DnsMember;
 use crate::models::calls::locate;
-use crate::models::calls::script::Script;
+use crate::models::calls::script::CommandScanner;
 
 /// Suffixes of the names of settings whose value can be a host without a port.
 const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "HOSTS", "SERVER"];
@@ -58,19 +58,19 @@ const PUBLIC: &[&str] = &[
 const SERVERS: &[&str] = &["fastapi", "flask", "uvicorn"];
 
 /// Adds the unresolved calls of a service. Without `sources`, they have no spans.
-pub(super) fn read(caller: Member, sources: Option<&Sources>, calls: &mut Vec<Call>) {
+pub(super) fn read(caller: DnsMember, sources: Option<&Sources>, calls: &mut Vec<ServiceCall>) {
     let mut reader = Reader { caller, sources, calls };
     reader.variables();
     reader.command();
     if let Some(check) = &caller.service.healthcheck
         && !caller.service.disables_healthcheck().may_be(|it| *it)
     {
-        reader.script(check.test.iter().skip(1), Source::HealthCheck);
+        reader.script(check.test.iter().skip(1), CallSource::HealthCheck);
     }
 }
 
 /// Adds the calls of a health check that the service inherits from its image.
-pub(super) fn read_image(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
+pub(super) fn read_image(caller: DnsMember, stack: &Stack, calls: &mut Vec<ServiceCall>) {
     let service = caller.service;
     let inherits = service.healthcheck.as_ref().is_none_or(|it| it.test.is_empty());
     if !inherits {
@@ -80,7 +80,7 @@ pub(super) fn read_image(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
 
     let place = known_items(&service.image).next().unwrap_or(&service.name).place;
     let words: Vec<_> = check.test.into_iter().skip(1).map(|it| Text::new(it, place)).collect();
-    Reader { caller, sources: None, calls }.script(&words, Source::ImageHealthCheck);
+    Reader { caller, sources: None, calls }.script(&words, CallSource::ImageHealthCheck);
 }
 
 /// The items of the entrypoint and of the command, as they are written. To find an option, use `execution::words`.
@@ -98,21 +98,21 @@ pub(super) fn shared_env_files(stack: &Stack) -> FxHashSet<&str> {
 
 /// Turns the calls of a service that come from `shared` env files into guesses. Such a file does not say which
 /// of its readers uses an address.
-pub(super) fn doubt_shared(service: &Service, shared: &FxHashSet<&str>, calls: &mut [Call]) {
+pub(super) fn doubt_shared(service: &Service, shared: &FxHashSet<&str>, calls: &mut [ServiceCall]) {
     let is_shared = |at: usize| {
         service.env_file.get(at).is_some_and(|it| shared.contains(it.trim_start_matches("./")))
     };
     let variables = service.environment.iter().filter(|it| it.env_file.is_some_and(is_shared));
     let names: FxHashSet<&str> = variables.map(|it| it.name.as_str()).collect();
-    for call in calls.iter_mut().filter(|it| it.source == Source::EnvFile) {
+    for call in calls.iter_mut().filter(|it| it.source == CallSource::EnvFile) {
         call.is_guess |= names.contains(call.setting.as_str());
     }
 }
 
 struct Reader<'a> {
-    caller: Member<'a>,
+    caller: DnsMember<'a>,
     sources: Option<&'a Sources>,
-    calls: &'a mut Vec<Call>,
+    calls: &'a mut Vec<ServiceCall>,
 }
 
 impl Reader<'_> {
@@ -129,7 +129,7 @@ impl Reader<'_> {
         // The values of the shell differ between the machines that deploy.
         for variable in all.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
-            let source = variable.env_file.map_or(Source::Variable, |_| Source::EnvFile);
+            let source = variable.env_file.map_or(CallSource::Variable, |_| CallSource::EnvFile);
             let name = variable.name.as_str();
             let first = self.calls.len();
             self.setting(name, text, 0, source);
@@ -149,16 +149,16 @@ impl Reader<'_> {
                 _ => (option, 0),
             };
             if word.contains(char::is_whitespace) {
-                self.script([word], Source::Script);
+                self.script([word], CallSource::Script);
             } else {
-                self.setting(setting, word, start, Source::Command);
+                self.setting(setting, word, start, CallSource::Command);
             }
             option = if is_option && start == 0 && !word.contains(' ') { word } else { "" };
         }
     }
 
-    fn script<'t>(&mut self, words: impl IntoIterator<Item = &'t Text>, source: Source) {
-        let mut script = Script::default();
+    fn script<'t>(&mut self, words: impl IntoIterator<Item = &'t Text>, source: CallSource) {
+        let mut script = CommandScanner::default();
         for word in words {
             for (option, address) in script.read(word) {
                 self.add(option, word, &address, source);
@@ -167,13 +167,13 @@ impl Reader<'_> {
     }
 
     /// Adds the addresses in the value of a setting, which starts at the byte `start` of `text`.
-    fn setting(&mut self, name: &str, text: &Text, start: usize, source: Source) {
+    fn setting(&mut self, name: &str, text: &Text, start: usize, source: CallSource) {
         let expect = if has_ending(name, HOST_ENDINGS) {
-            Expect::Host
+            ExpectedValue::Host
         } else if has_ending(name, ADDRESS_ENDINGS) || name == "-h" {
-            Expect::Address
+            ExpectedValue::Address
         } else {
-            Expect::Anything
+            ExpectedValue::Anything
         };
 
         for mut address in addresses(&text[start..], expect) {
@@ -183,7 +183,7 @@ impl Reader<'_> {
         }
     }
 
-    fn add(&mut self, setting: &str, text: &Text, address: &Address, source: Source) {
+    fn add(&mut self, setting: &str, text: &Text, address: &AddressRanges, source: CallSource) {
         let name = setting.to_ascii_uppercase();
         if name.contains("IMAGE") && address.scheme.is_empty() || secret::is_secret_name(setting) {
             return;
@@ -196,11 +196,11 @@ impl Reader<'_> {
         }
 
         let role = match source {
-            Source::HealthCheck | Source::ImageHealthCheck => Role::Connect,
+            CallSource::HealthCheck | CallSource::ImageHealthCheck => AddressRole::Connect,
             _ => role(&name, self.caller.service),
         };
-        let call = Call::new(self.caller.id(), source, text.place, text, address);
-        self.calls.push(Call { setting: setting.to_owned(), role, span, ..call });
+        let call = ServiceCall::new(self.caller.id(), source, text.place, text, address);
+        self.calls.push(ServiceCall { setting: setting.to_owned(), role, span, ..call });
     }
 }
 
@@ -212,22 +212,22 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
 }
 
 /// Returns what a service does with the addresses of a setting, whose name is in upper case.
-fn role(name: &str, service: &Service) -> Role {
+fn role(name: &str, service: &Service) -> AddressRole {
     let has = |words: &[&str]| words.iter().any(|it| name.contains(it));
     let is_server = || command_line(service).any(|it| SERVERS.contains(&it.as_str()));
     let listens = has(&["BIND", "LISTEN", "NETWORK.HOST"]) && !has(&["LISTENER_NAME", "LDAP"]);
 
     match name {
-        _ if has(&["ADVERTISE"]) => Role::Advertise,
-        _ if listens => Role::Listen,
-        "-B" => Role::Listen,
-        "--HOST" if is_server() => Role::Listen,
-        "HOSTNAME" | "--HOSTNAME" => Role::Public,
+        _ if has(&["ADVERTISE"]) => AddressRole::Advertise,
+        _ if listens => AddressRole::Listen,
+        "-B" => AddressRole::Listen,
+        "--HOST" if is_server() => AddressRole::Listen,
+        "HOSTNAME" | "--HOSTNAME" => AddressRole::Public,
         // Traefik 1 only saves these options for other instances.
         "--DOCKER.ENDPOINT" if command_line(service).any(|it| it.value == "storeconfig") => {
-            Role::Public
+            AddressRole::Public
         }
-        _ if has(PUBLIC) => Role::Public,
-        _ => Role::Connect,
+        _ if has(PUBLIC) => AddressRole::Public,
+        _ => AddressRole::Connect,
     }
 }

@@ -3,32 +3,45 @@
 use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
 use crate::models::services::{may_have_one_per_node, replicas};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::{Labels, Object, Protocol, Section};
-use crate::models::traefik::select::Selection;
-use crate::models::traefik::version::Version;
-use crate::models::traefik::view::{Definition, Entry, View};
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::{
+    TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection,
+};
+use crate::models::traefik::select::ProviderSelection;
+use crate::models::traefik::version::ReleaseRange;
+use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 use crate::models::words::{code, listed};
 
 /// Returns the fault of a service that Traefik drops for lack of a port.
-pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Option<Fault> {
+pub(super) fn check_ports(
+    entry: &ProviderEntry,
+    version: ReleaseRange,
+    stack: &Stack,
+) -> Option<TraefikFault> {
     let labels = &entry.labels;
     if labels.is_open || labels.has_wrong_key {
         return None;
     }
 
     labels
-        .objects(Section::Services)
+        .objects(TraefikSection::Services)
         .filter(|service| !service.is_open)
         .find_map(|service| check_server(service, entry, version, stack))
-        .or_else(|| Protocol::ALL.into_iter().find_map(|it| check_has_service(it, entry, stack)))
+        .or_else(|| {
+            TraefikProtocol::ALL.into_iter().find_map(|it| check_has_service(it, entry, stack))
+        })
         .or_else(|| check_frontend(entry))
 }
 
 /// Returns the fault of a Traefik service that has neither a port nor a URL, or both.
-fn check_server(service: Object, entry: &Entry, version: Version, stack: &Stack) -> Option<Fault> {
+fn check_server(
+    service: TraefikObject,
+    entry: &ProviderEntry,
+    version: ReleaseRange,
+    stack: &Stack,
+) -> Option<TraefikFault> {
     let key = |name| service.node.get("loadbalancer.server")?.filled(name);
     let port = key("port");
     // Older releases have no `url` in labels.
@@ -38,7 +51,7 @@ fn check_server(service: Object, entry: &Entry, version: Version, stack: &Stack)
         let lacking = format!("the port of its service {}", code(service.name()));
         let help = port_help(service.protocol, service.name(), entry, stack);
         let fault = no_port(service.node, entry, "", &lacking).help(help);
-        return Some(fault.only_if(key("url").is_some(), Certainty::ForThisProxy));
+        return Some(fault.only_if(key("url").is_some(), FaultCertainty::ForThisProxy));
     }
 
     let url = url?;
@@ -47,28 +60,33 @@ fn check_server(service: Object, entry: &Entry, version: Version, stack: &Stack)
         return None;
     }
     let message = "Traefik does not accept `url` together with `port` or `scheme`";
-    let fault = Fault::new(Topic::Value, Effect::DropsService, &url.value_at, message);
-    Some(fault.help("keep only `url`, or remove it").only(Certainty::ForThisProxy))
+    let fault =
+        TraefikFault::new(FaultTopic::Value, FaultEffect::DropsService, &url.value_at, message);
+    Some(fault.help("keep only `url`, or remove it").only(FaultCertainty::ForThisProxy))
 }
 
 /// Returns the fault of labels that have a router or a middleware for a protocol, but no Traefik service.
-fn check_has_service(protocol: Protocol, entry: &Entry, stack: &Stack) -> Option<Fault> {
+fn check_has_service(
+    protocol: TraefikProtocol,
+    entry: &ProviderEntry,
+    stack: &Stack,
+) -> Option<TraefikFault> {
     let labels = &entry.labels;
-    let first = |section: Section| section.nodes(protocol, &labels.tree).first();
-    if first(Section::Services).is_some() {
+    let first = |section: TraefikSection| section.nodes(protocol, &labels.tree).first();
+    if first(TraefikSection::Services).is_some() {
         return None;
     }
 
-    let user = match first(Section::Routers) {
+    let user = match first(TraefikSection::Routers) {
         Some(router) => router,
-        None if protocol == Protocol::Http && entry.selection == Selection::Read => {
-            first(Section::Middlewares)?
+        None if protocol == TraefikProtocol::Http && entry.selection == ProviderSelection::Read => {
+            first(TraefikSection::Middlewares)?
         }
         None => return None,
     };
 
     let what = if labels.router().is_some() { "" } else { "the middlewares of " };
-    let port = match labels.objects(Section::Services).next() {
+    let port = match labels.objects(TraefikSection::Services).next() {
         Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
         None => "its port".to_owned(),
     };
@@ -78,7 +96,7 @@ fn check_has_service(protocol: Protocol, entry: &Entry, stack: &Stack) -> Option
 }
 
 /// Returns the fault of labels for Traefik 1 that have a frontend, but no port.
-fn check_frontend(entry: &Entry) -> Option<Fault> {
+fn check_frontend(entry: &ProviderEntry) -> Option<TraefikFault> {
     let labels = &entry.labels;
     let frontend = labels.ignored.child("frontend")?;
     if labels.ignored.all().into_iter().chain(labels.tree.all()).any(|it| it.is("port")) {
@@ -88,15 +106,20 @@ fn check_frontend(entry: &Entry) -> Option<Fault> {
 }
 
 /// Starts the fault about a missing `port`. `what` precedes the name of the service, if Traefik ignores only a part.
-fn no_port(node: &Node, entry: &Entry, what: &str, port: &str) -> Fault {
+fn no_port(node: &TraefikNode, entry: &ProviderEntry, what: &str, port: &str) -> TraefikFault {
     let message =
         format!("Traefik ignores {what}{}, because no label sets {port}", code(&entry.service));
-    Fault::new(Topic::NoPort, Effect::DropsService, &node.name_at, message)
-        .only_if(entry.labels.router().is_none(), Certainty::Likely)
+    TraefikFault::new(FaultTopic::NoPort, FaultEffect::DropsService, &node.name_at, message)
+        .only_if(entry.labels.router().is_none(), FaultCertainty::Likely)
 }
 
 /// Returns the help that gives the Traefik service `name` a port: that of the image, if it exposes only one.
-fn port_help(protocol: Protocol, name: &str, entry: &Entry, stack: &Stack) -> String {
+fn port_help(
+    protocol: TraefikProtocol,
+    name: &str,
+    entry: &ProviderEntry,
+    stack: &Stack,
+) -> String {
     let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
     let exposed: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
     let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
@@ -110,14 +133,15 @@ fn port_help(protocol: Protocol, name: &str, entry: &Entry, stack: &Stack) -> St
 }
 
 /// Returns the fault of containers that define one router, each with a Traefik service of its own name.
-pub(super) fn check_replicas(entry: &Entry, stack: &Stack) -> Option<Fault> {
+pub(super) fn check_replicas(entry: &ProviderEntry, stack: &Stack) -> Option<TraefikFault> {
     let labels = &entry.labels;
     let service = stack.service(&entry.service)?;
     if replicas(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
         return None;
     }
-    let router = labels.objects(Section::Routers).find(|it| {
-        !it.may_have("service") && Section::Services.nodes(it.protocol, &labels.tree).is_empty()
+    let router = labels.objects(TraefikSection::Routers).find(|it| {
+        !it.may_have("service")
+            && TraefikSection::Services.nodes(it.protocol, &labels.tree).is_empty()
     })?;
 
     let message = format!(
@@ -129,29 +153,35 @@ pub(super) fn check_replicas(entry: &Entry, stack: &Stack) -> Option<Fault> {
         "give them one Traefik service, with the label `traefik.{}.services.NAME.loadbalancer.server.port=PORT`",
         router.protocol.key()
     );
-    let fault = Fault::new(Topic::Conflict, Effect::DisablesRouter, router.at(), message);
-    Some(fault.help(help).only(Certainty::Likely))
+    let fault =
+        TraefikFault::new(FaultTopic::Conflict, FaultEffect::DisablesRouter, router.at(), message);
+    Some(fault.help(help).only(FaultCertainty::Likely))
 }
 
 /// Returns the name of a router's service: the one that it names, or else the only one of the same labels.
-pub(super) fn service_of<'a>(router: Object<'a>, labels: Option<&'a Labels>) -> Option<&'a str> {
-    router.node.filled("service").map(Node::written).or_else(|| {
-        let [only] = Section::Services.nodes(router.protocol, &labels?.tree) else { return None };
+pub(super) fn service_of<'a>(
+    router: TraefikObject<'a>,
+    labels: Option<&'a TraefikLabels>,
+) -> Option<&'a str> {
+    router.node.filled("service").map(TraefikNode::written).or_else(|| {
+        let [only] = TraefikSection::Services.nodes(router.protocol, &labels?.tree) else {
+            return None;
+        };
         Some(only.name.as_str())
     })
 }
 
 /// Returns the fault of a router for which Traefik cannot choose a service.
 pub(super) fn check_service(
-    Definition { object: router, entry }: Definition,
-    view: &View,
-) -> Option<Fault> {
+    TraefikDefinition { object: router, entry }: TraefikDefinition,
+    view: &ProxyView,
+) -> Option<TraefikFault> {
     if router.is_open || router.node.filled("service").is_some() {
         return None;
     }
 
     let help = if let Some(entry) = entry {
-        let services = Section::Services.nodes(router.protocol, &entry.labels.tree);
+        let services = TraefikSection::Services.nodes(router.protocol, &entry.labels.tree);
         let names = services.iter().map(|it| it.name.as_str());
         if names.clone().filter(|it| !has_unknown_part(it)).count() < 2 {
             return None;
@@ -165,18 +195,23 @@ pub(super) fn check_service(
 
     let message = format!("router {} does not say which service it uses", code(router.name()));
     Some(
-        Fault::new(Topic::Reference, Effect::DisablesRouter, &router.node.name_at, message)
-            .help(help),
+        TraefikFault::new(
+            FaultTopic::Reference,
+            FaultEffect::DisablesRouter,
+            &router.node.name_at,
+            message,
+        )
+        .help(help),
     )
 }
 
 /// Returns the fault of a router without a rule.
 pub(super) fn check_rule(
-    Definition { object: router, entry }: Definition,
-    view: &View,
-) -> Option<Fault> {
+    TraefikDefinition { object: router, entry }: TraefikDefinition,
+    view: &ProxyView,
+) -> Option<TraefikFault> {
     let node = router.node;
-    if router.protocol == Protocol::Udp
+    if router.protocol == TraefikProtocol::Udp
         || router.is_open
         || node.children.is_empty()
         || node.filled("rule").is_some()
@@ -185,24 +220,24 @@ pub(super) fn check_rule(
     }
 
     let mut siblings =
-        entry.iter().flat_map(|it| it.labels.of_protocol(router.protocol, Section::Routers));
+        entry.iter().flat_map(|it| it.labels.of_protocol(router.protocol, TraefikSection::Routers));
     let other = siblings.find(|it| it.node.filled("rule").is_some());
 
-    let mut effect = Effect::DisablesRouter;
-    if router.protocol == Protocol::Http && entry.is_some() {
+    let mut effect = FaultEffect::DisablesRouter;
+    if router.protocol == TraefikProtocol::Http && entry.is_some() {
         let has_default = view.provider().map(|it| it.has("defaultrule"));
         let is_known = view.proxy().is_some_and(|it| !it.is_open);
         // A service with another router that has a rule probably does not rely on a default rule.
         if has_default == Some(true) || !is_known && other.is_none() {
             return None;
         }
-        effect = Effect::Other(
+        effect = FaultEffect::Other(
             "Traefik's default rule matches only the name of the service in the swarm.",
         );
     }
 
     let message = format!("router {} has no rule", code(router.name()));
-    let mut fault = Fault::new(Topic::NoRule, effect, &node.name_at, message);
+    let mut fault = TraefikFault::new(FaultTopic::NoRule, effect, &node.name_at, message);
     let Some(other) = other else { return Some(fault.help("add a `rule`")) };
     fault.related = Some((other.at().place.span, "this router has a rule".to_owned()));
 
@@ -216,7 +251,7 @@ pub(super) fn check_rule(
 
 /// Whether a router without a rule is more than stray labels of `other`, as a router for HTTP next to one for HTTPS.
 /// Under one name, it would change the requests that `other` takes.
-pub(super) fn is_separate_router(router: Object, other: Object) -> bool {
+pub(super) fn is_separate_router(router: TraefikObject, other: TraefikObject) -> bool {
     let repeats_key =
         router.node.children.iter().any(|it| !it.is("tls") && other.node.has(&it.name));
     let differs_in_tls = router.node.has("tls") != other.node.has("tls");

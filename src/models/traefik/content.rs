@@ -4,18 +4,22 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use swarm_plan_core::image::build::Builds;
-use swarm_plan_core::image::traefik::Key;
+use swarm_plan_core::image::traefik::TraefikKey;
 use swarm_plan_core::source::{self, Files};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::mounts::Mounts;
+use crate::models::calls::config::mounts::ContainerMounts;
 use crate::models::calls::config::read_bytes;
-use crate::models::calls::config::traefik::file::{self, Parsed, Source, is_action};
-use crate::models::calls::config::traefik::tree::{FilePart, Location, Node, Origin, Value};
+use crate::models::calls::config::traefik::file::{
+    self, ParsedTraefikFile, TraefikFileSource, is_action,
+};
+use crate::models::calls::config::traefik::tree::{
+    TraefikFileRange, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue,
+};
 use crate::models::mounts::{has_unknown_target, holds};
-use crate::models::traefik::decode::Input;
-use crate::models::traefik::fault::{Certainty, Fault, Topic};
-use crate::models::traefik::template::{self, Mistake, Reach};
+use crate::models::traefik::decode::TraefikTreeKind;
+use crate::models::traefik::fault::{FaultCertainty, FaultTopic, TraefikFault};
+use crate::models::traefik::template::{self, TemplateInfluence, TemplateMistake};
 use crate::models::words::code;
 use crate::secrecy::confidential::is_outside;
 
@@ -34,7 +38,7 @@ const SIGNS_OF_TOOLS: [&str; 5] =
 const APPLE_DOUBLE: [u8; 4] = [0x00, 0x05, 0x16, 0x07];
 
 /// What is at a path of the container.
-pub(super) enum Content {
+pub(super) enum PathContent {
     /// Nothing is mounted there.
     Absent,
     /// A directory above it is mounted, which may have such a file.
@@ -42,8 +46,8 @@ pub(super) enum Content {
     /// A file is there, but what Traefik gets is not known.
     Unknown,
     /// Traefik cannot parse the file.
-    Refused(Box<Fault>),
-    Read(Box<Node>),
+    Refused(Box<TraefikFault>),
+    Read(Box<TraefikNode>),
 }
 
 /// The files of routes in a directory of the container, and below it.
@@ -54,8 +58,8 @@ pub(super) struct Listing {
 }
 
 /// The files that a service gives to Traefik.
-pub(super) struct Container<'a> {
-    mounts: Mounts<'a>,
+pub(super) struct ContainerFiles<'a> {
+    mounts: ContainerMounts<'a>,
     has_unknown_target: bool,
     /// Whether a program in the container, or one that renders the stack file, may render any file.
     may_render: bool,
@@ -63,7 +67,7 @@ pub(super) struct Container<'a> {
     disk: &'a dyn Files,
 }
 
-impl<'a> Container<'a> {
+impl<'a> ContainerFiles<'a> {
     /// `is_stock` is whether Traefik starts directly, from its public image.
     pub(super) fn of(
         service: &'a Service,
@@ -72,7 +76,7 @@ impl<'a> Container<'a> {
         builds: &'a Builds,
         disk: &'a dyn Files,
     ) -> Self {
-        let mounts = Mounts::of(service, stack);
+        let mounts = ContainerMounts::of(service, stack);
         let has_unknown_target =
             has_unknown_target(service) || mounts.all.iter().any(|it| it.target.contains("${"));
         let may_render = !is_stock || stack.unknown.is_template;
@@ -80,23 +84,27 @@ impl<'a> Container<'a> {
     }
 
     /// Reads the file at an absolute path of the container.
-    pub(super) fn read(&self, path: &str, input: Input) -> Content {
+    pub(super) fn read(&self, path: &str, input: TraefikTreeKind) -> PathContent {
         let Some(mount) = self.mounts.holder(path) else {
-            return if self.has_unknown_target { Content::Possible } else { Content::Absent };
+            return if self.has_unknown_target {
+                PathContent::Possible
+            } else {
+                PathContent::Absent
+            };
         };
         let exists = |it: &String| self.disk.size(Path::new(it)).is_ok();
         let Some(found) = mount.source_of(path).filter(exists) else {
-            return if mount.target == path { Content::Unknown } else { Content::Possible };
+            return if mount.target == path { PathContent::Unknown } else { PathContent::Possible };
         };
-        let Some(bytes) = read_bytes(&found, self.disk) else { return Content::Unknown };
+        let Some(bytes) = read_bytes(&found, self.disk) else { return PathContent::Unknown };
 
         let is_rewritten = self.may_render || self.builds.rewrites(&found);
         let is_rendered = is_rewritten || mount.is_template;
-        let source = Source {
+        let source = TraefikFileSource {
             path: &found,
             place: mount.place,
             is_toml: path.to_ascii_lowercase().ends_with(ENDINGS[0]),
-            is_template: is_rendered || input == Input::Routes,
+            is_template: is_rendered || input == TraefikTreeKind::Routes,
             is_final: !is_rewritten,
         };
         Reader { source, input, is_rendered }.decode(&bytes)
@@ -153,15 +161,15 @@ fn has_known_ending(path: &str) -> bool {
 
 /// Decides what Traefik makes of one file.
 struct Reader<'a> {
-    source: Source<'a>,
-    input: Input,
+    source: TraefikFileSource<'a>,
+    input: TraefikTreeKind,
     /// Whether something may fill in placeholders before Traefik gets the file.
     is_rendered: bool,
 }
 
 impl Reader<'_> {
     /// Reads the file if it is text in an encoding that Traefik accepts.
-    fn decode(&self, bytes: &[u8]) -> Content {
+    fn decode(&self, bytes: &[u8]) -> PathContent {
         if bytes.starts_with(&APPLE_DOUBLE) {
             return self.refuse(bytes, 0, "is a binary file of macOS", "remove the file");
         }
@@ -172,16 +180,16 @@ impl Reader<'_> {
         match source::decode(bytes.to_vec()) {
             Ok(text) => self.read(&text),
             // It may be encrypted.
-            Err(_) if bytes.contains(&0) => Content::Unknown,
+            Err(_) if bytes.contains(&0) => PathContent::Unknown,
             Err(at) => self.refuse(bytes, at, "is not in UTF-8", "save the file as UTF-8"),
         }
     }
 
     /// Parses the text of a file. It counts as refused only if nothing can repair it before Traefik parses it.
-    fn read(&self, text: &str) -> Content {
+    fn read(&self, text: &str) -> PathContent {
         // Findings quote pieces of a file, which the masks for a file outside the repository would miss.
         if is_outside(text) || SIGNS_OF_TOOLS.iter().any(|it| text.contains(it)) {
-            return Content::Unknown;
+            return PathContent::Unknown;
         }
 
         if self.source.is_template
@@ -192,12 +200,12 @@ impl Reader<'_> {
 
         let parsed = file::parse(text, self.source);
         let Some((offset, problem, help)) = self.problem(&parsed) else {
-            return Content::Read(Box::new(parsed.tree));
+            return PathContent::Read(Box::new(parsed.tree));
         };
 
         let line = text.lines().nth(line_of(text.as_bytes(), offset) - 1).unwrap_or_default();
         if self.may_be_repaired(text, line, &parsed) || parsed.is_beyond_limits {
-            return Content::Unknown;
+            return PathContent::Unknown;
         }
 
         let help = if line.contains("{{") {
@@ -210,22 +218,24 @@ impl Reader<'_> {
 
     /// Returns what becomes of a template that has a mistake, or whose actions can change its structure. Returns `None`
     /// if it can be parsed as it is written.
-    fn check_template(&self, text: &str) -> Option<Content> {
+    fn check_template(&self, text: &str) -> Option<PathContent> {
         match template::check(text) {
-            Err(Mistake { offset, problem }) if !self.is_rendered => {
+            Err(TemplateMistake { offset, problem }) if !self.is_rendered => {
                 let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
                 Some(self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help))
             }
             // Another program has other functions, so the check may have ended before a block.
-            Err(_) if text.contains("end }}") || text.contains("end}}") => Some(Content::Unknown),
-            Ok(Reach::Structure) => Some(Content::Unknown),
-            _ if text.lines().any(is_action) => Some(Content::Unknown),
+            Err(_) if text.contains("end }}") || text.contains("end}}") => {
+                Some(PathContent::Unknown)
+            }
+            Ok(TemplateInfluence::Structure) => Some(PathContent::Unknown),
+            _ if text.lines().any(is_action) => Some(PathContent::Unknown),
             _ => None,
         }
     }
 
     /// Whether a template or another program may remove the problem on this `line` of `text`.
-    fn may_be_repaired(&self, text: &str, line: &str, parsed: &Parsed) -> bool {
+    fn may_be_repaired(&self, text: &str, line: &str, parsed: &ParsedTraefikFile) -> bool {
         if self.source.is_template && line.contains("{{") {
             return true;
         }
@@ -234,11 +244,12 @@ impl Reader<'_> {
     }
 
     /// Returns why Traefik refuses a file before it looks at its keys: a byte offset, a clause and the help.
-    fn problem(&self, parsed: &Parsed) -> Option<(usize, String, &'static str)> {
-        let Node { value, children, .. } = &parsed.tree;
-        let is_option =
-            |it: &Node| it.value != Value::Null && Key::options().child(&it.name).is_some();
-        let is_scalar = !matches!(value, Value::None | Value::Null);
+    fn problem(&self, parsed: &ParsedTraefikFile) -> Option<(usize, String, &'static str)> {
+        let TraefikNode { value, children, .. } = &parsed.tree;
+        let is_option = |it: &TraefikNode| {
+            it.value != TraefikValue::Null && TraefikKey::options().child(&it.name).is_some()
+        };
+        let is_scalar = !matches!(value, TraefikValue::None | TraefikValue::Null);
         let is_list = children.iter().any(|it| it.is("[0]"));
 
         let (offset, problem, help) = if let Some(offset) = parsed.error {
@@ -260,7 +271,7 @@ impl Reader<'_> {
             (offset, "has a date without quotes", "put the value in quotes")
         } else if is_scalar || is_list {
             (0, "has no sections", "start each section with `NAME:`")
-        } else if self.input == Input::Options && !children.iter().any(is_option) {
+        } else if self.input == TraefikTreeKind::Options && !children.iter().any(is_option) {
             (0, "has no options", "write Traefik's options there, or do not mount the file")
         } else {
             return None;
@@ -268,14 +279,14 @@ impl Reader<'_> {
         Some((offset, problem.to_owned(), help))
     }
 
-    fn refuse(&self, content: &[u8], offset: usize, problem: &str, help: &str) -> Content {
-        let Source { path, place, is_final, .. } = self.source;
+    fn refuse(&self, content: &[u8], offset: usize, problem: &str, help: &str) -> PathContent {
+        let TraefikFileSource { path, place, is_final, .. } = self.source;
         let line = line_of(content, offset);
-        let part = FilePart { path: path.into(), line, range: offset..offset, is_final };
+        let part = TraefikFileRange { path: path.into(), line, range: offset..offset, is_final };
         let message = format!("Traefik cannot read {}, which {problem}", code(part.name()));
-        let at = Location { place, origin: Origin::File(part) };
-        let fault = Fault::new(Topic::File, self.input.effect(), &at, message);
-        Content::Refused(Box::new(fault.help(help).only_if(!is_final, Certainty::Likely)))
+        let at = TraefikLocation { place, origin: TraefikOrigin::File(part) };
+        let fault = TraefikFault::new(FaultTopic::File, self.input.effect(), &at, message);
+        PathContent::Refused(Box::new(fault.help(help).only_if(!is_final, FaultCertainty::Likely)))
     }
 }
 

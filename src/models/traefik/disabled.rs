@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::models::calls::ServiceId;
 use crate::models::calls::route::{Route, RouteFault};
-use crate::models::traefik::fault::{Effect, Topic};
-use crate::models::traefik::proxy::Proxy;
+use crate::models::traefik::fault::{FaultEffect, FaultTopic};
+use crate::models::traefik::proxy::TraefikProxy;
 
 /// The routes that a fault can disable.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Extent {
+pub(super) enum DisabledScope {
     /// Those for one address.
     Address(String),
     /// Those of the router with this name, in the labels of a service or else in a file.
@@ -28,23 +28,28 @@ pub(super) enum Extent {
 
 /// The faults of a routing table, by what they disable.
 #[derive(Debug, Default)]
-pub(super) struct Disabled(BTreeMap<Extent, BTreeSet<RouteFault>>);
+pub(super) struct DisabledRoutes(BTreeMap<DisabledScope, BTreeSet<RouteFault>>);
 
-impl Disabled {
+impl DisabledRoutes {
     /// Records the faults of some routes. A router is recorded even if it has none.
-    pub(super) fn add(&mut self, extent: Extent, faults: impl IntoIterator<Item = RouteFault>) {
+    pub(super) fn add(
+        &mut self,
+        extent: DisabledScope,
+        faults: impl IntoIterator<Item = RouteFault>,
+    ) {
         self.0.entry(extent).or_default().extend(faults);
     }
 
     /// Records the faults in the options and files of the proxy that the service `id` runs.
-    pub(super) fn add_proxy(&mut self, id: &ServiceId, proxy: &Proxy) {
+    pub(super) fn add_proxy(&mut self, id: &ServiceId, proxy: &TraefikProxy) {
         for fault in &proxy.faults {
             let extent = match (fault.effect, fault.topic) {
-                (Effect::DoesNotStart, _) => Extent::Proxy,
-                (Effect::DropsFile, _) => Extent::Files,
-                (_, Topic::EntryPoint | Topic::IgnoredOptions | Topic::Reference) => {
-                    Extent::Settings
-                }
+                (FaultEffect::DoesNotStart, _) => DisabledScope::Proxy,
+                (FaultEffect::DropsFile, _) => DisabledScope::Files,
+                (
+                    _,
+                    FaultTopic::EntryPoint | FaultTopic::IgnoredOptions | FaultTopic::Reference,
+                ) => DisabledScope::Settings,
                 _ => continue,
             };
             self.add(extent(id.clone()), [fault.id()]);
@@ -54,23 +59,23 @@ impl Disabled {
     /// Returns the faults that disable a route of this table, or of an earlier one. If its labels `are_edited`, that
     /// explains a loss better than a setting of the proxy does.
     pub(super) fn faults_of(&self, route: &Route, are_edited: bool) -> BTreeSet<RouteFault> {
-        let router = Extent::Router(route.owner.clone(), route.router.clone());
-        let mut extents = vec![Extent::Address(route.address.clone())];
+        let router = DisabledScope::Router(route.owner.clone(), route.router.clone());
+        let mut extents = vec![DisabledScope::Address(route.address.clone())];
         if self.0.contains_key(&router) {
             extents.push(router);
         } else {
-            extents.extend(route.owner.clone().map(Extent::FormerRouters));
+            extents.extend(route.owner.clone().map(DisabledScope::FormerRouters));
         }
 
         if let Some(proxy) = &route.proxy {
-            extents.push(Extent::Proxy(proxy.clone()));
+            extents.push(DisabledScope::Proxy(proxy.clone()));
             extents.push(if route.owner.is_some() {
-                Extent::Labels
+                DisabledScope::Labels
             } else {
-                Extent::Files(proxy.clone())
+                DisabledScope::Files(proxy.clone())
             });
             if !are_edited {
-                extents.push(Extent::Settings(proxy.clone()));
+                extents.push(DisabledScope::Settings(proxy.clone()));
             }
         }
 

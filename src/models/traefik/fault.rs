@@ -1,17 +1,17 @@
 //! What goes wrong in one of Traefik's steps, and how sure that is.
 
-use swarm_plan_core::image::traefik::Release;
+use swarm_plan_core::image::traefik::TraefikRelease;
 use swarm_plan_core::source::Span;
 
-use crate::models::calls::config::traefik::tree::Location;
+use crate::models::calls::config::traefik::tree::TraefikLocation;
 use crate::models::calls::route::RouteFault;
-use crate::models::subject::{Subject, step};
-use crate::models::traefik::version::Version;
+use crate::models::subject::{FindingSubject, step};
+use crate::models::traefik::version::ReleaseRange;
 use crate::models::words::guess;
 
 /// Says which rule reports a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Topic {
+pub(crate) enum FaultTopic {
     Conflict,
     EntryPoint,
     File,
@@ -30,7 +30,7 @@ pub(crate) enum Topic {
 
 /// How sure a fault is, from least to most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Certainty {
+pub(crate) enum FaultCertainty {
     Possible,
     /// Something that we cannot see could repair it.
     Likely,
@@ -42,7 +42,7 @@ pub(crate) enum Certainty {
 
 /// What Traefik does about a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Effect {
+pub(crate) enum FaultEffect {
     DoesNotStart,
     DropsAll,
     DropsService,
@@ -53,17 +53,17 @@ pub(crate) enum Effect {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Fault {
-    pub topic: Topic,
-    pub at: Location,
+pub(crate) struct TraefikFault {
+    pub topic: FaultTopic,
+    pub at: TraefikLocation,
     /// Baselines identify a problem in one of Traefik's files by a hash of this text. To reword such a message, set
-    /// `subject` to [`Subject::named`] of the released text.
+    /// `subject` to [`FindingSubject::named`] of the released text.
     pub message: String,
-    pub effect: Effect,
-    pub certainty: Certainty,
+    pub effect: FaultEffect,
+    pub certainty: FaultCertainty,
     /// The key of the service that has the text.
     pub service: String,
-    pub subject: Option<Subject>,
+    pub subject: Option<FindingSubject>,
     pub related: Option<(Span, String)>,
     /// Whether it holds for all values of the unknown parts of the text.
     pub is_in_known_part: bool,
@@ -74,17 +74,17 @@ pub(crate) struct Fault {
     /// Whether the finding of an earlier fault stands for it.
     pub is_repeat: bool,
     /// The last release whose keys are known, if the fault is uncertain because the proxy can be newer.
-    pub known_up_to: Option<Release>,
+    pub known_up_to: Option<TraefikRelease>,
     pub help: String,
     /// A word as it is written, and as it was probably meant.
     pub spelling: Option<(String, String)>,
 }
 
-impl Fault {
+impl TraefikFault {
     pub(crate) fn new(
-        topic: Topic,
-        effect: Effect,
-        at: &Location,
+        topic: FaultTopic,
+        effect: FaultEffect,
+        at: &TraefikLocation,
         message: impl Into<String>,
     ) -> Self {
         Self {
@@ -92,7 +92,7 @@ impl Fault {
             at: at.clone(),
             message: message.into(),
             effect,
-            certainty: Certainty::Always,
+            certainty: FaultCertainty::Always,
             service: String::new(),
             subject: None,
             related: None,
@@ -111,17 +111,17 @@ impl Fault {
     }
 
     /// Makes it at most this certain.
-    pub(crate) fn only(self, certainty: Certainty) -> Self {
+    pub(crate) fn only(self, certainty: FaultCertainty) -> Self {
         Self { certainty: self.certainty.min(certainty), ..self }
     }
 
-    pub(crate) fn only_if(self, condition: bool, certainty: Certainty) -> Self {
+    pub(crate) fn only_if(self, condition: bool, certainty: FaultCertainty) -> Self {
         if condition { self.only(certainty) } else { self }
     }
 
     /// Makes it at most this certain, because `version` can have keys that the table lacks.
-    pub(crate) fn unless_added_in(self, version: Version, certainty: Certainty) -> Self {
-        let known_up_to = (version != Version::default()).then(|| version.last_checked());
+    pub(crate) fn unless_added_in(self, version: ReleaseRange, certainty: FaultCertainty) -> Self {
+        let known_up_to = (version != ReleaseRange::default()).then(|| version.last_checked());
         Self { known_up_to, ..self.only(certainty) }
     }
 
@@ -141,25 +141,30 @@ impl Fault {
 
     /// Whether the proxy certainly loses routers through it.
     pub(crate) fn is_outage(&self) -> bool {
-        self.certainty >= Certainty::ForThisProxy && !matches!(self.effect, Effect::Other(_))
+        self.certainty >= FaultCertainty::ForThisProxy
+            && !matches!(self.effect, FaultEffect::Other(_))
     }
 
     /// Returns its identity in the routing table.
     pub(crate) fn id(&self) -> RouteFault {
         let hash = step(self.topic as u64, self.shared_name.as_ref().unwrap_or(&self.message));
         match self.topic {
-            Topic::Reference => RouteFault::Reference(hash),
-            Topic::Unconfirmed => RouteFault::UnconfirmedName(self.service.clone()),
+            FaultTopic::Reference => RouteFault::Reference(hash),
+            FaultTopic::Unconfirmed => RouteFault::UnconfirmedName(self.service.clone()),
             _ => RouteFault::Step(hash),
         }
     }
 
     /// Whether a router that has it may stop answering at its address.
     pub(crate) fn may_disable(&self) -> bool {
-        !matches!(self.effect, Effect::Other(_))
+        !matches!(self.effect, FaultEffect::Other(_))
             || matches!(
                 self.topic,
-                Topic::Label | Topic::MixedLabels | Topic::NoRule | Topic::NotRead | Topic::Rule
+                FaultTopic::Label
+                    | FaultTopic::MixedLabels
+                    | FaultTopic::NoRule
+                    | FaultTopic::NotRead
+                    | FaultTopic::Rule
             )
     }
 }

@@ -2,24 +2,24 @@
 
 use std::sync::Arc;
 
-use swarm_plan_core::image::traefik::{Key, Type};
+use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::calls::config::traefik::tree::{
-    Location, MAX_SETTINGS, Node, Origin, Value, has_unknown_part,
+    MAX_SETTINGS, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue, has_unknown_part,
 };
 use crate::models::execution;
 use crate::models::services::{command_line, has_unknown_variable};
-use crate::models::traefik::fault::{Effect, Fault, Topic};
+use crate::models::traefik::fault::{FaultEffect, FaultTopic, TraefikFault};
 use crate::models::words::code;
 
 /// The options of one source, before they are decoded.
 #[derive(Default)]
-pub(super) struct Written {
-    pub tree: Node,
-    pub faults: Vec<Fault>,
+pub(super) struct RawOptions {
+    pub tree: TraefikNode,
+    pub faults: Vec<TraefikFault>,
     /// Whether there may be more options.
     pub is_open: bool,
     /// Whether another program starts Traefik, so that the options may not be Traefik's.
@@ -40,7 +40,7 @@ fn is_program(word: &str) -> bool {
 /// Whether a word is a flag, or would be one of Traefik's if it had dashes.
 fn is_option(word: &str) -> bool {
     word.starts_with('-')
-        || word.split_once('=').is_some_and(|(name, _)| Key::options().find(name).is_some())
+        || word.split_once('=').is_some_and(|(name, _)| TraefikKey::options().find(name).is_some())
 }
 
 /// Returns the path of the option that a variable sets, given its name after `TRAEFIK_`.
@@ -54,7 +54,7 @@ fn option_path(variable: &str) -> String {
     path
 }
 
-impl Written {
+impl RawOptions {
     pub(super) fn of_command(service: &Service) -> Self {
         let words: Vec<_> = command_line(service).skip_while(|it| is_program(it)).collect();
         let is_wrapped = words.first().is_some_and(|it| !is_option(it));
@@ -72,9 +72,9 @@ impl Written {
 
     /// Reads the arguments that Traefik gets.
     fn read_flags<'w>(&mut self, words: impl Iterator<Item = &'w Text>) {
-        let locate = |word: &Text| Location {
+        let locate = |word: &Text| TraefikLocation {
             place: word.place,
-            origin: Origin::Flag(Arc::from(word.as_str())),
+            origin: TraefikOrigin::Flag(Arc::from(word.as_str())),
         };
         let words: Vec<_> = words.take(MAX_SETTINGS).map(|it| (it.as_str(), locate(it))).collect();
 
@@ -82,7 +82,8 @@ impl Written {
             && !first.starts_with('-')
         {
             let message = "Traefik takes this option for a command, because it has no dashes";
-            let fault = Fault::new(Topic::Option, Effect::DoesNotStart, at, message);
+            let fault =
+                TraefikFault::new(FaultTopic::Option, FaultEffect::DoesNotStart, at, message);
             self.faults.push(fault.help("start it with `--`").in_known_part());
             self.is_open = true;
             return;
@@ -96,7 +97,12 @@ impl Written {
     }
 
     /// Reads one word, and returns how many of the words after it are used up.
-    fn read_flag(&mut self, word: &str, at: &Location, after: &[(&str, Location)]) -> usize {
+    fn read_flag(
+        &mut self,
+        word: &str,
+        at: &TraefikLocation,
+        after: &[(&str, TraefikLocation)],
+    ) -> usize {
         let flag = word.strip_prefix("--").or_else(|| word.strip_prefix('-'));
         let Some(flag) = flag.filter(|it| !it.is_empty()) else {
             return self.read_stray_word(word, at, after);
@@ -107,8 +113,9 @@ impl Written {
         }
 
         // Without `=`, the value is the next word. `needs_value` is `None` for an unknown option.
-        let needs_value =
-            Key::options().find(flag).map(|it| it.is_value() && it.kind != Type::Boolean);
+        let needs_value = TraefikKey::options()
+            .find(flag)
+            .map(|it| it.is_value() && it.kind != TraefikKeyType::Boolean);
         let next = after.first().filter(|(next, _)| !next.starts_with("--"));
         match (needs_value, next) {
             (Some(true) | None, Some((value, value_at))) => {
@@ -117,12 +124,13 @@ impl Written {
             }
             (Some(true), None) => {
                 let effect = match after {
-                    [] => Effect::DoesNotStart,
-                    _ => Effect::Other("Traefik treats the next option as the value."),
+                    [] => FaultEffect::DoesNotStart,
+                    _ => FaultEffect::Other("Traefik treats the next option as the value."),
                 };
                 let message = format!("Traefik needs a value for {}", code(flag));
-                self.faults
-                    .push(Fault::new(Topic::Value, effect, at, message).help("add `=VALUE`"));
+                self.faults.push(
+                    TraefikFault::new(FaultTopic::Value, effect, at, message).help("add `=VALUE`"),
+                );
                 return after.len().min(1);
             }
             _ => self.set(flag, at, "true", at),
@@ -131,12 +139,18 @@ impl Written {
     }
 
     /// Like [`Self::read_flag`], for a word that is no flag. Traefik ignores all that follow it.
-    fn read_stray_word(&mut self, word: &str, at: &Location, after: &[(&str, Location)]) -> usize {
+    fn read_stray_word(
+        &mut self,
+        word: &str,
+        at: &TraefikLocation,
+        after: &[(&str, TraefikLocation)],
+    ) -> usize {
         let section = word.split(['=', '.']).next().unwrap_or(word);
-        if Key::options().child(section).is_some() {
+        if TraefikKey::options().child(section).is_some() {
             let others = if after.is_empty() { "" } else { " and all after it" };
             let message = format!("Traefik ignores this option{others}, because it has no dashes");
-            let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+            let fault =
+                TraefikFault::new(FaultTopic::IgnoredOptions, FaultEffect::Other(""), at, message);
             self.faults.push(fault.help("start it with `--`").in_known_part());
         } else if at.place.is_interpolated() || has_unknown_part(word) {
             // The deploy may turn it into a flag.
@@ -144,26 +158,35 @@ impl Written {
             return 0;
         } else if after.iter().any(|(later, _)| later.starts_with("--")) {
             let message = "Traefik ignores the options after this word, which is no option";
-            let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+            let fault =
+                TraefikFault::new(FaultTopic::IgnoredOptions, FaultEffect::Other(""), at, message);
             self.faults.push(fault.help("write each option as `--NAME=VALUE`"));
         }
         after.len()
     }
 
-    fn set(&mut self, name: &str, name_at: &Location, value: &str, value_at: &Location) {
+    fn set(
+        &mut self,
+        name: &str,
+        name_at: &TraefikLocation,
+        value: &str,
+        value_at: &TraefikLocation,
+    ) {
         // An option that is given again keeps its first spelling.
         let path = if self.tree.has(name) { name.to_ascii_lowercase() } else { name.to_owned() };
         let node = self.tree.insert(&path, name_at);
         node.value = match node.written() {
             // A shell replaces variables and commands.
-            _ if self.is_wrapped && value.contains(['$', '`']) => Value::of("${…}"),
+            _ if self.is_wrapped && value.contains(['$', '`']) => TraefikValue::of("${…}"),
             earlier
                 if !earlier.is_empty()
-                    && Key::options().find(name).is_some_and(|it| it.kind == Type::List) =>
+                    && TraefikKey::options()
+                        .find(name)
+                        .is_some_and(|it| it.kind == TraefikKeyType::List) =>
             {
-                Value::of(&format!("{earlier},{value}"))
+                TraefikValue::of(&format!("{earlier},{value}"))
             }
-            _ => Value::of(value),
+            _ => TraefikValue::of(value),
         };
         node.value_at = value_at.clone();
     }
@@ -181,14 +204,14 @@ impl Written {
                 |it: &&str| *it != "configfile" && name.starts_with(&it.to_ascii_uppercase());
 
             if let Some(value) = &variable.value
-                && Key::options().names.iter().any(is_section)
+                && TraefikKey::options().names.iter().any(is_section)
             {
-                let name_at = Location::at(variable.name.place);
-                written.set(&option_path(name), &name_at, value, &Location::at(value.place));
+                let name_at = TraefikLocation::at(variable.name.place);
+                written.set(&option_path(name), &name_at, value, &TraefikLocation::at(value.place));
             } else {
                 // Whether Traefik reads a name in mixed case, or one that the shell may set, is not known.
                 let first = name.split('_').next().unwrap_or(name);
-                written.is_open |= Key::options().child(first).is_some();
+                written.is_open |= TraefikKey::options().child(first).is_some();
             }
         }
         written

@@ -1,10 +1,10 @@
 //! Writes an option for advice, in the one form that a proxy reads.
 
-use crate::models::calls::config::traefik::tree::{Location, Origin};
+use crate::models::calls::config::traefik::tree::{TraefikLocation, TraefikOrigin};
 
 /// Where a proxy takes its options from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Form {
+pub(crate) enum OptionsSyntax {
     #[default]
     Flag,
     Variable,
@@ -12,13 +12,13 @@ pub(crate) enum Form {
     Toml,
 }
 
-impl Form {
+impl OptionsSyntax {
     /// Returns the form of the option that is written at a location.
-    pub(super) fn of(at: &Location) -> Self {
+    pub(super) fn of(at: &TraefikLocation) -> Self {
         match &at.origin {
-            Origin::Flag(_) => Self::Flag,
-            Origin::File(part) => Self::of_file(&part.path),
-            Origin::Whole | Origin::Label(_) => Self::Variable,
+            TraefikOrigin::Flag(_) => Self::Flag,
+            TraefikOrigin::File(part) => Self::of_file(&part.path),
+            TraefikOrigin::Whole | TraefikOrigin::Label(_) => Self::Variable,
         }
     }
 

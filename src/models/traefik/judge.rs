@@ -5,55 +5,65 @@ use std::cell::LazyCell;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::subject::Subject;
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::{Protocol, Section};
-use crate::models::traefik::select::Selection;
-use crate::models::traefik::unresolved::Resolver;
-use crate::models::traefik::view::{Definition, Level, View};
+use crate::models::subject::FindingSubject;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::{TraefikProtocol, TraefikSection};
+use crate::models::traefik::select::ProviderSelection;
+use crate::models::traefik::unresolved::ReferenceChecker;
+use crate::models::traefik::view::{LabelLevel, ProxyView, TraefikDefinition};
 use crate::models::traefik::{complete, matchers, merge, select, shadow, values};
 use crate::models::words::code;
 
 /// Returns the faults of a definition itself, without those of the definitions that it uses.
-pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<Fault> {
+pub(super) fn check(
+    definition: TraefikDefinition,
+    view: &ProxyView,
+    stack: &Stack,
+) -> Vec<TraefikFault> {
     let object = definition.object;
-    let mut faults = Resolver { view, stack, user: Some(definition) }.check(object.node);
+    let mut faults = ReferenceChecker { view, stack, user: Some(definition) }.check(object.node);
 
     match object.section {
-        Section::Routers => {
+        TraefikSection::Routers => {
             faults.extend(complete::check_service(definition, view));
             faults.extend(complete::check_rule(definition, view));
             faults.extend(matchers::check(object, view.proxy()));
         }
-        Section::Middlewares => {
-            faults.extend(values::check(object.node, Effect::DisablesRouter));
+        TraefikSection::Middlewares => {
+            faults.extend(values::check(object.node, FaultEffect::DisablesRouter));
             faults.extend(values::check_middleware(object, view.proxy()));
             if let Some(list) = object.node.get("chain.middlewares")
                 && view.parts(definition).is_cycle
             {
                 let message = format!("Traefik's chain {} contains itself", code(object.name()));
-                let fault =
-                    Fault::new(Topic::Reference, Effect::DisablesRouter, &list.value_at, message);
+                let fault = TraefikFault::new(
+                    FaultTopic::Reference,
+                    FaultEffect::DisablesRouter,
+                    &list.value_at,
+                    message,
+                );
                 faults.push(fault.help("remove the middleware that leads back to the chain"));
             }
         }
-        _ if object.protocol == Protocol::Http => {
-            faults.extend(values::check(object.node, Effect::DisablesRouter));
+        _ if object.protocol == TraefikProtocol::Http => {
+            faults.extend(values::check(object.node, FaultEffect::DisablesRouter));
         }
-        _ => faults.extend(values::check(object.node, Effect::Other("Connections fail."))),
+        _ => faults.extend(values::check(object.node, FaultEffect::Other("Connections fail."))),
     }
     faults
 }
 
 /// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
-fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
+fn of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFault>) {
     let mut of_labels = faults_of_entries(view);
     let mut of_proxy = Vec::new();
     // Each proxy of the stack has a view of services, which reports on its files.
     let own_proxy =
-        if view.has_own_proxy() && view.level == Level::Service { view.proxy() } else { None };
+        if view.has_own_proxy() && view.level == LabelLevel::Service { view.proxy() } else { None };
 
-    let key = |it: Definition| (it.object.section, it.entry.is_some(), it.object.name().to_owned());
+    let key = |it: TraefikDefinition| {
+        (it.object.section, it.entry.is_some(), it.object.name().to_owned())
+    };
     let used = LazyCell::new(|| {
         view.routers().flat_map(|it| view.parts(it).known).map(key).collect::<FxHashSet<_>>()
     });
@@ -68,7 +78,7 @@ fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
         let is_report = true;
         let conflict = merge::check(definition, view, stack, is_report);
         for mut fault in check(definition, view, stack).into_iter().chain(conflict) {
-            if fault.effect == Effect::DisablesRouter && !used.contains(&key(definition)) {
+            if fault.effect == FaultEffect::DisablesRouter && !used.contains(&key(definition)) {
                 fault = of_unused(fault, definition);
             }
             faults.push(fault.of(service));
@@ -77,23 +87,23 @@ fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
 
     of_labels.extend(shadow::check(view, stack));
     if let Some(proxy) = own_proxy {
-        let faults = Resolver { view, stack, user: None }.check(&proxy.options);
+        let faults = ReferenceChecker { view, stack, user: None }.check(&proxy.options);
         of_proxy.extend(faults.into_iter().map(|it| it.of(&proxy.service.name)));
     }
 
     let is_sure = view.seen.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
     let of_labels = of_labels.into_iter().map(|it| limit_certainty(it, view, is_sure));
-    let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, Certainty::Likely));
+    let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, FaultCertainty::Likely));
     (of_labels.collect(), of_proxy.collect())
 }
 
 /// Returns the faults from decoding the labels of the stack, and the reasons why the proxy skips some of them.
-fn faults_of_entries(view: &View) -> Vec<Fault> {
+fn faults_of_entries(view: &ProxyView) -> Vec<TraefikFault> {
     let mut all = Vec::new();
-    for entry in view.own_entries().filter(|it| it.selection != Selection::Off) {
+    for entry in view.own_entries().filter(|it| it.selection != ProviderSelection::Off) {
         let is_read = entry.selection.may_be_read();
         let faults = entry.labels.faults.iter();
-        let faults = faults.filter(|it| is_read || it.certainty != Certainty::ForThisProxy);
+        let faults = faults.filter(|it| is_read || it.certainty != FaultCertainty::ForThisProxy);
         let skipped = if is_read { None } else { select::check(entry, view) };
         all.extend(faults.cloned().chain(skipped).map(|it| it.of(&entry.service)));
     }
@@ -101,34 +111,37 @@ fn faults_of_entries(view: &View) -> Vec<Fault> {
 }
 
 /// Makes a fault in labels less certain if the proxy may not read them, or may differ from the one that we see.
-fn limit_certainty(fault: Fault, view: &View, is_proxy_sure: bool) -> Fault {
+fn limit_certainty(fault: TraefikFault, view: &ProxyView, is_proxy_sure: bool) -> TraefikFault {
     let entry = view.entry(&fault.service);
-    let is_read = entry.is_some_and(|it| it.selection == Selection::Read && it.has_tasks);
+    let is_read = entry.is_some_and(|it| it.selection == ProviderSelection::Read && it.has_tasks);
     let may_be_off = entry.is_some_and(|it| it.labels.may_be_off());
-    let holds = is_proxy_sure || view.seen.is_some() && fault.certainty == Certainty::Always;
+    let holds = is_proxy_sure || view.seen.is_some() && fault.certainty == FaultCertainty::Always;
 
-    fault.only_if(!is_read || !holds, Certainty::Likely).only_if(may_be_off, Certainty::Possible)
+    fault
+        .only_if(!is_read || !holds, FaultCertainty::Likely)
+        .only_if(may_be_off, FaultCertainty::Possible)
 }
 
 /// Softens the fault of a definition that no router uses. Traefik does not build such a definition.
-fn of_unused(mut fault: Fault, definition: Definition) -> Fault {
-    let is_service = definition.object.section == Section::Services;
-    fault.effect = Effect::Other("Traefik disables each router that uses it.");
-    fault.only_if(is_service, Certainty::Possible)
+fn of_unused(mut fault: TraefikFault, definition: TraefikDefinition) -> TraefikFault {
+    let is_service = definition.object.section == TraefikSection::Services;
+    fault.effect = FaultEffect::Other("Traefik disables each router that uses it.");
+    fault.only_if(is_service, FaultCertainty::Possible)
 }
 
 /// Returns the faults of a stack. One in labels counts only if each proxy that reads them has it, because labels
 /// can be meant for just one of several proxies.
-pub(super) fn faults(views: &[View], stack: &Stack) -> Vec<Fault> {
+pub(super) fn faults(views: &[ProxyView], stack: &Stack) -> Vec<TraefikFault> {
     let (of_labels, of_proxies): (Vec<_>, Vec<_>) =
         views.iter().map(|it| of_view(it, stack)).unzip();
 
     // For each view, the faults that it finds in labels, and whether each is an outage there.
-    let id = |it: &Fault| (it.topic, it.at.place.span, it.service.clone());
-    let by_id = |faults: &Vec<Fault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
+    let id = |it: &TraefikFault| (it.topic, it.at.place.span, it.service.clone());
+    let by_id =
+        |faults: &Vec<TraefikFault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
     let is_outage_in: Vec<FxHashMap<_, _>> = of_labels.iter().map(by_id).collect();
 
-    let mut reported: Vec<Fault> = of_proxies.into_iter().flatten().collect();
+    let mut reported: Vec<TraefikFault> = of_proxies.into_iter().flatten().collect();
     for (view, faults) in of_labels.into_iter().enumerate() {
         for fault in faults {
             let mut readers = (0..views.len()).filter(|it| may_read(&views[*it], &fault.service));
@@ -141,27 +154,27 @@ pub(super) fn faults(views: &[View], stack: &Stack) -> Vec<Fault> {
             let in_others = readers.map(|other| is_outage_in[other].get(&id(&fault)).copied());
             let Some(outages) = in_others.collect::<Option<Vec<_>>>() else { continue };
             let is_milder_elsewhere = outages.contains(&false);
-            reported.push(fault.only_if(is_milder_elsewhere, Certainty::Likely));
+            reported.push(fault.only_if(is_milder_elsewhere, FaultCertainty::Likely));
         }
     }
     with_repeats_marked(reported)
 }
 
 /// Whether the proxy of a view may read the labels of a service.
-fn may_read(view: &View, service: &str) -> bool {
+fn may_read(view: &ProxyView, service: &str) -> bool {
     view.entry(service).is_some_and(|entry| entry.selection.may_be_read())
 }
 
 /// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another stack.
-fn with_repeats_marked(mut faults: Vec<Fault>) -> Vec<Fault> {
+fn with_repeats_marked(mut faults: Vec<TraefikFault>) -> Vec<TraefikFault> {
     faults.sort_by_key(|it| !it.is_outage());
 
     let mut entry_points = FxHashSet::default();
     let mut copies = FxHashSet::default();
     for fault in &mut faults {
         fault.is_repeat = match (fault.topic, &fault.subject) {
-            (Topic::EntryPoint, Some(subject)) => !entry_points.insert(subject.clone()),
-            (Topic::Conflict, Some(Subject::Shared { stacks, .. })) => {
+            (FaultTopic::EntryPoint, Some(subject)) => !entry_points.insert(subject.clone()),
+            (FaultTopic::Conflict, Some(FindingSubject::Shared { stacks, .. })) => {
                 !copies.insert((fault.service.clone(), stacks.clone()))
             }
             _ => false,

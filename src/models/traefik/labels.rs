@@ -4,19 +4,20 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::image::traefik::{Key, Release};
+use swarm_plan_core::image::traefik::{TraefikKey, TraefikRelease};
 use swarm_plan_core::source::{Named, Place, Spanned};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighborhood::{Neighborhood, Resident};
+use swarm_plan_core::stack::neighborhood::{IndexedService, Neighborhood};
 
 use crate::models::calls::config::traefik::tree::{
-    Location, MAX_SETTINGS, Node, Origin, Value, boolean, has_unknown_part, may_be_equal,
+    MAX_SETTINGS, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue, boolean,
+    has_unknown_part, may_be_equal,
 };
-use crate::models::traefik::decode::{Input, decode, only_in_files};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::decode::{TraefikTreeKind, decode, only_in_files};
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::proxy::TRAEFIK;
-use crate::models::traefik::version::Version;
+use crate::models::traefik::version::ReleaseRange;
 use crate::models::words::{code, nearest};
 
 const PREFIX: &str = "traefik.";
@@ -25,7 +26,7 @@ const PREFIX: &str = "traefik.";
 const SELECTED: [&str; 6] = ["http", "enable", "tcp", "udp", "docker.", "tls.stores.default"];
 
 /// The first release that reads `traefik.swarm.`.
-const SWARM_LABELS: Release = [3, 2, 2];
+const SWARM_LABELS: TraefikRelease = [3, 2, 2];
 
 /// The sections that only Traefik 1 reads.
 const OF_VERSION_1: [&str; 5] = ["backend", "frontend", "port", "protocol", "weight"];
@@ -40,13 +41,13 @@ pub(crate) fn is_label(name: &str) -> bool {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Protocol {
+pub(crate) enum TraefikProtocol {
     Http,
     Tcp,
     Udp,
 }
 
-impl Protocol {
+impl TraefikProtocol {
     pub(crate) const ALL: [Self; 3] = [Self::Http, Self::Tcp, Self::Udp];
 
     pub(crate) fn key(self) -> &'static str {
@@ -60,7 +61,7 @@ impl Protocol {
 
 /// A kind of thing that has a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Section {
+pub(crate) enum TraefikSection {
     Routers,
     Middlewares,
     Services,
@@ -69,7 +70,7 @@ pub(crate) enum Section {
     TlsOptions,
 }
 
-impl Section {
+impl TraefikSection {
     pub(super) const OF_LABELS: [Self; 3] = [Self::Routers, Self::Middlewares, Self::Services];
 
     fn key(self) -> &'static str {
@@ -93,7 +94,7 @@ impl Section {
     }
 
     /// Returns the things of this kind in the tree of labels or of a file.
-    pub(super) fn nodes(self, protocol: Protocol, tree: &Node) -> &[Node] {
+    pub(super) fn nodes(self, protocol: TraefikProtocol, tree: &TraefikNode) -> &[TraefikNode] {
         let first = if self == Self::TlsOptions { "tls" } else { protocol.key() };
         tree.child(first).and_then(|it| it.child(self.key())).map_or(&[], |it| &it.children)
     }
@@ -101,15 +102,15 @@ impl Section {
 
 /// A router, a middleware or a service of Traefik.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Object<'a> {
-    pub protocol: Protocol,
-    pub section: Section,
-    pub node: &'a Node,
+pub(crate) struct TraefikObject<'a> {
+    pub protocol: TraefikProtocol,
+    pub section: TraefikSection,
+    pub node: &'a TraefikNode,
     /// Whether a label with an unknown or wrong name may be meant to give it more keys.
     pub is_open: bool,
 }
 
-impl<'a> Object<'a> {
+impl<'a> TraefikObject<'a> {
     pub(crate) fn name(self) -> &'a str {
         &self.node.name
     }
@@ -119,24 +120,24 @@ impl<'a> Object<'a> {
     }
 
     /// Returns where findings about all of it go: the rule of a router, or else its first key.
-    pub(super) fn at(self) -> &'a Location {
+    pub(super) fn at(self) -> &'a TraefikLocation {
         &self.node.child("rule").unwrap_or(self.node).name_at
     }
 }
 
 /// What the labels of a service tell Traefik.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Labels {
+pub(crate) struct TraefikLabels {
     /// The labels that Traefik decodes, without `traefik.`.
-    pub tree: Node,
+    pub tree: TraefikNode,
     /// The other labels that start with `traefik.`.
-    pub ignored: Node,
+    pub ignored: TraefikNode,
     /// Whether the name of a label is so unknown that it may be any key.
     pub is_open: bool,
     /// Whether a key is wrong. What is missing because of it is no second fault.
     pub(super) has_wrong_key: bool,
     has_unknown_name: bool,
-    pub(super) faults: Vec<Fault>,
+    pub(super) faults: Vec<TraefikFault>,
 }
 
 /// Returns the labels under `deploy`.
@@ -153,24 +154,24 @@ pub(super) fn of_spec(labels: &BTreeMap<String, String>) -> Vec<Named<Text>> {
     labels.iter().map(|(name, value)| Named { name: text(name), value: text(value) }).collect()
 }
 
-impl Labels {
+impl TraefikLabels {
     /// Decodes the labels of a service for any version of Traefik. Rules get them from the table instead.
     pub(crate) fn of(service: &Service) -> Self {
-        Self::read(written(service), Version::default())
+        Self::read(written(service), ReleaseRange::default())
     }
 
     /// Like [`Self::of`], for the labels of a spec.
     pub(crate) fn of_spec(labels: &BTreeMap<String, String>) -> Self {
-        Self::read(&of_spec(labels), Version::default())
+        Self::read(&of_spec(labels), ReleaseRange::default())
     }
 
     /// Decodes the labels of a service of another stack, once for all its neighbors.
     pub(super) fn of_neighbor(
-        other: Resident,
-        version: Version,
+        other: IndexedService,
+        version: ReleaseRange,
         neighbors: &Neighborhood,
     ) -> Arc<Self> {
-        type ByService = Mutex<FxHashMap<((usize, usize), Version), Arc<Labels>>>;
+        type ByService = Mutex<FxHashMap<((usize, usize), ReleaseRange), Arc<TraefikLabels>>>;
 
         let written = written(&other.service.service);
         let read = || Arc::new(Self::read(written, version));
@@ -185,11 +186,11 @@ impl Labels {
         }
     }
 
-    pub(crate) fn read(labels: &[Named<Text>], version: Version) -> Self {
+    pub(crate) fn read(labels: &[Named<Text>], version: ReleaseRange) -> Self {
         let mut own = Self { is_open: labels.len() > MAX_SETTINGS, ..Self::default() };
         labels.iter().take(MAX_SETTINGS).for_each(|it| own.add(it, version));
         if !own.tree.children.is_empty() {
-            let decoded = decode(&mut own.tree, Input::Labels, version);
+            let decoded = decode(&mut own.tree, TraefikTreeKind::Labels, version);
             own.is_open |= decoded.is_open;
             own.faults.extend(decoded.faults);
         }
@@ -198,15 +199,16 @@ impl Labels {
         own.has_wrong_key = own
             .faults
             .iter()
-            .any(|it| it.topic == Topic::Label && it.certainty > Certainty::Possible);
+            .any(|it| it.topic == FaultTopic::Label && it.certainty > FaultCertainty::Possible);
         own.check_version_1(version);
         own.check_mixed_providers(version);
         own
     }
 
     /// Puts a label into the tree that Traefik decodes, or into that of the ignored ones.
-    fn add(&mut self, Named { name, value }: &Named<Text>, version: Version) {
-        let at = |offset| Location { place: name.place, origin: Origin::Label(offset) };
+    fn add(&mut self, Named { name, value }: &Named<Text>, version: ReleaseRange) {
+        let at =
+            |offset| TraefikLocation { place: name.place, origin: TraefikOrigin::Label(offset) };
         let (first, rest) = name.split_once('.').unwrap_or((name, ""));
         let is_selected = SELECTED.iter().any(|it| starts_with(rest, it))
             || starts_with(rest, "swarm.") && !version.is_before(SWARM_LABELS);
@@ -219,9 +221,10 @@ impl Labels {
         }
 
         if is_selected && is_misspelled_prefix(first) {
-            let effect = if is_label(name) { Effect::DropsService } else { Effect::Other("") };
+            let effect =
+                if is_label(name) { FaultEffect::DropsService } else { FaultEffect::Other("") };
             let message = format!("Traefik does not read a label that starts with {}", code(first));
-            let fault = Fault::new(Topic::Label, effect, &at(0), message);
+            let fault = TraefikFault::new(FaultTopic::Label, effect, &at(0), message);
             self.faults.push(fault.meant(first, Some(TRAEFIK)));
         }
 
@@ -229,8 +232,8 @@ impl Labels {
             let tree = if is_selected { &mut self.tree } else { &mut self.ignored };
             let node = tree.insert(rest, &at(PREFIX.len()));
             let is_stand_in = value.place.is_unset() && !is_unknown && !has_unknown_part(value);
-            node.value = Value::of(if is_stand_in { "${…}" } else { value });
-            node.value_at = Location::at(value.place);
+            node.value = TraefikValue::of(if is_stand_in { "${…}" } else { value });
+            node.value_at = TraefikLocation::at(value.place);
         }
     }
 
@@ -244,19 +247,25 @@ impl Labels {
             } else if let Some(meant) = meant_section(node) {
                 let start = code(&format!("{PREFIX}{}", node.name));
                 let message = format!("Traefik ignores a label that starts with {start}");
-                let fault = Fault::new(Topic::Label, Effect::Other(""), &node.name_at, message);
+                let fault = TraefikFault::new(
+                    FaultTopic::Label,
+                    FaultEffect::Other(""),
+                    &node.name_at,
+                    message,
+                );
                 self.faults.push(fault.meant(&node.name, Some(&meant)));
             }
         }
     }
 
     /// Finds labels that only Traefik 1 reads.
-    fn check_version_1(&mut self, version: Version) {
+    fn check_version_1(&mut self, version: ReleaseRange) {
         let old =
             self.ignored.children.iter().find(|node| OF_VERSION_1.iter().any(|it| node.is(it)));
         if let Some((old, major)) = old.zip(version.major()) {
             let message = format!("Traefik {major} ignores labels of version 1");
-            let fault = Fault::new(Topic::Label, Effect::Other(""), &old.name_at, message);
+            let fault =
+                TraefikFault::new(FaultTopic::Label, FaultEffect::Other(""), &old.name_at, message);
             let has_new_routes = self.router().is_some() && !self.ignored.has("frontend");
             self.faults.push(fault.help(if has_new_routes {
                 "remove them; the service also has labels of this version"
@@ -267,14 +276,18 @@ impl Labels {
     }
 
     /// Finds labels for both the Docker and the Swarm provider.
-    fn check_mixed_providers(&mut self, version: Version) {
+    fn check_mixed_providers(&mut self, version: ReleaseRange) {
         let Some((docker, swarm)) = self.tree.child("docker").zip(self.tree.child("swarm")) else {
             return;
         };
 
         let message = "Traefik ignores this service because it has `traefik.docker` and `traefik.swarm` labels";
-        let mut fault =
-            Fault::new(Topic::MixedLabels, Effect::DropsService, &docker.name_at, message);
+        let mut fault = TraefikFault::new(
+            FaultTopic::MixedLabels,
+            FaultEffect::DropsService,
+            &docker.name_at,
+            message,
+        );
         fault.related = Some((swarm.name_at.place.span, "the other provider".to_owned()));
         let fault = if docker.children.iter().any(|it| swarm.has(&it.name)) {
             fault.help("remove the `traefik.docker` label")
@@ -284,8 +297,11 @@ impl Labels {
                 .help("replace `traefik.docker` with `traefik.swarm`")
         };
 
-        let certainty =
-            if version.is_since([3, 3, 0]) { Certainty::ForThisProxy } else { Certainty::Likely };
+        let certainty = if version.is_since([3, 3, 0]) {
+            FaultCertainty::ForThisProxy
+        } else {
+            FaultCertainty::Likely
+        };
         self.faults.push(fault.only(certainty));
     }
 
@@ -296,7 +312,7 @@ impl Labels {
 
     /// Whether `traefik.enable` has an unknown value.
     pub(super) fn may_be_off(&self) -> bool {
-        self.tree.child("enable").is_some_and(Node::is_unknown)
+        self.tree.child("enable").is_some_and(TraefikNode::is_unknown)
     }
 
     /// Whether `traefik.enable` is false.
@@ -309,66 +325,76 @@ impl Labels {
         self.tree.children.iter().chain(&self.ignored.children).next().map(|it| it.name_at.place)
     }
 
-    pub(super) fn object(&self, protocol: Protocol, section: Section, index: usize) -> Object<'_> {
+    pub(super) fn object(
+        &self,
+        protocol: TraefikProtocol,
+        section: TraefikSection,
+        index: usize,
+    ) -> TraefikObject<'_> {
         let all = section.nodes(protocol, &self.tree);
         let node = &all[index];
         // Names that differ only around the same variables differ for all of their values.
-        let may_be_same = |it: &Node| {
+        let may_be_same = |it: &TraefikNode| {
             has_unknown_part(&it.name) != has_unknown_part(&node.name)
                 && may_be_equal(&it.name, &node.name)
         };
         let is_open = self.is_open
             || self.has_wrong_key
             || self.has_unknown_name && all.iter().any(may_be_same);
-        Object { protocol, section, node, is_open }
+        TraefikObject { protocol, section, node, is_open }
     }
 
     /// Returns the things of one kind and protocol that the labels define.
     pub(crate) fn of_protocol(
         &self,
-        protocol: Protocol,
-        section: Section,
-    ) -> impl Iterator<Item = Object<'_>> {
+        protocol: TraefikProtocol,
+        section: TraefikSection,
+    ) -> impl Iterator<Item = TraefikObject<'_>> {
         (0..section.nodes(protocol, &self.tree).len())
             .map(move |it| self.object(protocol, section, it))
     }
 
     /// Like [`Self::of_protocol`], for all protocols.
-    pub(crate) fn objects(&self, section: Section) -> impl Iterator<Item = Object<'_>> {
-        Protocol::ALL.into_iter().flat_map(move |it| self.of_protocol(it, section))
+    pub(crate) fn objects(
+        &self,
+        section: TraefikSection,
+    ) -> impl Iterator<Item = TraefikObject<'_>> {
+        TraefikProtocol::ALL.into_iter().flat_map(move |it| self.of_protocol(it, section))
     }
 
     /// Returns the first router.
-    pub(crate) fn router(&self) -> Option<&Node> {
-        self.objects(Section::Routers).next().map(|it| it.node)
+    pub(crate) fn router(&self) -> Option<&TraefikNode> {
+        self.objects(TraefikSection::Routers).next().map(|it| it.node)
     }
 
     /// Returns a key of `traefik.swarm` or `traefik.docker`.
-    pub(crate) fn setting(&self, name: &str) -> Option<&Node> {
+    pub(crate) fn setting(&self, name: &str) -> Option<&TraefikNode> {
         ["swarm", "docker"].iter().find_map(|it| self.tree.child(it)?.child(name))
     }
 
     /// Returns the label `lbswarm`, if it makes Traefik use the virtual address in place of those of the tasks.
-    pub(crate) fn virtual_address(&self) -> Option<&Node> {
+    pub(crate) fn virtual_address(&self) -> Option<&TraefikNode> {
         self.setting("lbswarm").filter(|it| it.text().and_then(boolean) == Some(true))
     }
 
     /// Returns the Traefik services that lead to the tasks, without those that exist only because a port is required.
-    pub(crate) fn balancers(&self) -> impl Iterator<Item = Object<'_>> {
+    pub(crate) fn balancers(&self) -> impl Iterator<Item = TraefikObject<'_>> {
         let is_used = |protocol| {
-            let mut routers = self.of_protocol(protocol, Section::Routers).peekable();
+            let mut routers = self.of_protocol(protocol, TraefikSection::Routers).peekable();
             routers.peek().is_none() || !routers.all(leads_elsewhere)
         };
-        let protocols = Protocol::ALL.into_iter().filter(move |it| is_used(*it));
-        let services = protocols.flat_map(|it| self.of_protocol(it, Section::Services));
+        let protocols = TraefikProtocol::ALL.into_iter().filter(move |it| is_used(*it));
+        let services = protocols.flat_map(|it| self.of_protocol(it, TraefikSection::Services));
         services.filter(|it| !it.node.has("loadbalancer.server.url"))
     }
 
     /// Whether a router of the labels sends requests to the tasks of the service.
     pub(crate) fn leads_to_tasks(&self) -> bool {
         !self.is_off()
-            && !self.objects(Section::Routers).all(leads_elsewhere)
-            && !self.objects(Section::Services).any(|it| it.node.has("loadbalancer.server.url"))
+            && !self.objects(TraefikSection::Routers).all(leads_elsewhere)
+            && !self
+                .objects(TraefikSection::Services)
+                .any(|it| it.node.has("loadbalancer.server.url"))
     }
 }
 
@@ -380,20 +406,20 @@ fn is_misspelled_prefix(word: &str) -> bool {
 }
 
 /// Returns what the word after `traefik.` in an ignored label was probably meant to be.
-fn meant_section(node: &Node) -> Option<String> {
-    let lacks_protocol = Section::OF_LABELS.iter().any(|it| node.is(it.key()));
+fn meant_section(node: &TraefikNode) -> Option<String> {
+    let lacks_protocol = TraefikSection::OF_LABELS.iter().any(|it| node.is(it.key()));
     if lacks_protocol {
         return Some(format!("http.{}", node.name));
     }
 
-    let fits = |key: &&Key| {
+    let fits = |key: &&TraefikKey| {
         node.children.first().map_or(key.is_value(), |it| key.child(&it.name).is_some())
     };
-    let candidates = Key::routes().children.iter().filter(fits).map(|it| it.name);
+    let candidates = TraefikKey::routes().children.iter().filter(fits).map(|it| it.name);
     nearest(&node.name, candidates).map(str::to_owned)
 }
 
-fn leads_elsewhere(router: Object) -> bool {
-    let service = router.node.child("service").map_or("", Node::written);
+fn leads_elsewhere(router: TraefikObject) -> bool {
+    let service = router.node.child("service").map_or("", TraefikNode::written);
     service.ends_with("@internal") || service.ends_with("@file")
 }

@@ -2,21 +2,21 @@
 
 use std::net::IpAddr;
 
-use crate::models::calls::config::traefik::tree::{Location, has_unknown_part};
-pub(crate) use crate::models::calls::route::Requests;
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::{Object, Protocol};
-use crate::models::traefik::proxy::Proxy;
-use crate::models::traefik::rule::{Call, Error, Expression, parse};
+use crate::models::calls::config::traefik::tree::{TraefikLocation, has_unknown_part};
+pub(crate) use crate::models::calls::route::RequestPattern;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::{TraefikObject, TraefikProtocol};
+use crate::models::traefik::proxy::TraefikProxy;
+use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::models::traefik::values::{is_range, regex_problem};
-use crate::models::traefik::version::Version;
+use crate::models::traefik::version::ReleaseRange;
 use crate::models::words::{advice, code, listed, nearest};
 
 /// The number of alternatives of a rule that are told apart.
 const MAX_ALTERNATIVES: usize = 256;
 
-const NO_MATCH: Effect =
-    Effect::Other("The router exists, but the requests that it is meant for do not match.");
+const NO_MATCH: FaultEffect =
+    FaultEffect::Other("The router exists, but the requests that it is meant for do not match.");
 
 /// A matcher: its name, the only syntax that has it, and its least and most values in version 3.
 type Matcher = (&'static str, Option<u32>, usize, usize);
@@ -47,10 +47,10 @@ const TCP: &[Matcher] = &[
 
 /// Returns the names of the matchers in the syntax of a major version, each with its least number of values.
 pub(crate) fn names(
-    protocol: Protocol,
+    protocol: TraefikProtocol,
     syntax: Option<u32>,
 ) -> impl Iterator<Item = (&'static str, usize)> {
-    let table = if protocol == Protocol::Http { HTTP } else { TCP };
+    let table = if protocol == TraefikProtocol::Http { HTTP } else { TCP };
     table
         .iter()
         .filter(move |(_, only_in, ..)| only_in.is_none() || syntax.is_none() || *only_in == syntax)
@@ -58,7 +58,7 @@ pub(crate) fn names(
 }
 
 /// Returns the major version whose syntax a router has, if that is known.
-pub(crate) fn syntax(router: Option<Object>, proxy: Option<&Proxy>) -> Option<u32> {
+pub(crate) fn syntax(router: Option<TraefikObject>, proxy: Option<&TraefikProxy>) -> Option<u32> {
     let own = router.and_then(|it| it.node.filled("rulesyntax"));
     match own.or_else(|| proxy?.options.filled("core.defaultrulesyntax")) {
         _ if proxy.is_some_and(|it| it.version.major() == Some(2)) => Some(2),
@@ -68,7 +68,7 @@ pub(crate) fn syntax(router: Option<Object>, proxy: Option<&Proxy>) -> Option<u3
     }
 }
 
-impl Requests {
+impl RequestPattern {
     /// Returns the requests that match both, if there are any.
     fn and(&self, other: &Self) -> Option<Self> {
         let hosts = self.host.as_ref().zip(other.host.as_ref());
@@ -91,17 +91,17 @@ impl Requests {
     }
 
     /// Returns the alternatives of an expression, except those with a matcher and a value that `misses` accepts.
-    fn of(expression: &Expression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
-        let of = |it: &Expression| Self::of(it, misses);
+    fn of(expression: &RuleExpression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
+        let of = |it: &RuleExpression| Self::of(it, misses);
         match expression {
-            Expression::Not(_) => vec![Self { has_condition: true, ..Self::default() }],
-            Expression::Any(any) => any.iter().flat_map(of).take(MAX_ALTERNATIVES).collect(),
-            Expression::All(all) => all
+            RuleExpression::Not(_) => vec![Self { has_condition: true, ..Self::default() }],
+            RuleExpression::Any(any) => any.iter().flat_map(of).take(MAX_ALTERNATIVES).collect(),
+            RuleExpression::All(all) => all
                 .iter()
                 .map(of)
                 .reduce(|ones, others| Self::both(&ones, &others))
                 .unwrap_or_default(),
-            Expression::Call(Call { name, values }) => {
+            RuleExpression::Call(MatcherCall { name, values }) => {
                 let values = values.iter().take(MAX_ALTERNATIVES).filter(|it| !misses(name, it));
                 let name = name.to_ascii_lowercase();
                 values.map(|value| Self::of_matcher(&name, value)).collect()
@@ -134,38 +134,38 @@ impl Requests {
     }
 }
 
-impl Object<'_> {
+impl TraefikObject<'_> {
     /// Returns the alternatives of a router's rule. Empty if it has none that can be parsed.
-    pub(crate) fn requests(self) -> Vec<Requests> {
+    pub(crate) fn requests(self) -> Vec<RequestPattern> {
         let rule = self.node.child("rule").and_then(|it| parse(it.written()).ok());
-        rule.map(|it| Requests::of(&it, &|_, _| false)).unwrap_or_default()
+        rule.map(|it| RequestPattern::of(&it, &|_, _| false)).unwrap_or_default()
     }
 
     /// Like [`Self::requests`], without the alternatives that no request to `proxy` matches.
-    pub(super) fn served_requests(self, proxy: Option<&Proxy>) -> Vec<Requests> {
+    pub(super) fn served_requests(self, proxy: Option<&TraefikProxy>) -> Vec<RequestPattern> {
         let Some(rule) = self.node.child("rule") else { return Vec::new() };
         // Options that were not read can select the old syntax.
         let judge = Judge::new(self, &rule.value_at, proxy.filter(|it| !it.is_open));
         let misses = |name: &str, value: &str| {
             judge
-                .call(&Call { name, values: vec![value.to_owned()] })
+                .call(&MatcherCall { name, values: vec![value.to_owned()] })
                 .is_some_and(|it| it.effect == NO_MATCH)
         };
-        parse(rule.written()).map(|it| Requests::of(&it, &misses)).unwrap_or_default()
+        parse(rule.written()).map(|it| RequestPattern::of(&it, &misses)).unwrap_or_default()
     }
 }
 
 /// Returns the worst fault of a router's rule.
-pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
+pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Option<TraefikFault> {
     let rule = router.node.filled("rule").filter(|it| it.key.is_some())?;
     let judge = Judge::new(router, &rule.value_at, proxy);
     let expression = match parse(rule.written()) {
         Ok(expression) => expression,
-        Err(Error::Unknown) => return None,
-        Err(Error::Syntax { problem, help }) => {
+        Err(RuleParseError::Unknown) => return None,
+        Err(RuleParseError::Syntax { problem, help }) => {
             let fault = judge.disables(format!("Traefik cannot read the rule, which {problem}"));
             return Some(
-                fault.help(help).only_if(rule.is_unknown(), Certainty::Likely).in_known_part(),
+                fault.help(help).only_if(rule.is_unknown(), FaultCertainty::Likely).in_known_part(),
             );
         }
     };
@@ -183,29 +183,33 @@ pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
 
     // Options that were not read can select the old syntax.
     let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
-    let is_doubtful = may_be_old && fault.certainty == Certainty::ForThisProxy;
-    Some(fault.only_if(is_doubtful, Certainty::Likely))
+    let is_doubtful = may_be_old && fault.certainty == FaultCertainty::ForThisProxy;
+    Some(fault.only_if(is_doubtful, FaultCertainty::Likely))
 }
 
 struct Judge<'a> {
-    router: Object<'a>,
-    at: &'a Location,
+    router: TraefikObject<'a>,
+    at: &'a TraefikLocation,
     syntax: Option<u32>,
-    version: Version,
+    version: ReleaseRange,
 }
 
 impl<'a> Judge<'a> {
-    fn new(router: Object<'a>, at: &'a Location, proxy: Option<&Proxy>) -> Self {
+    fn new(
+        router: TraefikObject<'a>,
+        at: &'a TraefikLocation,
+        proxy: Option<&TraefikProxy>,
+    ) -> Self {
         let version = proxy.map(|it| it.version).unwrap_or_default();
         Self { router, at, syntax: syntax(Some(router), proxy), version }
     }
 
-    fn disables(&self, message: String) -> Fault {
-        Fault::new(Topic::Rule, Effect::DisablesRouter, self.at, message)
+    fn disables(&self, message: String) -> TraefikFault {
+        TraefikFault::new(FaultTopic::Rule, FaultEffect::DisablesRouter, self.at, message)
     }
 
-    fn misses(&self, message: String) -> Fault {
-        Fault::new(Topic::Rule, NO_MATCH, self.at, message)
+    fn misses(&self, message: String) -> TraefikFault {
+        TraefikFault::new(FaultTopic::Rule, NO_MATCH, self.at, message)
     }
 
     /// Returns the names of the matchers that the router can use.
@@ -214,9 +218,10 @@ impl<'a> Judge<'a> {
     }
 
     /// Starts the fault of a matcher that the router cannot use.
-    fn no_such_matcher(&self, name: &str) -> Fault {
+    fn no_such_matcher(&self, name: &str) -> TraefikFault {
         let version = self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
-        let scope = if self.router.protocol == Protocol::Tcp { " for TCP routers" } else { "" };
+        let scope =
+            if self.router.protocol == TraefikProtocol::Tcp { " for TCP routers" } else { "" };
         self.disables(format!("Traefik{version} has no matcher {}{scope}", code(name)))
             .help(format!("use one of {}", listed(self.known_names())))
             .meant(name, nearest(name, self.known_names()))
@@ -224,8 +229,8 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the fault of one matcher in a rule.
-    fn call(&self, Call { name, values }: &Call) -> Option<Fault> {
-        let table = if self.router.protocol == Protocol::Http { HTTP } else { TCP };
+    fn call(&self, MatcherCall { name, values }: &MatcherCall) -> Option<TraefikFault> {
+        let table = if self.router.protocol == TraefikProtocol::Http { HTTP } else { TCP };
         // Traefik also reads `pathprefix`, `PATHPREFIX` and `Pathprefix`, but no other mix of cases.
         let has_one_case =
             !name.contains(char::is_lowercase) || !name.chars().skip(1).any(char::is_uppercase);
@@ -238,16 +243,22 @@ impl<'a> Judge<'a> {
                 self.values(name, values, least, most)
             }
             // Only the other syntax has it.
-            Some(_) => Some(self.no_such_matcher(name).only(Certainty::ForThisProxy)),
+            Some(_) => Some(self.no_such_matcher(name).only(FaultCertainty::ForThisProxy)),
             None if self.version.is_known() => Some(self.no_such_matcher(name)),
-            None => {
-                Some(self.no_such_matcher(name).unless_added_in(self.version, Certainty::Likely))
-            }
+            None => Some(
+                self.no_such_matcher(name).unless_added_in(self.version, FaultCertainty::Likely),
+            ),
         }
     }
 
     /// Returns the fault in the `values` of a matcher that takes from `least` to `most` of them.
-    fn values(&self, name: &str, values: &[String], least: usize, most: usize) -> Option<Fault> {
+    fn values(
+        &self,
+        name: &str,
+        values: &[String],
+        least: usize,
+        most: usize,
+    ) -> Option<TraefikFault> {
         if values.len() < least || values.iter().any(String::is_empty) {
             let help = if least == 1 {
                 "put a value between its backticks"
@@ -265,7 +276,7 @@ impl<'a> Judge<'a> {
             let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
             let fault = self
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));
-            return Some(fault.help(help).only(Certainty::ForThisProxy).in_known_part());
+            return Some(fault.help(help).only(FaultCertainty::ForThisProxy).in_known_part());
         }
 
         // The first of two values is the name of a header or a parameter.
@@ -275,7 +286,7 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the fault in one value of the matcher `name`. It either disables the router, or makes it miss requests.
-    fn value(&self, name: &str, value: &str) -> Option<Fault> {
+    fn value(&self, name: &str, value: &str) -> Option<TraefikFault> {
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
         let shown = || code(value);
 
@@ -296,22 +307,22 @@ impl<'a> Judge<'a> {
             ("Query", Some(2)) if !value.contains('=') => self
                 .disables("Traefik 2 needs `NAME=VALUE` in `Query`".to_owned())
                 .help("write ``Query(`NAME=VALUE`)``")
-                .only(Certainty::Likely),
+                .only(FaultCertainty::Likely),
             ("HostRegexp", Some(2)) if !value.contains('{') && value.contains(['^', '\\', '*', '+', '[']) => self
                 .misses(format!("Traefik 2 takes {} literally", shown()))
                 .help("write each variable part as `{name:pattern}`"),
             (_, Some(3) | None) if name.ends_with("Regexp") && !has_pattern => self
                 .disables(format!("Traefik cannot read the regular expression in `{name}`, which {}", regex_problem(value)?))
                 .help("use the syntax of Go, in which `.+` stands for any text")
-                .only(if self.syntax.is_some() { Certainty::ForThisProxy } else { Certainty::Likely }),
+                .only(if self.syntax.is_some() { FaultCertainty::ForThisProxy } else { FaultCertainty::Likely }),
             _ => return None,
         };
         Some(fault)
     }
 
     /// Returns the fault of a host that Traefik refuses, or that no request can have.
-    fn host(&self, host: &str) -> Option<Fault> {
-        let is_tcp = self.router.protocol == Protocol::Tcp;
+    fn host(&self, host: &str) -> Option<TraefikFault> {
+        let is_tcp = self.router.protocol == TraefikProtocol::Tcp;
         if !host.is_ascii() {
             let fault =
                 self.disables(format!("Traefik accepts only ASCII in the host {}", code(host)));

@@ -2,55 +2,57 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::image::traefik::Type;
+use swarm_plan_core::image::traefik::TraefikKeyType;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighbors::is_certain;
 
 use crate::models::calls::config::traefik::tree::{
-    Location, Node, boolean, has_unknown_part, nanoseconds,
+    TraefikLocation, TraefikNode, boolean, has_unknown_part, nanoseconds,
 };
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::traefik::complete::{is_separate_router, service_of};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::{Object, Section};
-use crate::models::traefik::select::Selection;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::{TraefikObject, TraefikSection};
+use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::values::is_zero;
-use crate::models::traefik::view::{Definition, Entry, View};
+use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 use crate::models::words::code;
 
 /// The number of other definitions with which one is compared.
 const MAX_COMPARED: usize = 16;
 
-impl Entry {
+impl ProviderEntry {
     /// Whether a text of its labels is the same in every deploy.
-    pub(super) fn is_fixed(&self, at: &Location, stack: &Stack) -> bool {
+    pub(super) fn is_fixed(&self, at: &TraefikLocation, stack: &Stack) -> bool {
         !at.place.is_interpolated() || self.stack.is_none() && is_certain(at.place, stack)
     }
 
     /// Whether the proxy certainly gets a definition of its labels, with the values that we see.
-    fn certainly_defines(&self, node: &Node, stack: &Stack) -> bool {
+    fn certainly_defines(&self, node: &TraefikNode, stack: &Stack) -> bool {
         self.is_tied
-            && self.selection == Selection::Read
+            && self.selection == ProviderSelection::Read
             && !self.is_dropped()
             && node.all().iter().all(|it| it.is_unknown() || self.is_fixed(&it.value_at, stack))
     }
 }
 
-fn has_same_value(one: &Node, other: &Node) -> bool {
+fn has_same_value(one: &TraefikNode, other: &TraefikNode) -> bool {
     let own = one.written();
     let others = other.written();
     match one.key.map(|it| it.kind) {
         _ if one.is_unknown() || other.is_unknown() => true,
-        Some(Type::Switch | Type::Section) => true,
-        Some(Type::Boolean) => boolean(own) == boolean(others),
-        Some(Type::Duration | Type::Integer) => nanoseconds(own) == nanoseconds(others),
+        Some(TraefikKeyType::Switch | TraefikKeyType::Section) => true,
+        Some(TraefikKeyType::Boolean) => boolean(own) == boolean(others),
+        Some(TraefikKeyType::Duration | TraefikKeyType::Integer) => {
+            nanoseconds(own) == nanoseconds(others)
+        }
         _ => one.items() == other.items(),
     }
 }
 
 /// Returns the path of a key in which two definitions differ after decoding.
-fn difference(one: Definition, other: Definition) -> Option<String> {
-    let is_router = one.object.section == Section::Routers;
+fn difference(one: TraefikDefinition, other: TraefikDefinition) -> Option<String> {
+    let is_router = one.object.section == TraefikSection::Routers;
     let [own, others] =
         [one.object.node, other.object.node].map(|it| BTreeMap::from_iter(it.paths()));
     let differs = |path: &&String| match (own.get(*path), others.get(*path)) {
@@ -74,17 +76,20 @@ fn difference(one: Definition, other: Definition) -> Option<String> {
 }
 
 /// Whether leaving a key out may give it the same value.
-fn may_be_default(node: &Node) -> bool {
+fn may_be_default(node: &TraefikNode) -> bool {
     node.key.is_some_and(|key| {
-        key.has_default || key.kind == Type::Section || key.name != "*" && is_zero(node)
+        key.has_default || key.kind == TraefikKeyType::Section || key.name != "*" && is_zero(node)
     })
 }
 
 /// Whether two services that share a Traefik service are different programs. Versions of one program have the same
 /// routers, or only one of them has any.
-fn is_mix(one: &Entry, other: &Entry, name: &str) -> bool {
-    let routers = |it: &'_ Entry| {
-        it.labels.objects(Section::Routers).map(|it| it.name().to_owned()).collect::<Vec<_>>()
+fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
+    let routers = |it: &'_ ProviderEntry| {
+        it.labels
+            .objects(TraefikSection::Routers)
+            .map(|it| it.name().to_owned())
+            .collect::<Vec<_>>()
     };
     let own = routers(one);
     let others = routers(other);
@@ -96,11 +101,16 @@ fn is_mix(one: &Entry, other: &Entry, name: &str) -> bool {
 
 /// Returns the conflict of a definition with another of its name. With `is_report`, the services of its stack
 /// that come after it are left out, because they report it themselves.
-pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool) -> Option<Fault> {
+pub(super) fn check(
+    own: TraefikDefinition,
+    view: &ProxyView,
+    stack: &Stack,
+    is_report: bool,
+) -> Option<TraefikFault> {
     let entry = own.entry?;
     let object = own.object;
     // Only a definition that is complete, in effect and under a fixed name can be shown to conflict.
-    let counts = |Definition { object, entry }: Definition| {
+    let counts = |TraefikDefinition { object, entry }: TraefikDefinition| {
         !object.is_open
             && entry.is_some_and(|it| it.is_active() && it.is_fixed(&object.node.name_at, stack))
     };
@@ -128,32 +138,42 @@ pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool
 }
 
 /// Returns the fault of a definition in `entry`, if it differs from the `other` or mixes two programs with it.
-fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) -> Option<Fault> {
+fn conflict(
+    own: TraefikDefinition,
+    entry: &ProviderEntry,
+    other: TraefikDefinition,
+    stack: &Stack,
+) -> Option<TraefikFault> {
     let object = own.object;
     let holder = other.entry?;
     let key = difference(own, other);
     let effect = match (&key, object.section) {
-        (Some(_), _) => Effect::DisablesRouter,
-        (None, Section::Services) if is_mix(entry, holder, object.name()) => {
-            Effect::Other("Traefik sends the requests to the tasks of both in turn.")
+        (Some(_), _) => FaultEffect::DisablesRouter,
+        (None, TraefikSection::Services) if is_mix(entry, holder, object.name()) => {
+            FaultEffect::Other("Traefik sends the requests to the tasks of both in turn.")
         }
         (None, _) => return None,
     };
 
     let message = conflict_message(object, entry, holder, key.is_some());
     let help = conflict_help(object, entry, key.as_deref());
-    let fault = Fault::new(Topic::Conflict, effect, object.at(), message).help(help);
+    let fault = TraefikFault::new(FaultTopic::Conflict, effect, object.at(), message).help(help);
 
     let is_sure = entry.certainly_defines(object.node, stack)
         && holder.certainly_defines(other.object.node, stack);
     let noun = object.section.noun();
     let claim = format!("{noun} {} {}", object.protocol.key(), object.name().to_ascii_lowercase());
-    Some(between(fault, claim, other, stack).only_if(!is_sure, Certainty::Likely))
+    Some(between(fault, claim, other, stack).only_if(!is_sure, FaultCertainty::Likely))
 }
 
 /// Says that `holder` also defines an object of `entry`.
-fn conflict_message(object: Object, entry: &Entry, holder: &Entry, is_different: bool) -> String {
-    let owner = if object.section == Section::Services { "Traefik " } else { "" };
+fn conflict_message(
+    object: TraefikObject,
+    entry: &ProviderEntry,
+    holder: &ProviderEntry,
+    is_different: bool,
+) -> String {
+    let owner = if object.section == TraefikSection::Services { "Traefik " } else { "" };
     let what = format!("the {owner}{} {}", object.section.noun(), code(object.name()));
     let both = format!("{} and {}", code(&holder.service), code(&entry.service));
 
@@ -165,9 +185,9 @@ fn conflict_message(object: Object, entry: &Entry, holder: &Entry, is_different:
 }
 
 /// Returns the help for a conflict. `key` is one in which the definitions differ.
-fn conflict_help(object: Object, entry: &Entry, key: Option<&str>) -> String {
-    let is_router = object.section == Section::Routers;
-    let mut routers = entry.labels.of_protocol(object.protocol, Section::Routers);
+fn conflict_help(object: TraefikObject, entry: &ProviderEntry, key: Option<&str>) -> String {
+    let is_router = object.section == TraefikSection::Routers;
+    let mut routers = entry.labels.of_protocol(object.protocol, TraefikSection::Routers);
 
     // Under a new name, this stray label would be a router without a rule.
     if is_router
@@ -192,11 +212,17 @@ fn conflict_help(object: Object, entry: &Entry, key: Option<&str>) -> String {
 }
 
 /// Adds the other side to a conflict about `claim`.
-pub(super) fn between(mut fault: Fault, claim: String, other: Definition, stack: &Stack) -> Fault {
+pub(super) fn between(
+    mut fault: TraefikFault,
+    claim: String,
+    other: TraefikDefinition,
+    stack: &Stack,
+) -> TraefikFault {
     fault.shared_name = Some(claim.clone());
     match other.entry.and_then(|it| it.stack.as_deref()) {
         Some(name) => {
-            fault.subject = Some(Subject::shared(claim, [&*stack.surroundings.stack_name, name]));
+            fault.subject =
+                Some(FindingSubject::shared(claim, [&*stack.surroundings.stack_name, name]));
         }
         None => {
             fault.related = Some((other.object.at().place.span, "the other definition".to_owned()));

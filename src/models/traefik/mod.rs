@@ -1,6 +1,6 @@
 //! What Traefik makes of a swarm: its options, and its routing table.
 //!
-//! A [`Proxy`] is one Traefik with its options and files, which [`content`] reads. A [`View`] is its routing table, which is built in
+//! A [`TraefikProxy`] is one Traefik with its options and files, which [`content`] reads. A [`ProxyView`] is its routing table, which is built in
 //! Traefik's own steps:
 //!
 //! | step | module | what it decides |
@@ -12,7 +12,7 @@
 //! | resolve | [`resolve`], [`unresolved`] | what each name refers to |
 //! | build | [`values`], [`matchers`], [`shadow`] | whether values and rules can work |
 //!
-//! Each step leaves [`fault`]s, which the rules report by their [`Topic`]. [`table`] has the views of all proxies
+//! Each step leaves [`fault`]s, which the rules report by their [`FaultTopic`]. [`table`] has the views of all proxies
 //! that a stack can see.
 
 mod addresses;
@@ -44,13 +44,13 @@ mod values;
 pub(crate) mod version;
 pub(crate) mod view;
 
-pub(crate) use crate::models::calls::config::traefik::tree::{Location, Node};
+pub(crate) use crate::models::calls::config::traefik::tree::{TraefikLocation, TraefikNode};
 pub(crate) use decode::describe;
-pub(crate) use fault::Topic;
+pub(crate) use fault::FaultTopic;
 pub(crate) use flags::arguments;
-pub(crate) use form::Form;
-pub(crate) use labels::{Labels, Object, Protocol, Section, is_label};
-pub(crate) use proxy::{Proxy, is_traefik};
+pub(crate) use form::OptionsSyntax;
+pub(crate) use labels::{TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection, is_label};
+pub(crate) use proxy::{TraefikProxy, is_traefik};
 pub(crate) use tables::{files, labels_of, options, proxy_of, read, table, unread_parts};
-pub(crate) use version::Version;
-pub(crate) use view::{Definition, View};
+pub(crate) use version::ReleaseRange;
+pub(crate) use view::{ProxyView, TraefikDefinition};

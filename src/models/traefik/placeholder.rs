@@ -1,13 +1,13 @@
 //! Finds the placeholders in Traefik's files that nothing replaces.
 
-use swarm_plan_core::image::traefik::Meaning;
+use swarm_plan_core::image::traefik::TraefikValueKind;
 
-use crate::models::calls::config::traefik::tree::Node;
-use crate::models::traefik::fault::{Effect, Fault, Topic};
+use crate::models::calls::config::traefik::tree::TraefikNode;
+use crate::models::traefik::fault::{FaultEffect, FaultTopic, TraefikFault};
 use crate::models::words::code;
 
 /// Returns the first value of a node that has a placeholder for a variable, although nothing renders its file.
-fn unreplaced(node: &Node) -> Option<&str> {
+fn unreplaced(node: &TraefikNode) -> Option<&str> {
     // There, Traefik fills in the groups of a regular expression, or runs a template of its own.
     if !node.value_at.file()?.is_final || node.is("replacement") || node.is("defaultrule") {
         return None;
@@ -20,25 +20,29 @@ fn unreplaced(node: &Node) -> Option<&str> {
 }
 
 /// Returns the fault of a value with such a placeholder, which has this `effect`.
-pub(super) fn check(node: &Node, effect: Effect) -> Option<Fault> {
+pub(super) fn check(node: &TraefikNode, effect: FaultEffect) -> Option<TraefikFault> {
     let form = if unreplaced(node)?.contains("${") { "${…}" } else { "{{ … }}" };
     let message = format!("Traefik does not replace `{form}` in {}", code(&node.name));
     let help = "write the value itself; only a dynamic configuration file can read a variable, with \
          `{{ env \"NAME\" }}`";
-    Some(Fault::new(Topic::Value, effect, &node.value_at, message).help(help))
+    Some(TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message).help(help))
 }
 
 /// Like [`check`], for a key that takes any text. `refusal` is the effect if Traefik cannot use the text.
-pub(super) fn check_text(node: &Node, refusal: Effect) -> Option<Fault> {
+pub(super) fn check_text(node: &TraefikNode, refusal: FaultEffect) -> Option<TraefikFault> {
     let host = unreplaced(node)?.split_once("://").and_then(|(_, rest)| rest.split('/').next());
     let is_refused = match node.meaning() {
-        Some(Meaning::Address | Meaning::Status) => true,
-        Some(Meaning::Range) => !node.is("excludedips"),
-        Some(Meaning::Url) => node.is("url") && host.is_some_and(|it| it.contains('{')),
+        Some(TraefikValueKind::Address | TraefikValueKind::Status) => true,
+        Some(TraefikValueKind::Range) => !node.is("excludedips"),
+        Some(TraefikValueKind::Url) => node.is("url") && host.is_some_and(|it| it.contains('{')),
         _ => false,
     };
     check(
         node,
-        if is_refused { refusal } else { Effect::Other("Traefik uses the text as it is written.") },
+        if is_refused {
+            refusal
+        } else {
+            FaultEffect::Other("Traefik uses the text as it is written.")
+        },
     )
 }

@@ -2,22 +2,22 @@
 
 use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::image::program::Role;
-use swarm_plan_core::image::traefik::Key;
+use swarm_plan_core::image::traefik::TraefikKey;
 use swarm_plan_core::source::{Files, Named};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
 use crate::models::mounts::holds;
 use crate::models::services::{has_unknown_option, known, network};
-use crate::models::traefik::content::{Container, Content, ENDINGS};
-use crate::models::traefik::decode::{Input, decode};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::flags::Written;
-use crate::models::traefik::form::Form;
+use crate::models::traefik::content::{ContainerFiles, ENDINGS, PathContent};
+use crate::models::traefik::decode::{TraefikTreeKind, decode};
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::flags::RawOptions;
+use crate::models::traefik::form::OptionsSyntax;
 use crate::models::traefik::startup;
-use crate::models::traefik::version::Version;
+use crate::models::traefik::version::ReleaseRange;
 use crate::models::words::{code, nearest};
 
 /// The name of the image, and of the entry point that Traefik creates for its own pages.
@@ -37,15 +37,15 @@ pub(crate) fn is_traefik(service: &Service) -> bool {
 
 /// A service that runs Traefik.
 #[derive(Debug, Default)]
-pub(crate) struct Proxy {
+pub(crate) struct TraefikProxy {
     pub service: Named<Service>,
-    pub version: Version,
+    pub version: ReleaseRange,
     /// The options that count, decoded.
-    pub options: Node,
+    pub options: TraefikNode,
     /// The path in the container of the file that has them.
     pub options_file: Option<String>,
     /// How they are written.
-    pub form: Form,
+    pub form: OptionsSyntax,
     /// Whether it may have options that `options` lacks.
     pub is_open: bool,
     /// Whether a word of its command is so unknown that it may be any option.
@@ -55,19 +55,19 @@ pub(crate) struct Proxy {
     /// Whether it names no network, and the `default` network of its stack has a name of its own.
     pub is_on_named_default: bool,
     /// The decoded files of routes.
-    pub(super) routes: Vec<Node>,
+    pub(super) routes: Vec<TraefikNode>,
     /// Whether its options and all its files of routes were read.
     has_all_routes: bool,
     /// The paths in the container of the files that it loads.
     pub files: Vec<String>,
     /// The paths in the container of the files and directories that it may load, and that were not read.
     pub unread: Vec<String>,
-    pub(super) faults: Vec<Fault>,
+    pub(super) faults: Vec<TraefikFault>,
     /// Whether its image is the public one, which has no files for it.
     pub(super) is_stock: bool,
 }
 
-impl Proxy {
+impl TraefikProxy {
     pub(super) fn read(
         service: &Named<Service>,
         stack: &Stack,
@@ -80,11 +80,11 @@ impl Proxy {
             return own;
         }
 
-        let flags = Written::of_command(service);
+        let flags = RawOptions::of_command(service);
         own.is_stock &= !flags.is_wrapped;
         own.is_doubtful |= flags.is_wrapped;
 
-        let container = Container::of(service, own.is_stock, stack, builds, disk);
+        let container = ContainerFiles::of(service, own.is_stock, stack, builds, disk);
         let written = own.choose_source(flags, &container);
         own.decode(written);
         own.read_routes(&container);
@@ -101,7 +101,7 @@ impl Proxy {
         let is_built = stack.images.is_built(service) || builds.of(image).next().is_some();
         let is_stock = known(service).is_some_and(|it| !it.is_copy()) && !is_built;
 
-        let version = Version::of(image);
+        let version = ReleaseRange::of(image);
         let is_default_tag = version.major().is_some()
             && service.image.iter().any(|it| !is_certain(it.place, stack));
         let is_on_named_default = service.networks.is_empty()
@@ -131,19 +131,19 @@ impl Proxy {
         for fault in &mut self.faults {
             // Older releases parse their files more leniently.
             let is_lenient = self.version.is_before([2, 3, 0])
-                && (fault.topic == Topic::File || fault.effect == Effect::DropsFile);
+                && (fault.topic == FaultTopic::File || fault.effect == FaultEffect::DropsFile);
             let may_be_edited =
-                fault.topic == Topic::Value && fault.at.file().is_some_and(|it| !it.is_final);
+                fault.topic == FaultTopic::Value && fault.at.file().is_some_and(|it| !it.is_final);
             if self.is_doubtful || is_lenient || may_be_edited {
-                fault.certainty = fault.certainty.min(Certainty::Likely);
+                fault.certainty = fault.certainty.min(FaultCertainty::Likely);
             }
             fault.service.clone_from(&self.service.name.value);
         }
     }
 
     /// Returns the options of the file, else of the command, else of the variables.
-    fn choose_source(&mut self, mut flags: Written, container: &Container) -> Written {
-        let mut variables = Written::of_variables(&self.service);
+    fn choose_source(&mut self, mut flags: RawOptions, container: &ContainerFiles) -> RawOptions {
+        let mut variables = RawOptions::of_variables(&self.service);
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
         let named = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
 
@@ -151,7 +151,7 @@ impl Proxy {
             let reason = format!("because it reads {}", code(&path));
             self.report_ignored_variables(&variables.tree, &reason);
             self.report_ignored_flags(flags, &reason);
-            self.form = Form::of_file(&path);
+            self.form = OptionsSyntax::of_file(&path);
             self.options_file = Some(path);
             return self.options_of_file(tree);
         }
@@ -161,7 +161,8 @@ impl Proxy {
         let is_empty = flags.tree.children.is_empty() && !has_variables;
         let may_be_in_image = is_empty && !self.is_stock;
         self.is_open |= flags.is_open || may_be_in_image;
-        self.form = if has_flags || !has_variables { Form::Flag } else { Form::Variable };
+        self.form =
+            if has_flags || !has_variables { OptionsSyntax::Flag } else { OptionsSyntax::Variable };
 
         if has_flags {
             self.report_ignored_variables(&variables.tree, "because its command has options");
@@ -172,45 +173,56 @@ impl Proxy {
     }
 
     /// Reports the first of the `variables` that is an option. `reason` says which source replaces them.
-    fn report_ignored_variables(&mut self, variables: &Node, reason: &str) {
-        let is_option = |it: &&Node| Key::options().child(&it.name).is_some();
+    fn report_ignored_variables(&mut self, variables: &TraefikNode, reason: &str) {
+        let is_option = |it: &&TraefikNode| TraefikKey::options().child(&it.name).is_some();
         let Some(first) = variables.children.iter().find(is_option) else { return };
 
         let message = format!("Traefik ignores its `TRAEFIK_` variables {reason}");
         let help = "move the options that you need to the others, and remove the variables";
-        let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &first.name_at, message);
+        let fault = TraefikFault::new(
+            FaultTopic::IgnoredOptions,
+            FaultEffect::Other(""),
+            &first.name_at,
+            message,
+        );
         self.faults.push(fault.help(help));
     }
 
     /// Reports that a file replaces the `flags`, and those of their faults that apply nevertheless.
-    fn report_ignored_flags(&mut self, flags: Written, reason: &str) {
+    fn report_ignored_flags(&mut self, flags: RawOptions, reason: &str) {
         if let Some(first) = flags.tree.children.first() {
             let message = format!("Traefik ignores the options in its command {reason}");
             let help = "move the options that you need into the file; if that is a config, it needs a new name";
-            let fault =
-                Fault::new(Topic::IgnoredOptions, Effect::Other(""), &first.name_at, message);
+            let fault = TraefikFault::new(
+                FaultTopic::IgnoredOptions,
+                FaultEffect::Other(""),
+                &first.name_at,
+                message,
+            );
             self.faults.push(fault.help(help));
         }
 
         self.faults.extend(startup::removed_flags(&flags.tree, self.version));
-        self.faults.extend(flags.faults.into_iter().filter(|it| it.topic == Topic::Option));
+        self.faults.extend(flags.faults.into_iter().filter(|it| it.topic == FaultTopic::Option));
     }
 
     /// Returns the options that Traefik takes from the tree of its file, which is `None` if that was not read.
-    fn options_of_file(&mut self, tree: Option<Node>) -> Written {
-        let Some(mut tree) = tree else { return Written { is_open: true, ..Written::default() } };
+    fn options_of_file(&mut self, tree: Option<TraefikNode>) -> RawOptions {
+        let Some(mut tree) = tree else {
+            return RawOptions { is_open: true, ..RawOptions::default() };
+        };
         self.drop_other_releases(&mut tree);
-        self.drop_other_sections(&mut tree, &Key::options().names);
-        Written { tree, ..Written::default() }
+        self.drop_other_sections(&mut tree, &TraefikKey::options().names);
+        RawOptions { tree, ..RawOptions::default() }
     }
 
     /// Looks for the file of options at the path that `--configFile` has `named`, and then at the usual ones. Returns
     /// its path, and its tree if it was read.
     fn find_file(
         &mut self,
-        named: Option<&Node>,
-        container: &Container,
-    ) -> Option<(String, Option<Node>)> {
+        named: Option<&TraefikNode>,
+        container: &ContainerFiles,
+    ) -> Option<(String, Option<TraefikNode>)> {
         let usual = ["/etc/traefik/traefik", "/root/.config/traefik", TRAEFIK];
         let usual =
             usual.iter().flat_map(|it| ENDINGS.map(|ending| (format!("{it}{ending}"), false)));
@@ -219,16 +231,16 @@ impl Proxy {
         let mut possible = None;
         for (path, is_named) in named.into_iter().chain(usual) {
             let path = self.absolute(&path);
-            let tree = match container.read(&path, Input::Options) {
-                Content::Read(tree) => Some(*tree),
-                Content::Refused(fault) => {
+            let tree = match container.read(&path, TraefikTreeKind::Options) {
+                PathContent::Read(tree) => Some(*tree),
+                PathContent::Refused(fault) => {
                     self.faults.push(*fault);
                     None
                 }
-                Content::Absent if !is_named => continue,
+                PathContent::Absent if !is_named => continue,
                 // Only the public image certainly lacks a named file that is not mounted.
-                Content::Absent if self.is_stock && !has_unknown_part(&path) => continue,
-                Content::Possible if !is_named => {
+                PathContent::Absent if self.is_stock && !has_unknown_part(&path) => continue,
+                PathContent::Possible if !is_named => {
                     let [toml, _, yml] = ENDINGS;
                     possible.get_or_insert(path.replace(toml, yml));
                     continue;
@@ -258,11 +270,11 @@ impl Proxy {
     }
 
     /// Removes the sections of a file or of the variables that this release does not look for.
-    fn drop_other_releases(&self, tree: &mut Node) {
-        let is_refused = |it: &Node| it.is("pilot") && self.version.is_since([3, 0, 0]);
-        let is_lacking = |node: &Node| {
+    fn drop_other_releases(&self, tree: &mut TraefikNode) {
+        let is_refused = |it: &TraefikNode| it.is("pilot") && self.version.is_since([3, 0, 0]);
+        let is_lacking = |node: &TraefikNode| {
             let name = node.name.to_ascii_lowercase();
-            Key::options()
+            TraefikKey::options()
                 .children
                 .iter()
                 .any(|it| name.starts_with(it.name) && self.version.lacks(it))
@@ -271,15 +283,20 @@ impl Proxy {
     }
 
     /// Removes the sections of a file that are not among `known`. Traefik ignores them without a message.
-    fn drop_other_sections(&mut self, tree: &mut Node, known: &[&str]) {
-        let is_other =
-            |node: &mut Node| !known.iter().any(|it| node.is(it)) && !has_unknown_part(&node.name);
+    fn drop_other_sections(&mut self, tree: &mut TraefikNode, known: &[&str]) {
+        let is_other = |node: &mut TraefikNode| {
+            !known.iter().any(|it| node.is(it)) && !has_unknown_part(&node.name)
+        };
         let others: Vec<_> = tree.children.extract_if(.., is_other).collect();
 
         for node in others.iter().filter(|it| !it.children.is_empty()) {
             let message = format!("Traefik ignores the section {} of its file", code(&node.name));
-            let fault =
-                Fault::new(Topic::IgnoredOptions, Effect::Other(""), &node.name_at, message);
+            let fault = TraefikFault::new(
+                FaultTopic::IgnoredOptions,
+                FaultEffect::Other(""),
+                &node.name_at,
+                message,
+            );
             if ROUTES.iter().any(|it| node.is(it)) {
                 if !self.may_load_itself_as_routes(tree) {
                     self.faults.push(fault.help(if tree.has("providers.file") {
@@ -296,7 +313,7 @@ impl Proxy {
     }
 
     /// Whether the file provider in these `options` may name their own file. One file can have both options and routes.
-    fn may_load_itself_as_routes(&self, options: &Node) -> bool {
+    fn may_load_itself_as_routes(&self, options: &TraefikNode) -> bool {
         let mut sources =
             options.below("providers.file").iter().map(|it| self.absolute(it.written()));
         sources.any(|source| {
@@ -304,12 +321,17 @@ impl Proxy {
         })
     }
 
-    fn decode(&mut self, Written { mut tree, mut faults, is_open, is_wrapped }: Written) {
-        let is_old = |node: &&Node| OF_VERSION_1.iter().any(|it| node.is(it));
+    fn decode(&mut self, RawOptions { mut tree, mut faults, is_open, is_wrapped }: RawOptions) {
+        let is_old = |node: &&TraefikNode| OF_VERSION_1.iter().any(|it| node.is(it));
         if let Some(old) = tree.children.iter().find(is_old) {
             if !is_wrapped && let Some(major) = self.version.major() {
                 let message = format!("Traefik {major} does not start with options of version 1");
-                let fault = Fault::new(Topic::Option, Effect::DoesNotStart, &old.name_at, message);
+                let fault = TraefikFault::new(
+                    FaultTopic::Option,
+                    FaultEffect::DoesNotStart,
+                    &old.name_at,
+                    message,
+                );
                 self.faults.push(
                     fault.help(format!("use the options of Traefik {major}, or run `traefik:1.7`")),
                 );
@@ -318,11 +340,11 @@ impl Proxy {
             return;
         }
 
-        let decoded = decode(&mut tree, Input::Options, self.version);
+        let decoded = decode(&mut tree, TraefikTreeKind::Options, self.version);
         faults.extend(decoded.faults);
         // What is missing because of a wrong key is no second fault.
         self.is_open |=
-            is_open || decoded.is_open || faults.iter().any(|it| it.topic == Topic::Option);
+            is_open || decoded.is_open || faults.iter().any(|it| it.topic == FaultTopic::Option);
         if !is_wrapped {
             self.faults.extend(faults);
         }
@@ -330,7 +352,7 @@ impl Proxy {
     }
 
     /// Reads the file or the directory that the file provider names.
-    fn read_routes(&mut self, container: &Container) {
+    fn read_routes(&mut self, container: &ContainerFiles) {
         self.has_all_routes = !self.is_open;
         let directory = self.options.filled("providers.file.directory");
         let Some(option) =
@@ -356,7 +378,7 @@ impl Proxy {
             faults.extend(self.read_file_of_routes(path, &option, container));
         }
 
-        for fault in faults.iter_mut().filter(|it| it.effect == Effect::DropsFile) {
+        for fault in faults.iter_mut().filter(|it| it.effect == FaultEffect::DropsFile) {
             fault.note.clone_from(&note);
         }
         self.faults.extend(faults);
@@ -364,7 +386,7 @@ impl Proxy {
     }
 
     /// Whether the path in an option is known, and the image has no files of its own there.
-    fn shows_all_files_of(&self, option: &Node) -> bool {
+    fn shows_all_files_of(&self, option: &TraefikNode) -> bool {
         self.is_stock && !option.is_unknown()
     }
 
@@ -372,27 +394,28 @@ impl Proxy {
     fn read_file_of_routes(
         &mut self,
         path: String,
-        option: &Node,
-        container: &Container,
-    ) -> Vec<Fault> {
+        option: &TraefikNode,
+        container: &ContainerFiles,
+    ) -> Vec<TraefikFault> {
         let mut faults = Vec::new();
-        match container.read(&path, Input::Routes) {
-            Content::Refused(fault) => {
+        match container.read(&path, TraefikTreeKind::Routes) {
+            PathContent::Refused(fault) => {
                 // What is missing because of it is no second fault.
                 self.has_all_routes = false;
                 faults.push(*fault);
             }
-            Content::Read(mut tree) => {
+            PathContent::Read(mut tree) => {
                 self.drop_other_sections(&mut tree, &ROUTES);
-                let decoded = decode(&mut tree, Input::Routes, self.version);
+                let decoded = decode(&mut tree, TraefikTreeKind::Routes, self.version);
                 self.has_all_routes &= !decoded.is_open;
                 faults = decoded.faults;
                 self.routes.push(*tree);
             }
-            Content::Absent if self.shows_all_files_of(option) => {
+            PathContent::Absent if self.shows_all_files_of(option) => {
                 let message = format!("Traefik's container has no file {}", code(&path));
-                let effect = Effect::Other("Traefik will start without its routes.");
-                let fault = Fault::new(Topic::Reference, effect, &option.value_at, message);
+                let effect = FaultEffect::Other("Traefik will start without its routes.");
+                let fault =
+                    TraefikFault::new(FaultTopic::Reference, effect, &option.value_at, message);
                 self.faults.push(fault.help("mount the file there, or correct the path"));
             }
             _ => self.unread.push(path.clone()),
@@ -409,7 +432,7 @@ impl Proxy {
 
     /// Whether it reloads the file with this absolute path by itself. The mount of a single file misses a replacement.
     pub(crate) fn watches(&self, path: &str) -> bool {
-        let is_from_file = |tree: &Node| {
+        let is_from_file = |tree: &TraefikNode| {
             tree.children.iter().filter_map(|it| it.name_at.file()).any(|it| *it.path == *path)
         };
         self.routes.iter().any(is_from_file)
@@ -431,7 +454,7 @@ impl Proxy {
 
     /// Whether no fault certainly keeps it from starting.
     pub(crate) fn starts(&self) -> bool {
-        !self.faults.iter().any(|it| it.effect == Effect::DoesNotStart && it.is_outage())
+        !self.faults.iter().any(|it| it.effect == FaultEffect::DoesNotStart && it.is_outage())
     }
 
     /// Whether it certainly has the version and the options that we see.
@@ -445,14 +468,14 @@ impl Proxy {
     }
 
     /// Returns the options of the provider that reads the labels of services.
-    pub(crate) fn provider(&self) -> Option<&Node> {
+    pub(crate) fn provider(&self) -> Option<&TraefikNode> {
         let docker = self.options.get("providers.docker");
         let in_swarm_mode = || docker.filter(|it| it.boolean_at("swarmmode", false) != Some(false));
         self.options.get("providers.swarm").or_else(in_swarm_mode)
     }
 
     /// Returns the options of the provider that reads the labels of the containers on its own node.
-    pub(crate) fn container_provider(&self) -> Option<&Node> {
+    pub(crate) fn container_provider(&self) -> Option<&TraefikNode> {
         self.options
             .get("providers.docker")
             .filter(|it| it.boolean_at("swarmmode", false) != Some(true))

@@ -1,14 +1,14 @@
 //! Finds what the names in routers, middlewares, services and options refer to.
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::image::traefik::Meaning;
+use swarm_plan_core::image::traefik::TraefikValueKind;
 
-use crate::models::calls::config::traefik::tree::{Node, may_be_equal};
+use crate::models::calls::config::traefik::tree::{TraefikNode, may_be_equal};
 use crate::models::traefik::complete::service_of;
-use crate::models::traefik::labels::{Object, Protocol, Section};
-use crate::models::traefik::proxy::{Proxy, TRAEFIK};
+use crate::models::traefik::labels::{TraefikObject, TraefikProtocol, TraefikSection};
+use crate::models::traefik::proxy::{TRAEFIK, TraefikProxy};
 use crate::models::traefik::startup::EntryPoint;
-use crate::models::traefik::view::{Definition, View};
+use crate::models::traefik::view::{ProxyView, TraefikDefinition};
 
 /// The number of definitions that are followed from one router, or searched for a similar name.
 pub(super) const MAX_VISITED: usize = 256;
@@ -26,39 +26,43 @@ pub(super) const INTERNAL: [(&str, Option<&str>); 7] = [
 
 /// The use of a name, such as `login@file`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Reference<'a> {
-    pub section: Section,
+pub(crate) struct TraefikReference<'a> {
+    pub section: TraefikSection,
     pub name: &'a str,
     /// The key that has it.
-    pub(super) node: &'a Node,
+    pub(super) node: &'a TraefikNode,
 }
 
-impl<'a> Reference<'a> {
+impl<'a> TraefikReference<'a> {
     /// Returns the name without its provider.
     pub(super) fn bare_name(self) -> &'a str {
         self.name.split_once('@').map_or(self.name, |(name, _)| name)
     }
 }
 
-impl Section {
+impl TraefikSection {
     /// Returns the kind of thing that a value with this meaning names.
-    pub(crate) fn of(meaning: Meaning) -> Option<Self> {
+    pub(crate) fn of(meaning: TraefikValueKind) -> Option<Self> {
         match meaning {
-            Meaning::Middleware => Some(Self::Middlewares),
-            Meaning::Service => Some(Self::Services),
-            Meaning::Transport => Some(Self::Transports),
-            Meaning::TlsOptions => Some(Self::TlsOptions),
+            TraefikValueKind::Middleware => Some(Self::Middlewares),
+            TraefikValueKind::Service => Some(Self::Services),
+            TraefikValueKind::Transport => Some(Self::Transports),
+            TraefikValueKind::TlsOptions => Some(Self::TlsOptions),
             _ => None,
         }
     }
 }
 
 /// Returns the names that the values below a node use.
-pub(super) fn references(root: &Node) -> Vec<Reference<'_>> {
+pub(super) fn references(root: &TraefikNode) -> Vec<TraefikReference<'_>> {
     let mut all = Vec::new();
     for node in root.all() {
-        if let Some(section) = node.meaning().and_then(Section::of) {
-            all.extend(node.items().into_iter().map(|name| Reference { section, name, node }));
+        if let Some(section) = node.meaning().and_then(TraefikSection::of) {
+            all.extend(node.items().into_iter().map(|name| TraefikReference {
+                section,
+                name,
+                node,
+            }));
         }
     }
     all
@@ -66,37 +70,37 @@ pub(super) fn references(root: &Node) -> Vec<Reference<'_>> {
 
 /// Everything that a router or a middleware uses, also through others.
 #[derive(Default)]
-pub(crate) struct Parts<'a> {
+pub(crate) struct UsedDefinitions<'a> {
     /// It comes first itself.
-    pub known: Vec<Definition<'a>>,
+    pub known: Vec<TraefikDefinition<'a>>,
     /// The names that the table does not have.
-    pub unknown: Vec<Reference<'a>>,
+    pub unknown: Vec<TraefikReference<'a>>,
     /// Whether it uses itself.
     pub(super) is_cycle: bool,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> UsedDefinitions<'a> {
     /// Returns the types of the middlewares, such as `basicauth`, with their keys.
-    pub(crate) fn middlewares(&self) -> impl Iterator<Item = &'a Node> {
+    pub(crate) fn middlewares(&self) -> impl Iterator<Item = &'a TraefikNode> {
         self.known
             .iter()
-            .filter(|it| it.object.section == Section::Middlewares)
+            .filter(|it| it.object.section == TraefikSection::Middlewares)
             .flat_map(|it| &it.object.node.children)
     }
 }
 
-impl Proxy {
+impl TraefikProxy {
     /// Returns the entry points on which a router may listen.
-    pub(crate) fn entry_points_of(&self, router: Object) -> Vec<EntryPoint<'_>> {
+    pub(crate) fn entry_points_of(&self, router: TraefikObject) -> Vec<EntryPoint<'_>> {
         let mut all = self.entry_points();
         all.retain(|it| {
-            it.address.is_none_or(|it| it.is_udp == (router.protocol == Protocol::Udp))
+            it.address.is_none_or(|it| it.is_udp == (router.protocol == TraefikProtocol::Udp))
         });
 
         let is_default = |it: &EntryPoint| {
             it.options.is_some_and(|it| it.boolean_at("asdefault", false) != Some(false))
         };
-        match router.node.filled("entrypoints").map(Node::items) {
+        match router.node.filled("entrypoints").map(TraefikNode::items) {
             Some(names) => all.retain(|it| names.iter().any(|name| may_be_equal(name, it.name))),
             None if all.iter().any(is_default) => all.retain(is_default),
             None => all.retain(|it| it.name != TRAEFIK),
@@ -105,7 +109,7 @@ impl Proxy {
     }
 }
 
-impl View {
+impl ProxyView {
     /// Whether the labels of services may belong to the provider of this name.
     pub(super) fn is_of_labels(&self, provider: &str) -> bool {
         let own = self.provider_name();
@@ -116,11 +120,11 @@ impl View {
     /// `is_in_file` or else in labels.
     pub(crate) fn find<'v>(
         &'v self,
-        protocol: Protocol,
-        section: Section,
+        protocol: TraefikProtocol,
+        section: TraefikSection,
         name: &str,
         is_in_file: bool,
-    ) -> impl Iterator<Item = Definition<'v>> + use<'v> {
+    ) -> impl Iterator<Item = TraefikDefinition<'v>> + use<'v> {
         let (name, in_files, in_labels) = match name.split_once('@') {
             Some((name, provider)) => (name, provider == "file", self.is_of_labels(provider)),
             None => (name, is_in_file, !is_in_file),
@@ -132,8 +136,8 @@ impl View {
     }
 
     /// Follows the names that a definition uses. A router also has the middlewares of its entry points.
-    pub(crate) fn parts<'v>(&'v self, start: Definition<'v>) -> Parts<'v> {
-        let mut parts = Parts { known: vec![start], ..Parts::default() };
+    pub(crate) fn parts<'v>(&'v self, start: TraefikDefinition<'v>) -> UsedDefinitions<'v> {
+        let mut parts = UsedDefinitions { known: vec![start], ..UsedDefinitions::default() };
         let mut next = 0;
         let mut seen = FxHashSet::from_iter([start.id()]);
 
@@ -142,7 +146,7 @@ impl View {
         {
             let is_in_file = user.entry.is_none();
             for reference in self.used_by(user) {
-                let Reference { section, name, .. } = reference;
+                let TraefikReference { section, name, .. } = reference;
                 match self.find(user.object.protocol, section, name, is_in_file).next() {
                     Some(it) if seen.insert(it.id()) => parts.known.push(it),
                     Some(it) => parts.is_cycle |= it.id() == start.id(),
@@ -155,16 +159,23 @@ impl View {
     }
 
     /// Returns the names that a definition uses directly.
-    fn used_by<'v>(&'v self, Definition { object, entry }: Definition<'v>) -> Vec<Reference<'v>> {
+    fn used_by<'v>(
+        &'v self,
+        TraefikDefinition { object, entry }: TraefikDefinition<'v>,
+    ) -> Vec<TraefikReference<'v>> {
         let mut used = references(object.node);
-        if object.section != Section::Routers {
+        if object.section != TraefikSection::Routers {
             return used;
         }
 
         if let Some(name) = service_of(object, entry.map(|it| &*it.labels)) {
-            used.push(Reference { section: Section::Services, name, node: object.node });
+            used.push(TraefikReference {
+                section: TraefikSection::Services,
+                name,
+                node: object.node,
+            });
         }
-        if object.protocol == Protocol::Http
+        if object.protocol == TraefikProtocol::Http
             && let Some(proxy) = self.proxy()
         {
             let points = proxy.entry_points_of(object);
@@ -176,22 +187,23 @@ impl View {
     /// Returns the names by which labels can refer to things of a kind. Options need them `with_provider`.
     pub(crate) fn names(
         &self,
-        protocol: Protocol,
-        section: Section,
+        protocol: TraefikProtocol,
+        section: TraefikSection,
         with_provider: bool,
     ) -> Vec<String> {
         let of_labels = if with_provider { self.provider_name() } else { None };
         let all = self.definitions().filter(|it| it.object.section == section);
-        let all = all.filter(|it| it.object.protocol == protocol || section == Section::TlsOptions);
+        let all = all
+            .filter(|it| it.object.protocol == protocol || section == TraefikSection::TlsOptions);
 
         let mut names = Vec::new();
-        for Definition { object, entry } in all {
+        for TraefikDefinition { object, entry } in all {
             let name = object.name();
             let provider = if entry.is_some() { of_labels } else { Some("file") };
             names.push(provider.map_or_else(|| name.to_owned(), |it| format!("{name}@{it}")));
         }
 
-        if protocol == Protocol::Http && section == Section::Services {
+        if protocol == TraefikProtocol::Http && section == TraefikSection::Services {
             for (name, option) in INTERNAL {
                 if option.zip(self.proxy()).is_none_or(|(option, proxy)| proxy.options.has(option))
                 {
@@ -208,6 +220,8 @@ impl View {
             self.proxy().into_iter().flat_map(|it| it.routes.iter().chain([&it.options]));
         let all =
             self.entries.iter().map(|it| &it.labels.tree).chain(of_proxy).flat_map(references);
-        all.filter(|it| it.section == Section::Middlewares).map(Reference::bare_name).collect()
+        all.filter(|it| it.section == TraefikSection::Middlewares)
+            .map(TraefikReference::bare_name)
+            .collect()
     }
 }

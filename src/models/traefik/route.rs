@@ -7,21 +7,23 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::calls::ServiceId;
-use crate::models::calls::config::traefik::tree::Node;
+use crate::models::calls::config::traefik::tree::TraefikNode;
 pub(crate) use crate::models::calls::route::{Presence, Route};
 use crate::models::traefik::complete::service_of;
-use crate::models::traefik::disabled::{Disabled, Extent};
-use crate::models::traefik::fault::{Effect, Fault};
-use crate::models::traefik::labels::{self, Object, Protocol, Section};
-use crate::models::traefik::matchers::Requests;
+use crate::models::traefik::disabled::{DisabledRoutes, DisabledScope};
+use crate::models::traefik::fault::{FaultEffect, TraefikFault};
+use crate::models::traefik::labels::{self, TraefikObject, TraefikProtocol, TraefikSection};
+use crate::models::traefik::matchers::RequestPattern;
 use crate::models::traefik::proxy::is_traefik;
-use crate::models::traefik::resolve::Parts;
-use crate::models::traefik::select::Selection;
-use crate::models::traefik::side::Side;
+use crate::models::traefik::resolve::UsedDefinitions;
+use crate::models::traefik::select::ProviderSelection;
+use crate::models::traefik::side::RoutingState;
 use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::tables::{proxies, readers};
-use crate::models::traefik::unresolved::Resolver;
-use crate::models::traefik::view::{Definition, Entry, Member, Seen, View};
+use crate::models::traefik::unresolved::ReferenceChecker;
+use crate::models::traefik::view::{
+    LabeledService, ProviderEntry, ProxyView, TraefikDefinition, VisibleProxy,
+};
 use crate::models::traefik::{judge, matchers, merge, select};
 
 /// A protection of a route.
@@ -51,9 +53,12 @@ impl Presence {
     }
 }
 
-fn has_guard(parts: &Parts, Guard { kinds, words }: &Guard) -> Presence {
-    let unknown =
-        parts.unknown.iter().filter(|it| it.section == Section::Middlewares).map(|it| it.name);
+fn has_guard(parts: &UsedDefinitions, Guard { kinds, words }: &Guard) -> Presence {
+    let unknown = parts
+        .unknown
+        .iter()
+        .filter(|it| it.section == TraefikSection::Middlewares)
+        .map(|it| it.name);
     let plugins = parts.middlewares().filter(|it| it.is("plugin")).flat_map(|it| &it.children);
     let mut names = unknown.chain(plugins.map(|it| it.name.as_str())).map(str::to_ascii_lowercase);
     let is_certain = parts.middlewares().any(|node| kinds.iter().any(|it| node.is(it)));
@@ -62,28 +67,34 @@ fn has_guard(parts: &Parts, Guard { kinds, words }: &Guard) -> Presence {
 
 /// A routing table.
 #[derive(Debug, Default)]
-pub(crate) struct Routing {
+pub(crate) struct RoutingTable {
     /// The routes that work.
     pub routes: Vec<Route>,
-    pub(super) disabled: Disabled,
+    pub(super) disabled: DisabledRoutes,
 }
 
-impl Routing {
+impl RoutingTable {
     /// Builds the table of `proxies` for these services of the swarm of a stack called `name`.
-    pub(super) fn new(proxies: &[Seen], members: &[Member], name: &str, stack: &Stack) -> Self {
+    pub(super) fn new(
+        proxies: &[VisibleProxy],
+        members: &[LabeledService],
+        name: &str,
+        stack: &Stack,
+    ) -> Self {
         let mut table = Self::default();
         for seen in readers(proxies) {
-            table.add(&View::new(seen, members, stack), name, stack);
+            table.add(&ProxyView::new(seen, members, stack), name, stack);
         }
         table
     }
 
     /// Adds the routes of one proxy, and the faults that may explain why a route is missing.
-    pub(super) fn add(&mut self, view: &View, name: &str, stack: &Stack) {
+    pub(super) fn add(&mut self, view: &ProxyView, name: &str, stack: &Stack) {
         for entry in &view.entries {
             let skipped = select::check(entry, view);
             let faults = entry.labels.faults.iter().chain(&skipped).filter(|it| it.may_disable());
-            self.disabled.add(Extent::FormerRouters(entry.id(name)), faults.map(Fault::id));
+            self.disabled
+                .add(DisabledScope::FormerRouters(entry.id(name)), faults.map(TraefikFault::id));
         }
 
         for router in view.routers() {
@@ -92,27 +103,34 @@ impl Routing {
     }
 
     /// Records the faults of a router, and adds its routes unless one of them disables it.
-    fn add_router(&mut self, router: Definition, view: &View, name: &str, stack: &Stack) {
+    fn add_router(
+        &mut self,
+        router: TraefikDefinition,
+        view: &ProxyView,
+        name: &str,
+        stack: &Stack,
+    ) {
         let parts = view.parts(router);
         let faults = view.faults_of(router, &parts, stack);
         let served = view.routes_of(router, &parts, name);
 
         // A lost route finds these faults by the name of its router, or by its address.
         let owner = router.entry.map(|it| it.id(name));
-        let mut extents = vec![Extent::Router(owner.clone(), router.object.name().to_owned())];
+        let mut extents =
+            vec![DisabledScope::Router(owner.clone(), router.object.name().to_owned())];
         if !faults.is_empty() {
-            extents.extend(served.iter().map(|it| Extent::Address(it.address.clone())));
+            extents.extend(served.iter().map(|it| DisabledScope::Address(it.address.clone())));
         }
         // Without an address, it may be any former router under a new name.
         if served.is_empty() {
-            extents.extend(owner.map(Extent::FormerRouters));
+            extents.extend(owner.map(DisabledScope::FormerRouters));
         }
         for extent in extents {
-            self.disabled.add(extent, faults.iter().map(Fault::id));
+            self.disabled.add(extent, faults.iter().map(TraefikFault::id));
         }
 
         let is_disabled = match view.proxy() {
-            Some(_) => faults.iter().any(Fault::is_outage),
+            Some(_) => faults.iter().any(TraefikFault::is_outage),
             None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
         };
         if !is_disabled {
@@ -121,7 +139,7 @@ impl Routing {
     }
 }
 
-impl Entry {
+impl ProviderEntry {
     /// Returns its service. `name` is that of the own stack.
     fn id(&self, name: &str) -> ServiceId {
         let stack = self.stack.as_deref().unwrap_or(name).to_owned();
@@ -130,32 +148,41 @@ impl Entry {
 }
 
 /// Returns the variables that stand for whole middlewares.
-fn unknown_middlewares(parts: &Parts) -> BTreeSet<String> {
+fn unknown_middlewares(parts: &UsedDefinitions) -> BTreeSet<String> {
     let names = parts
         .unknown
         .iter()
-        .filter(|it| it.section == Section::Middlewares)
+        .filter(|it| it.section == TraefikSection::Middlewares)
         .map(|it| it.bare_name());
     names.filter(|it| it.starts_with("${") && it.ends_with('}')).map(str::to_owned).collect()
 }
 
-impl View {
+impl ProxyView {
     /// Returns the table of the first proxy with all stacks of the swarm. This visits every stack of the run.
     pub(crate) fn of_swarm(stack: &Stack) -> Self {
         let neighbors = stack.neighborhood().all();
         let others = neighbors.0.iter().flat_map(|it| {
-            it.stack.services.iter().map(|own| Member::of(&own.service, Some(&it.stack.name)))
+            it.stack
+                .services
+                .iter()
+                .map(|own| LabeledService::of(&own.service, Some(&it.stack.name)))
         });
         let members: Vec<_> =
-            stack.services.iter().map(|it| Member::of(it, None)).chain(others).collect();
+            stack.services.iter().map(|it| LabeledService::of(it, None)).chain(others).collect();
         let seen = readers(&proxies(&stack.surroundings.routing, stack)).swap_remove(0);
         Self::new(seen, &members, stack)
     }
 
     /// Returns the faults that may disable a router with these parts.
-    fn faults_of(&self, router: Definition, parts: &Parts, stack: &Stack) -> Vec<Fault> {
+    fn faults_of(
+        &self,
+        router: TraefikDefinition,
+        parts: &UsedDefinitions,
+        stack: &Stack,
+    ) -> Vec<TraefikFault> {
         let is_report = false;
-        let may_affect_part = |it: &&Fault| it.effect == Effect::DropsService || !it.is_outage();
+        let may_affect_part =
+            |it: &&TraefikFault| it.effect == FaultEffect::DropsService || !it.is_outage();
 
         let mut faults = Vec::new();
         for part in &parts.known {
@@ -166,17 +193,17 @@ impl View {
         }
         self.add_faults_of_proxy(router, parts, stack, &mut faults);
 
-        faults.retain(Fault::may_disable);
+        faults.retain(TraefikFault::may_disable);
         faults
     }
 
     /// Adds the faults in the proxy's own options and files that concern a router with these parts.
     fn add_faults_of_proxy(
         &self,
-        router: Definition,
-        parts: &Parts,
+        router: TraefikDefinition,
+        parts: &UsedDefinitions,
         stack: &Stack,
-        faults: &mut Vec<Fault>,
+        faults: &mut Vec<TraefikFault>,
     ) {
         let Some(proxy) = self.proxy() else { return };
 
@@ -184,15 +211,15 @@ impl View {
         let needs_file = parts.known.iter().any(|it| it.entry.is_none())
             || parts.unknown.iter().any(|it| it.name.ends_with("@file"));
         let of_proxy = proxy.faults.iter().filter(|it| match it.effect {
-            Effect::DropsAll => needs_labels,
-            Effect::DropsFile => needs_file,
+            FaultEffect::DropsAll => needs_labels,
+            FaultEffect::DropsFile => needs_file,
             _ => false,
         });
         faults.extend(of_proxy.cloned());
 
         // An unknown part can be a middleware that an entry point adds to its routers.
-        if router.object.protocol == Protocol::Http && !parts.unknown.is_empty() {
-            let resolver = Resolver { view: self, stack, user: None };
+        if router.object.protocol == TraefikProtocol::Http && !parts.unknown.is_empty() {
+            let resolver = ReferenceChecker { view: self, stack, user: None };
             for options in proxy.entry_points_of(router.object).iter().filter_map(|it| it.options) {
                 faults.extend(resolver.check(options));
             }
@@ -200,13 +227,18 @@ impl View {
     }
 
     /// Returns the routes that a router has if it works. `name` is that of the own stack.
-    fn routes_of(&self, router: Definition, parts: &Parts, name: &str) -> Vec<Route> {
+    fn routes_of(
+        &self,
+        router: TraefikDefinition,
+        parts: &UsedDefinitions,
+        name: &str,
+    ) -> Vec<Route> {
         let object = router.object;
         let points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
         let route = |requests| self.route(router, parts, &points, requests, name);
 
-        if object.protocol == Protocol::Udp {
-            return vec![route(Requests::default())];
+        if object.protocol == TraefikProtocol::Udp {
+            return vec![route(RequestPattern::default())];
         }
 
         let alternatives = object.served_requests(self.proxy());
@@ -215,7 +247,11 @@ impl View {
             && rule.is_unknown()
         {
             let address = rule.written().to_owned();
-            return vec![Route { address, has_unknown_rule: true, ..route(Requests::default()) }];
+            return vec![Route {
+                address,
+                has_unknown_rule: true,
+                ..route(RequestPattern::default())
+            }];
         }
         alternatives.into_iter().map(route).collect()
     }
@@ -223,16 +259,17 @@ impl View {
     /// Returns the route for some `requests` of a router that listens on these entry `points`.
     fn route(
         &self,
-        router: Definition,
-        parts: &Parts,
+        router: TraefikDefinition,
+        parts: &UsedDefinitions,
         points: &[EntryPoint],
-        requests: Requests,
+        requests: RequestPattern,
         name: &str,
     ) -> Route {
-        let Definition { object, entry } = router;
+        let TraefikDefinition { object, entry } = router;
         let service = service_of(object, entry.map(|it| &*it.labels)).unwrap_or_default();
         let point_has = |point: &EntryPoint, option: &str| {
-            object.protocol == Protocol::Http && point.options.is_some_and(|it| it.has(option))
+            object.protocol == TraefikProtocol::Http
+                && point.options.is_some_and(|it| it.has(option))
         };
 
         let has_tls = object.node.has("tls") || points.iter().any(|it| point_has(it, "http.tls"));
@@ -249,14 +286,14 @@ impl View {
         let may_lead_away =
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectregex"));
 
-        let is_read = entry.is_none_or(|it| it.selection == Selection::Read);
+        let is_read = entry.is_none_or(|it| it.selection == ProviderSelection::Read);
         let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
         let target = self.target_of(router, service, name);
         let uses_file = parts.known.iter().any(|it| it.entry.is_none())
             || points.iter().any(|it| point_has(it, "http"));
 
         Route {
-            rule: object.node.child("rule").map_or("", Node::written).to_owned(),
+            rule: object.node.child("rule").map_or("", TraefikNode::written).to_owned(),
             address: address(object, &requests, points),
             target: target.map_or_else(|| service.to_owned(), |it| it.full_name()),
             is_redirection: service == "noop@internal" || leads_to_https,
@@ -278,15 +315,16 @@ impl View {
     }
 
     /// Returns the service of the swarm that is behind the Traefik `service` of a router.
-    fn target_of(&self, router: Definition, service: &str, name: &str) -> Option<ServiceId> {
-        let Definition { object, entry } = router;
-        let defines_it = |entry: &&Entry| {
+    fn target_of(&self, router: TraefikDefinition, service: &str, name: &str) -> Option<ServiceId> {
+        let TraefikDefinition { object, entry } = router;
+        let defines_it = |entry: &&ProviderEntry| {
             entry
                 .labels
-                .of_protocol(object.protocol, Section::Services)
+                .of_protocol(object.protocol, TraefikSection::Services)
                 .any(|it| it.name() == service)
         };
-        let found = self.find(object.protocol, Section::Services, service, entry.is_none()).next();
+        let found =
+            self.find(object.protocol, TraefikSection::Services, service, entry.is_none()).next();
         let holder = match found {
             Some(found) => entry.filter(defines_it).or(found.entry),
             None if service.contains('@') => None,
@@ -309,14 +347,14 @@ impl View {
 }
 
 /// Returns the option `entrypoints` of a router as it is written.
-fn listed_entry_points(router: Object<'_>) -> &str {
-    router.node.child("entrypoints").map_or("", Node::written)
+fn listed_entry_points(router: TraefikObject<'_>) -> &str {
+    router.node.child("entrypoints").map_or("", TraefikNode::written)
 }
 
 /// Returns `HOST/PATH` for requests to an HTTP router, and else `PROTOCOL://HOST:PORT`.
-fn address(router: Object, requests: &Requests, points: &[EntryPoint]) -> String {
+fn address(router: TraefikObject, requests: &RequestPattern, points: &[EntryPoint]) -> String {
     let host = requests.host.as_deref().or(requests.host_pattern.as_deref()).unwrap_or("*");
-    if router.protocol == Protocol::Http {
+    if router.protocol == TraefikProtocol::Http {
         return format!("{host}{}", requests.path.as_deref().unwrap_or_default());
     }
 
@@ -336,22 +374,22 @@ pub(crate) fn to_services(
 ) -> Vec<Route> {
     let members: Vec<_> = services
         .iter()
-        .map(|&(home, service)| Member::of(service, (home != name).then_some(home)))
+        .map(|&(home, service)| LabeledService::of(service, (home != name).then_some(home)))
         .collect();
-    Routing::new(&proxies(&stack.surroundings.routing, stack), &members, name, stack).routes
+    RoutingTable::new(&proxies(&stack.surroundings.routing, stack), &members, name, stack).routes
 }
 
 /// Returns the routes that any proxy would take from the labels of a service.
 pub(crate) fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
     let labels = labels::of_spec(&spec.labels);
-    let member = Member {
+    let member = LabeledService {
         service: &spec.name,
         stack: None,
         labels: &labels,
         has_tasks: true,
         is_tied: true,
     };
-    Routing::new(&[], &[member], "", &Stack::default()).routes
+    RoutingTable::new(&[], &[member], "", &Stack::default()).routes
 }
 
 /// Returns the routes of the swarm that `service` serves as a proxy, and only on this port of its container.
@@ -363,7 +401,7 @@ pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec
     }
 
     let name = &stack.surroundings.stack_name;
-    let mut all = Side::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
+    let mut all = RoutingState::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
     let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });
     all.retain(|it| it.proxy == proxy && it.ports.iter().map(|it| u32::from(*it)).eq([port]));
     all

@@ -6,7 +6,7 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::secret;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::models::calls::ServiceId;
@@ -14,8 +14,8 @@ use crate::models::calls::route::RouteFault;
 pub(crate) use crate::models::calls::route::{RouteChange, RouteEvent};
 use crate::models::traefik::addresses;
 use crate::models::traefik::proxy::is_traefik;
-use crate::models::traefik::route::{Route, Routing};
-use crate::models::traefik::side::{Resident, Side};
+use crate::models::traefik::route::{Route, RoutingTable};
+use crate::models::traefik::side::{RoutingService, RoutingState};
 
 /// A part of a path with at least this many letters and digits in a row may be a token.
 const TOKEN_LENGTH: usize = 16;
@@ -67,7 +67,7 @@ pub(crate) struct OtherStacks {
 /// there are any. The `others` answer for their own edits.
 pub(crate) fn of_deploy(
     diff: &Diff,
-    earlier: &Derived,
+    earlier: &DerivedCache,
     others: Option<&OtherStacks>,
     stack: &Stack,
 ) -> Vec<RouteChange> {
@@ -82,10 +82,10 @@ pub(crate) fn of_deploy(
         stack.surroundings.neighborhood = neighbors.clone().into();
         (stack, neighbors.all())
     });
-    let mut new = Side::of_files(stack, diff.name, &neighbors);
+    let mut new = RoutingState::of_files(stack, diff.name, &neighbors);
     let mut old = new.before(diff, earlier);
     if let Some((stack, neighbors)) = &in_old_swarm {
-        old = Side::of_files(stack, diff.name, neighbors).before(diff, earlier);
+        old = RoutingState::of_files(stack, diff.name, neighbors).before(diff, earlier);
     }
 
     let prunes =
@@ -124,8 +124,8 @@ fn is_accepted(key: &str, diff: &Diff, stack: &Stack) -> bool {
 /// Compares the routing tables of two states of a swarm, and returns the losses first. `is_pruned` says for the name
 /// of a stack whether its deploy removes the services that have left its files.
 pub(crate) fn between<'a>(
-    old: &Side<'a>,
-    mut new: Side<'a>,
+    old: &RoutingState<'a>,
+    mut new: RoutingState<'a>,
     is_pruned: &dyn Fn(&str) -> bool,
 ) -> Vec<RouteChange> {
     new.keep_running(old, is_pruned);
@@ -142,17 +142,17 @@ pub(crate) fn between<'a>(
 
 /// Two states of a swarm with their routing tables.
 struct Comparison<'s, 'a> {
-    old: &'s Side<'a>,
-    new: &'s Side<'a>,
-    before: Routing,
-    after: Routing,
+    old: &'s RoutingState<'a>,
+    new: &'s RoutingState<'a>,
+    before: RoutingTable,
+    after: RoutingTable,
     /// Whether no proxy is left, although the service of one still exists.
     was_replaced: bool,
 }
 
 impl<'s, 'a> Comparison<'s, 'a> {
     /// Builds both tables, without the routes that no proxy serves, or whose services may be stopped.
-    fn new(old: &'s Side<'a>, new: &'s Side<'a>) -> Self {
+    fn new(old: &'s RoutingState<'a>, new: &'s RoutingState<'a>) -> Self {
         // A side without a proxy in sight is taken to have one elsewhere, unless the change removes it.
         let was_blind = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
         let was_replaced = new.proxies.is_empty()
@@ -265,12 +265,13 @@ impl<'s, 'a> Comparison<'s, 'a> {
 }
 
 /// Whether a service differs between the sides in what a proxy reads of it.
-fn is_edited(id: &ServiceId, old: &Side, new: &Side) -> bool {
-    old.services.get(id).map(Resident::digest) != new.services.get(id).map(Resident::digest)
+fn is_edited(id: &ServiceId, old: &RoutingState, new: &RoutingState) -> bool {
+    old.services.get(id).map(RoutingService::digest)
+        != new.services.get(id).map(RoutingService::digest)
 }
 
 /// Returns a port under which the proxy has published a route, and that nothing publishes any more.
-fn closed_port(route: &Route, old: &Side, new: &Side) -> Option<u32> {
+fn closed_port(route: &Route, old: &RoutingState, new: &RoutingState) -> Option<u32> {
     let proxy = route.proxy.as_ref()?;
     let before = old.services.get(proxy)?.ports.as_ref()?;
     let after = new.services.get(proxy)?.ports.as_ref()?;
@@ -285,8 +286,13 @@ fn closed_port(route: &Route, old: &Side, new: &Side) -> Option<u32> {
 
 /// Returns the published port of a route, if the routes that have its address `after` the change answer on none of
 /// its ports. A move to HTTPS is no loss.
-fn left_port(route: &Route, after: &[&Route], old: &Side, new: &Side) -> Option<u32> {
-    let published = |route: &Route, side: &Side| -> Option<BTreeSet<u32>> {
+fn left_port(
+    route: &Route,
+    after: &[&Route],
+    old: &RoutingState,
+    new: &RoutingState,
+) -> Option<u32> {
+    let published = |route: &Route, side: &RoutingState| -> Option<BTreeSet<u32>> {
         let all = side.services.get(route.proxy.as_ref()?)?.ports.as_ref()?;
         let used = all
             .iter()

@@ -6,8 +6,8 @@ use crate::models::words::code;
 const MAX_DEPTH: usize = 64;
 
 #[derive(Debug)]
-pub(super) enum Expression<'a> {
-    Call(Call<'a>),
+pub(super) enum RuleExpression<'a> {
+    Call(MatcherCall<'a>),
     Not(Box<Self>),
     All(Vec<Self>),
     Any(Vec<Self>),
@@ -15,22 +15,22 @@ pub(super) enum Expression<'a> {
 
 /// A matcher with its values, such as ``Host(`example.com`)``.
 #[derive(Debug)]
-pub(super) struct Call<'a> {
+pub(super) struct MatcherCall<'a> {
     pub name: &'a str,
     pub values: Vec<String>,
 }
 
 /// Why a text was not parsed.
 #[derive(Debug)]
-pub(super) enum Error {
+pub(super) enum RuleParseError {
     /// Traefik cannot parse it either. `problem` completes "the rule …".
     Syntax { problem: String, help: &'static str },
     /// It has an unknown part outside of its values, or a form that this parser does not read.
     Unknown,
 }
 
-impl<'a> Expression<'a> {
-    pub(super) fn calls(&self) -> Vec<&Call<'a>> {
+impl<'a> RuleExpression<'a> {
+    pub(super) fn calls(&self) -> Vec<&MatcherCall<'a>> {
         match self {
             Self::Call(call) => vec![call],
             Self::Not(inner) => inner.calls(),
@@ -39,7 +39,7 @@ impl<'a> Expression<'a> {
     }
 }
 
-pub(super) fn parse(text: &str) -> Result<Expression<'_>, Error> {
+pub(super) fn parse(text: &str) -> Result<RuleExpression<'_>, RuleParseError> {
     let mut parser = Parser { rest: text, is_at_new_line: false };
     let expression = parser.any(0)?;
     match parser.rest {
@@ -51,15 +51,15 @@ pub(super) fn parse(text: &str) -> Result<Expression<'_>, Error> {
 
 const JOIN: &str = "join matchers with `&&` or `||`";
 
-fn syntax(problem: &str, help: &'static str) -> Error {
-    Error::Syntax { problem: problem.to_owned(), help }
+fn syntax(problem: &str, help: &'static str) -> RuleParseError {
+    RuleParseError::Syntax { problem: problem.to_owned(), help }
 }
 
 /// Returns the character for which a backslash and `next` stand in double quotes.
-fn unescape(next: Option<char>) -> Result<char, Error> {
+fn unescape(next: Option<char>) -> Result<char, RuleParseError> {
     match next {
         Some(it @ ('"' | '\\')) => Ok(it),
-        Some(it) if "abfnrtvxuU01234567$".contains(it) => Err(Error::Unknown),
+        Some(it) if "abfnrtvxuU01234567$".contains(it) => Err(RuleParseError::Unknown),
         _ => {
             Err(syntax("has an unknown escape in double quotes", "put the value between backticks"))
         }
@@ -89,7 +89,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Like [`Self::take`], after a value or a `)`. Go ends the expression at a line break there.
-    fn take_in_line(&mut self, token: &str) -> Result<bool, Error> {
+    fn take_in_line(&mut self, token: &str) -> Result<bool, RuleParseError> {
         if self.is_at_new_line && self.rest.starts_with(token) {
             return Err(syntax(
                 &format!("has a line break before `{token}`"),
@@ -99,21 +99,21 @@ impl<'a> Parser<'a> {
         Ok(self.take(token))
     }
 
-    fn unexpected(&self, position: &str, help: &'static str) -> Error {
+    fn unexpected(&self, position: &str, help: &'static str) -> RuleParseError {
         let mut ends = self.rest.char_indices().skip(1);
         let end = ends.find(|&(_, it)| it.is_whitespace() || "(),`".contains(it));
         let word = &self.rest[..end.map_or(self.rest.len(), |(at, _)| at)];
         match word {
             "" => syntax("ends too early", "close each `(`, and put a matcher after each operator"),
             _ if word.contains("${") || word.starts_with("//") || word.starts_with("/*") => {
-                Error::Unknown
+                RuleParseError::Unknown
             }
             _ => syntax(&format!("has {} {position}", code(word)), help),
         }
     }
 
     /// Parses operands that `||` and `&&` join.
-    fn any(&mut self, depth: usize) -> Result<Expression<'a>, Error> {
+    fn any(&mut self, depth: usize) -> Result<RuleExpression<'a>, RuleParseError> {
         self.advance(0);
         let mut any = Vec::new();
         while any.is_empty() || self.take_in_line("||")? {
@@ -121,17 +121,17 @@ impl<'a> Parser<'a> {
             while all.is_empty() || self.take_in_line("&&")? {
                 all.push(self.operand(depth)?);
             }
-            any.push(Expression::All(all));
+            any.push(RuleExpression::All(all));
         }
-        Ok(Expression::Any(any))
+        Ok(RuleExpression::Any(any))
     }
 
-    fn operand(&mut self, depth: usize) -> Result<Expression<'a>, Error> {
+    fn operand(&mut self, depth: usize) -> Result<RuleExpression<'a>, RuleParseError> {
         if depth > MAX_DEPTH {
-            return Err(Error::Unknown);
+            return Err(RuleParseError::Unknown);
         }
         if self.take("!") {
-            return Ok(Expression::Not(Box::new(self.operand(depth + 1)?)));
+            return Ok(RuleExpression::Not(Box::new(self.operand(depth + 1)?)));
         }
         if self.take("(") {
             let inner = self.any(depth + 1)?;
@@ -141,11 +141,11 @@ impl<'a> Parser<'a> {
                 Err(self.unexpected("after a matcher", JOIN))
             };
         }
-        self.call().map(Expression::Call)
+        self.call().map(RuleExpression::Call)
     }
 
     /// Parses a matcher with its values.
-    fn call(&mut self) -> Result<Call<'a>, Error> {
+    fn call(&mut self) -> Result<MatcherCall<'a>, RuleParseError> {
         let length =
             self.rest.bytes().take_while(|it| it.is_ascii_alphanumeric() || *it == b'_').count();
         let (name, after) = self.rest.split_at(length);
@@ -168,15 +168,15 @@ impl<'a> Parser<'a> {
                 return Err(self.unexpected("after a value", "end the matcher with `)`"));
             }
         }
-        Ok(Call { name, values })
+        Ok(MatcherCall { name, values })
     }
 
     /// Parses a string between backticks or double quotes. Only the latter can have escapes.
-    fn value(&mut self) -> Result<String, Error> {
+    fn value(&mut self) -> Result<String, RuleParseError> {
         let mut characters = self.rest.char_indices();
         let quote = match characters.next() {
             Some((_, quote @ ('`' | '"'))) => quote,
-            Some((_, '(')) => return Err(Error::Unknown),
+            Some((_, '(')) => return Err(RuleParseError::Unknown),
             _ => {
                 return Err(self.unexpected("without backticks", "put the value between backticks"));
             }

@@ -4,15 +4,15 @@ use regex::Regex;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 
-use crate::models::calls::config::traefik::tree::{Node, has_unknown_part, may_be_equal};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::Labels;
-use crate::models::traefik::rule::{Call, Error, Expression, parse};
-use crate::models::traefik::view::{Entry, View};
+use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part, may_be_equal};
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::TraefikLabels;
+use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
+use crate::models::traefik::view::{ProviderEntry, ProxyView};
 use crate::models::words::{advice, code};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Selection {
+pub(crate) enum ProviderSelection {
     Read,
     /// It depends on something unknown.
     Unknown,
@@ -24,9 +24,9 @@ pub(crate) enum Selection {
     Excluded,
 }
 
-impl Selection {
-    pub(super) fn of(labels: &Labels, written: &[Named<Text>], view: &View) -> Self {
-        let says_no = |label: &Node| matches!(label.written(), "no" | "off");
+impl ProviderSelection {
+    pub(super) fn of(labels: &TraefikLabels, written: &[Named<Text>], view: &ProxyView) -> Self {
+        let says_no = |label: &TraefikNode| matches!(label.written(), "no" | "off");
         if labels.is_off() || labels.tree.child("enable").is_some_and(says_no) {
             return Self::Off;
         }
@@ -49,7 +49,7 @@ impl Selection {
 }
 
 /// Whether a label or the default of the proxy enables a service that is not turned off. `None` if that is unknown.
-fn is_enabled(labels: &Labels, view: &View) -> Option<bool> {
+fn is_enabled(labels: &TraefikLabels, view: &ProxyView) -> Option<bool> {
     if let Some(label) = labels.tree.child("enable") {
         return (!label.is_unknown()).then_some(true);
     }
@@ -69,9 +69,9 @@ fn is_enabled(labels: &Labels, view: &View) -> Option<bool> {
 }
 
 /// Evaluates constraints. `None` if the result depends on something unknown.
-fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
+fn satisfies(labels: &[Named<Text>], expression: &RuleExpression) -> Option<bool> {
     // One `decisive` operand settles the result, even if others are unknown.
-    let decide = |all: &[Expression], decisive: bool| {
+    let decide = |all: &[RuleExpression], decisive: bool| {
         let results: Vec<_> = all.iter().map(|it| satisfies(labels, it)).collect();
         if results.contains(&Some(decisive)) {
             Some(decisive)
@@ -81,10 +81,10 @@ fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
     };
 
     match expression {
-        Expression::Not(inner) => satisfies(labels, inner).map(|it| !it),
-        Expression::All(all) => decide(all, false),
-        Expression::Any(any) => decide(any, true),
-        Expression::Call(Call { name, values }) => {
+        RuleExpression::Not(inner) => satisfies(labels, inner).map(|it| !it),
+        RuleExpression::All(all) => decide(all, false),
+        RuleExpression::Any(any) => decide(any, true),
+        RuleExpression::Call(MatcherCall { name, values }) => {
             let [key, wanted] = &values[..] else { return None };
             let label = labels.iter().find(|it| may_be_equal(&it.name, key));
             let (written_key, value) =
@@ -100,10 +100,10 @@ fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
 }
 
 /// Returns the fault of constraints that Traefik cannot evaluate.
-pub(super) fn check_constraints(option: &Node) -> Option<Fault> {
+pub(super) fn check_constraints(option: &TraefikNode) -> Option<TraefikFault> {
     let problem = match parse(option.text()?) {
         Ok(expression) => {
-            let is_valid = |it: &Call| {
+            let is_valid = |it: &MatcherCall| {
                 matches!(
                     (it.name, it.values.len()),
                     ("Label" | "LabelRegex", 2) | ("MarathonConstraint", 1)
@@ -112,31 +112,33 @@ pub(super) fn check_constraints(option: &Node) -> Option<Fault> {
             let wrong = expression.calls().into_iter().find(|it| !is_valid(it))?;
             format!("has a wrong call of {}", code(wrong.name))
         }
-        Err(Error::Syntax { problem, .. }) => problem,
-        Err(Error::Unknown) => return None,
+        Err(RuleParseError::Syntax { problem, .. }) => problem,
+        Err(RuleParseError::Unknown) => return None,
     };
 
     let message = format!("Traefik cannot read its option `constraints`, which {problem}");
-    let fault = Fault::new(Topic::Value, Effect::DropsAll, &option.value_at, message);
+    let fault =
+        TraefikFault::new(FaultTopic::Value, FaultEffect::DropsAll, &option.value_at, message);
     Some(fault.help("write conditions such as ``Label(`NAME`, `VALUE`)``"))
 }
 
 /// Returns the fault of a service that has a router, although Traefik skips it.
-pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
+pub(super) fn check(entry: &ProviderEntry, view: &ProxyView) -> Option<TraefikFault> {
     let message = format!("Traefik does not read the labels of {}", code(&entry.service));
     let at = &entry.labels.router()?.name_at;
-    let fault = |note| Fault::new(Topic::NotRead, Effect::Other(note), at, message);
+    let fault =
+        |note| TraefikFault::new(FaultTopic::NotRead, FaultEffect::Other(note), at, message);
     match entry.selection {
-        Selection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
+        ProviderSelection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
             "add the label `traefik.enable=true` to publish its routes\n\
              or add `traefik.enable=false` if it should not be published",
         )),
-        Selection::Excluded => {
+        ProviderSelection::Excluded => {
             let constraints = advice(view.provider()?.child("constraints")?.written());
             let fault = fault("")
                 .help(format!("add the labels that Traefik's constraints require: {constraints}"));
             // Constraints can divide services among several proxies, and we may not know all of them.
-            Some(fault.only_if(!view.has_own_proxy(), Certainty::Possible))
+            Some(fault.only_if(!view.has_own_proxy(), FaultCertainty::Possible))
         }
         _ => None,
     }

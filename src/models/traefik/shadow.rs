@@ -3,13 +3,13 @@
 use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::config::traefik::tree::Node;
+use crate::models::calls::config::traefik::tree::TraefikNode;
 use crate::models::traefik::complete::service_of;
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::Protocol;
-use crate::models::traefik::matchers::Requests;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::TraefikProtocol;
+use crate::models::traefik::matchers::RequestPattern;
 use crate::models::traefik::merge::between;
-use crate::models::traefik::view::{Definition, Entry, View};
+use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 use crate::models::words::code;
 
 /// The number of routers of one host with which a router is compared.
@@ -17,17 +17,17 @@ const MAX_COMPARED: usize = 64;
 
 /// An HTTP router of which everything is known that decides which requests it gets.
 struct Router<'a> {
-    definition: Definition<'a>,
-    entry: &'a Entry,
+    definition: TraefikDefinition<'a>,
+    entry: &'a ProviderEntry,
     rule: &'a str,
-    requests: Vec<Requests>,
+    requests: Vec<RequestPattern>,
     /// Empty for all.
     entry_points: Vec<&'a str>,
     priority: Option<i64>,
 }
 
 impl<'a> Router<'a> {
-    fn of(definition: Definition<'a>, stack: &Stack) -> Option<Self> {
+    fn of(definition: TraefikDefinition<'a>, stack: &Stack) -> Option<Self> {
         let object = definition.object;
         let entry = definition.entry?;
         let mut keys = ["rule", "entrypoints", "priority", "tls"]
@@ -35,7 +35,7 @@ impl<'a> Router<'a> {
             .filter_map(|it| object.node.child(it));
         let is_known = !object.is_open
             && keys.all(|it| !it.is_unknown() && entry.is_fixed(&it.value_at, stack));
-        if !is_known || object.protocol != Protocol::Http || !entry.is_active() {
+        if !is_known || object.protocol != TraefikProtocol::Http || !entry.is_active() {
             return None;
         }
 
@@ -46,7 +46,11 @@ impl<'a> Router<'a> {
             entry,
             rule,
             requests: object.requests(),
-            entry_points: object.node.child("entrypoints").map(Node::items).unwrap_or_default(),
+            entry_points: object
+                .node
+                .child("entrypoints")
+                .map(TraefikNode::items)
+                .unwrap_or_default(),
             priority: priority.filter(|it| *it != 0),
         })
     }
@@ -59,7 +63,7 @@ impl<'a> Router<'a> {
     fn covers(&self, other: &Self) -> bool {
         let own = self.definition.object;
         let others = other.definition.object;
-        let has = |wanted: &Requests| {
+        let has = |wanted: &RequestPattern| {
             let path = wanted.path.as_deref().unwrap_or_default();
             self.requests.iter().any(|it| {
                 !it.has_condition
@@ -80,7 +84,7 @@ impl<'a> Router<'a> {
 }
 
 /// Returns the faults of the routers of the own stack.
-pub(super) fn check(view: &View, stack: &Stack) -> Vec<Fault> {
+pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
     let routers: Vec<_> = view.routers().filter_map(|it| Router::of(it, stack)).collect();
     let mut by_host: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
     for (at, router) in routers.iter().enumerate() {
@@ -100,7 +104,7 @@ pub(super) fn check(view: &View, stack: &Stack) -> Vec<Fault> {
 }
 
 /// Returns the fault of a router that an `other` covers. Of two equal ones in a stack, only the second gets it.
-fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option<Fault> {
+fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option<TraefikFault> {
     let fault = if own.rank() == other.rank() {
         same_rule(own, other, is_second)?
     } else {
@@ -112,7 +116,7 @@ fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option
 }
 
 /// Returns the fault of two routers of one rank, if they match the same requests.
-fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<Fault> {
+fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<TraefikFault> {
     if own.requests != other.requests {
         return None;
     }
@@ -123,13 +127,14 @@ fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<Fault> {
     };
 
     let message = format!("{holder} also defines a router with the same rule");
-    let effect = Effect::Other("Traefik will send the requests to only one of them.");
-    let fault = Fault::new(Topic::Conflict, effect, own.definition.object.at(), message);
+    let effect = FaultEffect::Other("Traefik will send the requests to only one of them.");
+    let fault =
+        TraefikFault::new(FaultTopic::Conflict, effect, own.definition.object.at(), message);
     Some(fault.help("give each service its own host or path"))
 }
 
 /// Returns the fault of a router whose requests all go to an `other` of a higher rank.
-fn outranked(own: &Router, other: &Router) -> Option<Fault> {
+fn outranked(own: &Router, other: &Router) -> Option<TraefikFault> {
     // The priorities say which of them is the fallback.
     if own.requests == other.requests && own.priority.or(other.priority).is_some() {
         return None;
@@ -138,18 +143,25 @@ fn outranked(own: &Router, other: &Router) -> Option<Fault> {
     let winner = code(other.definition.object.name());
     let loser = code(own.definition.object.name());
     let message = format!("Traefik gives all requests of the router {loser} to {winner}");
-    let effect = Effect::Other("By default, the priority of a router is the length of its rule.");
-    let fault = Fault::new(Topic::Conflict, effect, own.definition.object.at(), message)
-        .help(format!("give {loser} a `priority` above {}", other.rank()));
-    Some(fault.only_if(own.priority.is_some() || other.priority.is_none(), Certainty::Possible))
+    let effect =
+        FaultEffect::Other("By default, the priority of a router is the length of its rule.");
+    let fault =
+        TraefikFault::new(FaultTopic::Conflict, effect, own.definition.object.at(), message)
+            .help(format!("give {loser} a `priority` above {}", other.rank()));
+    Some(
+        fault.only_if(own.priority.is_some() || other.priority.is_none(), FaultCertainty::Possible),
+    )
 }
 
 /// Returns the fault of a TCP router for all connections that also gets those for port 80.
-fn takes_all_ports(Definition { object, entry }: Definition, view: &View) -> Option<Fault> {
-    let entry = entry.filter(|it| it.stack.is_none() && object.protocol == Protocol::Tcp)?;
+fn takes_all_ports(
+    TraefikDefinition { object, entry }: TraefikDefinition,
+    view: &ProxyView,
+) -> Option<TraefikFault> {
+    let entry = entry.filter(|it| it.stack.is_none() && object.protocol == TraefikProtocol::Tcp)?;
     if object.may_have("entrypoints")
         || object.may_have("tls")
-        || object.requests() != [Requests::default()]
+        || object.requests() != [RequestPattern::default()]
     {
         return None;
     }
@@ -163,9 +175,9 @@ fn takes_all_ports(Definition { object, entry }: Definition, view: &View) -> Opt
         code(object.name()),
         code(web.name)
     );
-    let fault = Fault::new(
-        Topic::Conflict,
-        Effect::Other("No HTTP router gets a request there."),
+    let fault = TraefikFault::new(
+        FaultTopic::Conflict,
+        FaultEffect::Other("No HTTP router gets a request there."),
         object.at(),
         message,
     );

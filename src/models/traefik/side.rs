@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::derived::Derived;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::derived::DerivedCache;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighbors::{Neighbors, Tie};
 use swarm_plan_core::stack::{Service, Stack};
@@ -18,26 +18,26 @@ use crate::models::calls::ServiceId;
 use crate::models::calls::route::RouteFault;
 use crate::models::services::{networks, replicas};
 use crate::models::subject::step;
-use crate::models::traefik::disabled::Extent;
+use crate::models::traefik::disabled::DisabledScope;
 use crate::models::traefik::labels::{self, is_label};
 use crate::models::traefik::proxy::is_traefik;
-use crate::models::traefik::route::Routing;
+use crate::models::traefik::route::RoutingTable;
 use crate::models::traefik::tables::proxies;
-use crate::models::traefik::view::{Member, Seen, View};
+use crate::models::traefik::view::{LabeledService, ProxyView, VisibleProxy};
 
 /// One state of the swarm of a stack.
 #[derive(Clone)]
-pub(crate) struct Side<'a> {
+pub(crate) struct RoutingState<'a> {
     /// The stack from which the swarm is seen, with the neighbors of this state.
     stack: &'a Stack,
     name: &'a str,
-    pub(crate) services: BTreeMap<ServiceId, Resident<'a>>,
-    pub(super) proxies: Vec<Seen>,
+    pub(crate) services: BTreeMap<ServiceId, RoutingService<'a>>,
+    pub(super) proxies: Vec<VisibleProxy>,
 }
 
 /// A service of the swarm.
 #[derive(Clone)]
-pub(crate) struct Resident<'a> {
+pub(crate) struct RoutingService<'a> {
     labels: Cow<'a, [Named<Text>]>,
     has_tasks: bool,
     has_unknown_replicas: bool,
@@ -51,12 +51,12 @@ pub(crate) struct Resident<'a> {
     is_own: bool,
 }
 
-impl<'a> Resident<'a> {
+impl<'a> RoutingService<'a> {
     /// Takes from a service of a stack file what its routes depend on. Only a service of another stack has a `tie`.
     fn of(service: &'a Service, tie: Option<Tie>) -> Self {
         let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|port| {
-            match (Field::of(&port.published), Field::of(&port.target)) {
-                (Field::Known(published), Field::Known(target)) => {
+            match (FieldValue::of(&port.published), FieldValue::of(&port.target)) {
+                (FieldValue::Known(published), FieldValue::Known(target)) => {
                     Some((published.value, target.value))
                 }
                 _ => None,
@@ -115,13 +115,13 @@ impl<'a> Resident<'a> {
 /// files count too.
 pub(crate) fn digest(stack: &Stack) -> Option<u64> {
     stack.services.iter().try_fold(0, |hash, service| {
-        let labels = Resident::of(service, None).digest();
+        let labels = RoutingService::of(service, None).digest();
         let own = if labels == 0 { 0 } else { step(labels, &service.name) };
         (!is_traefik(service)).then_some(hash ^ own)
     })
 }
 
-impl<'a> Side<'a> {
+impl<'a> RoutingState<'a> {
     /// Takes a stack called `name` whose proxies and neighbors are set, and the list of those `neighbors`.
     pub(crate) fn of_files(stack: &'a Stack, name: &'a str, neighbors: &'a Neighbors) -> Self {
         let others = neighbors.0.iter().flat_map(|other| {
@@ -132,7 +132,7 @@ impl<'a> Side<'a> {
 
         let services = all.map(|(stack, service, tie)| {
             let id = ServiceId { stack: stack.to_owned(), service: service.name.value.clone() };
-            (id, Resident::of(service, tie))
+            (id, RoutingService::of(service, tie))
         });
         let proxies = proxies(&stack.surroundings.routing, stack);
         Self { stack, name, services: services.collect(), proxies }
@@ -148,7 +148,7 @@ impl<'a> Side<'a> {
 
     /// Returns the swarm before a deploy of only this stack, and gives the other stacks of both sides the labels
     /// with which they run. `earlier` has the proxies of the old stack files, if there are any.
-    pub(crate) fn before(&mut self, diff: &Diff, earlier: &Derived) -> Self {
+    pub(crate) fn before(&mut self, diff: &Diff, earlier: &DerivedCache) -> Self {
         let mut old = Self { proxies: proxies(earlier, self.stack), ..self.without_stack() };
         for spec in diff.running.services.values().map(|it| &it.spec) {
             let Some(stack) = spec.labels.get(NAMESPACE_LABEL) else { continue };
@@ -161,9 +161,10 @@ impl<'a> Side<'a> {
                     own.labels = labels::of_spec(&new.labels).into();
                 }
                 let revealed = new.map(|it| diff::revealed(spec, it));
-                old.services.insert(id, Resident::of_spec(revealed.as_ref().unwrap_or(spec), true));
+                old.services
+                    .insert(id, RoutingService::of_spec(revealed.as_ref().unwrap_or(spec), true));
             } else if diff.running.is_whole {
-                let running = Resident::of_spec(spec, false);
+                let running = RoutingService::of_spec(spec, false);
                 self.services.insert(id.clone(), running.clone());
                 old.services.insert(id, running);
             }
@@ -191,7 +192,7 @@ impl<'a> Side<'a> {
     }
 
     /// Returns the service that runs a proxy.
-    pub(super) fn id_of(&self, seen: &Seen) -> ServiceId {
+    pub(super) fn id_of(&self, seen: &VisibleProxy) -> ServiceId {
         let stack = seen.stack.as_deref().unwrap_or(self.name).to_owned();
         ServiceId { stack, service: seen.proxy.service.name.value.clone() }
     }
@@ -207,8 +208,8 @@ impl<'a> Side<'a> {
     }
 
     /// Builds the routing table.
-    pub(crate) fn routing(&self) -> Routing {
-        let members = self.services.iter().map(|(id, it)| Member {
+    pub(crate) fn routing(&self) -> RoutingTable {
+        let members = self.services.iter().map(|(id, it)| LabeledService {
             service: &id.service,
             stack: (!it.is_own).then_some(&id.stack),
             labels: &it.labels,
@@ -216,23 +217,27 @@ impl<'a> Side<'a> {
             is_tied: it.is_tied,
         });
         let mut table =
-            Routing::new(&self.proxies, &members.collect::<Vec<_>>(), self.name, self.stack);
+            RoutingTable::new(&self.proxies, &members.collect::<Vec<_>>(), self.name, self.stack);
 
         for seen in &self.proxies {
             table.disabled.add_proxy(&self.id_of(seen), &seen.proxy);
             // It still serves the routes of its files.
             if seen.is_tied && !seen.proxy.may_read_services() {
-                table.add(&View::new(Some(seen.clone()), &[], self.stack), self.name, self.stack);
+                table.add(
+                    &ProxyView::new(Some(seen.clone()), &[], self.stack),
+                    self.name,
+                    self.stack,
+                );
             }
         }
 
         // These faults can explain why a route of the other side is missing here.
         if !self.has_reader() {
-            table.disabled.add(Extent::Labels, [RouteFault::NoProvider]);
+            table.disabled.add(DisabledScope::Labels, [RouteFault::NoProvider]);
         }
         for (id, _) in self.services.iter().filter(|(_, it)| it.has_container_labels) {
             let fault = RouteFault::ContainerLabels(id.service.clone());
-            table.disabled.add(Extent::FormerRouters(id.clone()), [fault]);
+            table.disabled.add(DisabledScope::FormerRouters(id.clone()), [fault]);
         }
 
         // A route answers only while both its service and its proxy run.

@@ -2,11 +2,11 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::models::calls::config::traefik::tree::Node;
-use crate::models::traefik::decode::{Input, decode};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::proxy::{Proxy, TRAEFIK};
-use crate::models::traefik::version::Version;
+use crate::models::calls::config::traefik::tree::TraefikNode;
+use crate::models::traefik::decode::{TraefikTreeKind, decode};
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::proxy::{TRAEFIK, TraefikProxy};
+use crate::models::traefik::version::ReleaseRange;
 use crate::models::traefik::{select, values};
 use crate::models::words::code;
 
@@ -20,7 +20,7 @@ const OF_BOTH: [&str; 5] =
 
 /// Where an entry point listens.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) struct Address<'a> {
+pub(crate) struct ListenAddress<'a> {
     /// Empty for all addresses.
     host: &'a str,
     /// 0 if the system chooses it, or if it is the name of a protocol.
@@ -28,7 +28,7 @@ pub(crate) struct Address<'a> {
     pub is_udp: bool,
 }
 
-impl<'a> Address<'a> {
+impl<'a> ListenAddress<'a> {
     /// Parses `HOST:PORT/PROTOCOL`, in which only the colon is required.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
         let (address, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
@@ -50,12 +50,12 @@ impl<'a> Address<'a> {
 pub(crate) struct EntryPoint<'a> {
     pub name: &'a str,
     /// `None` if it is unknown or invalid.
-    pub address: Option<Address<'a>>,
+    pub address: Option<ListenAddress<'a>>,
     /// `None` if Traefik creates it by itself.
-    pub options: Option<&'a Node>,
+    pub options: Option<&'a TraefikNode>,
 }
 
-impl Proxy {
+impl TraefikProxy {
     /// Returns the entry points of the options, after those that Traefik adds.
     pub(crate) fn entry_points(&self) -> Vec<EntryPoint<'_>> {
         let written = self.options.below("entrypoints");
@@ -64,7 +64,7 @@ impl Proxy {
         if !self.is_open {
             let added = |name, address| EntryPoint {
                 name,
-                address: Address::parse(address),
+                address: ListenAddress::parse(address),
                 options: None,
             };
             let has_internal = written.iter().any(|it| it.name == TRAEFIK);
@@ -79,7 +79,7 @@ impl Proxy {
 
         all.extend(written.iter().map(|node| EntryPoint {
             name: &node.name,
-            address: node.text_at("address").and_then(Address::parse),
+            address: node.text_at("address").and_then(ListenAddress::parse),
             options: Some(node),
         }));
         all
@@ -103,22 +103,22 @@ impl Proxy {
 }
 
 /// Returns the faults of flags that stop Traefik although it reads a file.
-pub(super) fn removed_flags(flags: &Node, version: Version) -> Vec<Fault> {
+pub(super) fn removed_flags(flags: &TraefikNode, version: ReleaseRange) -> Vec<TraefikFault> {
     if !version.is_since([3, 0, 0]) {
         return Vec::new();
     }
 
-    let mut removed = Node::default();
+    let mut removed = TraefikNode::default();
     for path in REMOVED {
         if let Some(node) = flags.get(path) {
             removed.insert(path, &node.name_at);
         }
     }
-    decode(&mut removed, Input::Options, version).faults
+    decode(&mut removed, TraefikTreeKind::Options, version).faults
 }
 
-pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
-    let mut faults = values::check(&proxy.options, Effect::DoesNotStart);
+pub(super) fn check(proxy: &TraefikProxy) -> Vec<TraefikFault> {
+    let mut faults = values::check(&proxy.options, FaultEffect::DoesNotStart);
     faults.extend(
         proxy.provider().and_then(|it| select::check_constraints(it.filled("constraints")?)),
     );
@@ -127,7 +127,12 @@ pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
         && let Some(text) = node.text().filter(|it| !matches!(*it, "v2" | "v3"))
     {
         let message = format!("Traefik does not accept {} for {}", code(text), code(&node.name));
-        let fault = Fault::new(Topic::Value, Effect::DoesNotStart, &node.value_at, message);
+        let fault = TraefikFault::new(
+            FaultTopic::Value,
+            FaultEffect::DoesNotStart,
+            &node.value_at,
+            message,
+        );
         faults.push(fault.help("write `v2` or `v3`"));
     }
 
@@ -137,7 +142,7 @@ pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
 }
 
 /// Finds the entry points that have no address, or that of another.
-fn check_addresses(proxy: &Proxy, faults: &mut Vec<Fault>) {
+fn check_addresses(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     let points = proxy.entry_points();
     let mut taken = FxHashMap::default();
     for point in &points {
@@ -157,8 +162,8 @@ fn shared_port(
     point: &EntryPoint,
     earlier: &EntryPoint,
     port: u16,
-    proxy: &Proxy,
-) -> Option<Fault> {
+    proxy: &TraefikProxy,
+) -> Option<TraefikFault> {
     let options = point.options?;
     let address = options.get("address")?;
     if options.has("reuseport") {
@@ -170,7 +175,7 @@ fn shared_port(
     } else {
         // An unknown value can keep Traefik from adding its own entry point.
         let sections = ["api", "ping", "metrics"].iter().filter_map(|it| proxy.options.child(it));
-        if sections.flat_map(Node::all).any(Node::is_unknown) {
+        if sections.flat_map(TraefikNode::all).any(TraefikNode::is_unknown) {
             return None;
         }
         "use another port; Traefik opens this one for `ping`, metrics and `api.insecure`"
@@ -181,11 +186,14 @@ fn shared_port(
         code(earlier.name),
         code(point.name)
     );
-    Some(Fault::new(Topic::Value, Effect::DoesNotStart, &address.value_at, message).help(help))
+    Some(
+        TraefikFault::new(FaultTopic::Value, FaultEffect::DoesNotStart, &address.value_at, message)
+            .help(help),
+    )
 }
 
 /// Returns the fault of an entry point that certainly has no address.
-fn missing_address(point: &EntryPoint, proxy: &Proxy) -> Option<Fault> {
+fn missing_address(point: &EntryPoint, proxy: &TraefikProxy) -> Option<TraefikFault> {
     let options = point.options?;
     let mut names = proxy.options.below("entrypoints").iter().map(|it| &it.name);
     if options.has("address") || proxy.is_open || names.any(|it| it.contains('$')) {
@@ -193,13 +201,13 @@ fn missing_address(point: &EntryPoint, proxy: &Proxy) -> Option<Fault> {
     }
 
     let message = format!("Traefik's entry point {} has no address", code(point.name));
-    let effect = Effect::Other("It will listen on a random port.");
-    let fault = Fault::new(Topic::EntryPoint, effect, &options.name_at, message);
+    let effect = FaultEffect::Other("It will listen on a random port.");
+    let fault = TraefikFault::new(FaultTopic::EntryPoint, effect, &options.name_at, message);
     Some(fault.help("set its `address`, or use the name of another entry point"))
 }
 
 /// Finds the options that are set under `providers.docker`, but missing under `providers.swarm`.
-fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
+fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     let providers = proxy.container_provider().zip(proxy.options.get("providers.swarm"));
     let Some((docker, swarm)) = providers else { return };
     if proxy.is_open {
@@ -217,9 +225,14 @@ fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
         let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
         let message =
             format!("`providers.docker.{name}` does not apply to the services of the swarm");
-        let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &option.value_at, message);
+        let fault = TraefikFault::new(
+            FaultTopic::IgnoredOptions,
+            FaultEffect::Other(""),
+            &option.value_at,
+            message,
+        );
         let fault =
-            fault.only_if(wants_containers && name != "exposedByDefault", Certainty::Possible);
+            fault.only_if(wants_containers && name != "exposedByDefault", FaultCertainty::Possible);
 
         let cost = match name {
             "constraints" => "; Traefik then drops the services without these labels",

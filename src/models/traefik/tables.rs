@@ -4,35 +4,36 @@ use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
-use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighbors::Tie;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::traefik::tree::{Node, Origin, Value};
+use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikOrigin, TraefikValue};
 use crate::models::reach;
-use crate::models::traefik::fault::{Certainty, Fault};
+use crate::models::traefik::fault::{FaultCertainty, TraefikFault};
 use crate::models::traefik::flags::arguments;
 use crate::models::traefik::judge;
-use crate::models::traefik::labels::Labels;
-use crate::models::traefik::proxy::{Proxy, is_traefik};
-use crate::models::traefik::select::Selection;
-use crate::models::traefik::view::{Member, Seen, View};
+use crate::models::traefik::labels::TraefikLabels;
+use crate::models::traefik::proxy::{TraefikProxy, is_traefik};
+use crate::models::traefik::select::ProviderSelection;
+use crate::models::traefik::view::{LabeledService, ProxyView, VisibleProxy};
 
 /// The number of proxies that get a view. With more, none counts as known.
 const MAX_PROXIES: usize = 8;
 
 /// What is kept with a stack.
 struct Kept {
-    proxies: Vec<Arc<Proxy>>,
+    proxies: Vec<Arc<TraefikProxy>>,
     table: OnceLock<Table>,
-    faults: OnceLock<Vec<Fault>>,
+    faults: OnceLock<Vec<TraefikFault>>,
 }
 
 impl Kept {
     fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Self {
         let services = stack.services.iter().filter(|it| is_traefik(it));
-        let proxies = services.map(|it| Arc::new(Proxy::read(it, stack, builds, disk))).collect();
+        let proxies =
+            services.map(|it| Arc::new(TraefikProxy::read(it, stack, builds, disk))).collect();
         Self { proxies, table: OnceLock::new(), faults: OnceLock::new() }
     }
 
@@ -45,12 +46,12 @@ impl Kept {
 }
 
 /// Reads the proxies of a stack with their files, for its surroundings and for its neighbors.
-pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Derived {
-    Derived::new(Kept::read(stack, builds, disk))
+pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> DerivedCache {
+    DerivedCache::new(Kept::read(stack, builds, disk))
 }
 
 /// Returns the Traefik that a service of the stack runs.
-pub(crate) fn proxy_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Proxy> {
+pub(crate) fn proxy_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s TraefikProxy> {
     Kept::of(stack)
         .proxies
         .iter()
@@ -66,12 +67,13 @@ pub(crate) fn files(stack: &Stack) -> Vec<String> {
 /// Returns the routing table of a stack whose neighbors are set.
 pub(crate) fn table(stack: &Stack) -> &Table {
     Kept::of(stack).table.get_or_init(|| {
-        let members: Vec<_> = stack.services.iter().map(|it| Member::of(it, None)).collect();
+        let members: Vec<_> =
+            stack.services.iter().map(|it| LabeledService::of(it, None)).collect();
         let proxies = proxies(&stack.surroundings.routing, stack);
-        let views = readers(&proxies).into_iter().map(|it| View::new(it, &members, stack));
+        let views = readers(&proxies).into_iter().map(|it| ProxyView::new(it, &members, stack));
         let others =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
-        let others = others.map(|it| View::new(Some(it.clone()), &[], stack));
+        let others = others.map(|it| ProxyView::new(Some(it.clone()), &[], stack));
 
         let has_own = proxies.iter().any(|it| it.stack.is_none());
         let of_containers = proxies
@@ -79,7 +81,7 @@ pub(crate) fn table(stack: &Stack) -> &Table {
             .take(MAX_PROXIES)
             .filter(|it| it.proxy.container_provider().is_some() && (it.is_tied || !has_own));
         let container_views =
-            of_containers.map(|it| View::of_containers(it.clone(), stack)).collect();
+            of_containers.map(|it| ProxyView::of_containers(it.clone(), stack)).collect();
         Table { views: views.collect(), other_views: others.collect(), container_views, proxies }
     })
 }
@@ -87,13 +89,14 @@ pub(crate) fn table(stack: &Stack) -> &Table {
 /// Counts what was not read of the proxies of a stack and of its neighbors. If a change raises this, findings can
 /// vanish without a repair.
 pub(crate) fn unread_parts(stack: &Stack) -> usize {
-    let count =
-        |it: &Proxy| it.unread.len() + usize::from(it.is_open) + usize::from(!it.is_complete());
+    let count = |it: &TraefikProxy| {
+        it.unread.len() + usize::from(it.is_open) + usize::from(!it.is_complete())
+    };
     proxies(&stack.surroundings.routing, stack).iter().map(|it| count(&it.proxy)).sum()
 }
 
 /// Returns all faults in the labels, options and files of a stack.
-pub(crate) fn faults(stack: &Stack) -> &[Fault] {
+pub(crate) fn faults(stack: &Stack) -> &[TraefikFault] {
     let kept = Kept::of(stack);
     kept.faults.get_or_init(|| {
         let table = table(stack);
@@ -104,16 +107,19 @@ pub(crate) fn faults(stack: &Stack) -> &[Fault] {
         // A service with both kinds of labels may have those of its containers only for Compose.
         faults.extend(judge::faults(&table.container_views, stack).into_iter().map(|fault| {
             let has_both = table.view_of(&fault.service).is_some_and(|it| it.proxy().is_some());
-            fault.only_if(has_both, Certainty::Likely)
+            fault.only_if(has_both, FaultCertainty::Likely)
         }));
         faults
     })
 }
 
 /// Returns the Traefik labels of a service of the stack, unless it has none or turns them off.
-pub(crate) fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Labels> {
+pub(crate) fn labels_of<'s>(
+    service: &Named<Service>,
+    stack: &'s Stack,
+) -> Option<&'s TraefikLabels> {
     let entry = table(stack).views.first()?.entry(&service.name)?;
-    let is_on = entry.selection != Selection::Off && !entry.labels.may_be_off();
+    let is_on = entry.selection != ProviderSelection::Off && !entry.labels.may_be_off();
     Some(&*entry.labels).filter(|it| is_on && !it.is_empty())
 }
 
@@ -127,17 +133,18 @@ pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, T
     };
 
     let nodes = proxy.options.paths().into_iter();
-    let set = nodes.filter(|(_, node)| node.value != Value::None || node.children.is_empty());
+    let set =
+        nodes.filter(|(_, node)| node.value != TraefikValue::None || node.children.is_empty());
     set.map(|(path, node)| as_option(&path, node)).collect()
 }
 
 /// Returns `path=value` for a node, and the flag that sets it. That text is empty if no flag does.
-fn as_option(path: &str, node: &Node) -> (String, Text) {
+fn as_option(path: &str, node: &TraefikNode) -> (String, Text) {
     let value = match node.value {
-        Value::None | Value::Null => "true".to_owned(),
+        TraefikValue::None | TraefikValue::Null => "true".to_owned(),
         _ => node.items().join(","),
     };
-    let word = if let Origin::Flag(word) = &node.value_at.origin {
+    let word = if let TraefikOrigin::Flag(word) = &node.value_at.origin {
         word.to_string()
     } else {
         String::new()
@@ -146,29 +153,36 @@ fn as_option(path: &str, node: &Node) -> (String, Text) {
 }
 
 /// Returns the proxies that [`read`] has found in some version of a stack, followed by those of its neighbors.
-pub(super) fn proxies(own: &Derived, stack: &Stack) -> Vec<Seen> {
+pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
     let own = own.get::<Kept>().unwrap_or_else(|| Kept::of(stack));
-    let own =
-        own.proxies.iter().map(|it| Seen { proxy: Arc::clone(it), stack: None, is_tied: true });
+    let own = own.proxies.iter().map(|it| VisibleProxy {
+        proxy: Arc::clone(it),
+        stack: None,
+        is_tied: true,
+    });
 
     let neighbors = stack.neighborhood();
-    let others = neighbors.services(reach::Proxy::Traefik).take(MAX_PROXIES + 1).map(|other| {
+    let others = neighbors.services(reach::ProxyKind::Traefik).take(MAX_PROXIES + 1).map(|other| {
         let service = &other.service.service;
         let (stack_index, _) = other.order;
-        let kept = neighbors.routing(stack_index).and_then(Derived::get::<Kept>);
+        let kept = neighbors.routing(stack_index).and_then(DerivedCache::get::<Kept>);
         let known = kept.and_then(|it| {
             it.proxies.iter().find(|it| it.service.name.value == service.name.value)
         });
         let proxy = known.cloned().unwrap_or_else(|| {
-            Arc::new(Proxy::read(service, &Stack::default(), &Builds::default(), &NoFiles))
+            Arc::new(TraefikProxy::read(service, &Stack::default(), &Builds::default(), &NoFiles))
         });
-        Seen { proxy, stack: Some(other.stack.name.clone()), is_tied: other.tie > Tie::Named }
+        VisibleProxy {
+            proxy,
+            stack: Some(other.stack.name.clone()),
+            is_tied: other.tie > Tie::Named,
+        }
     });
     own.chain(others).collect()
 }
 
 /// Returns the proxies that may read the labels of a stack's services, or else one `None`.
-pub(super) fn readers(proxies: &[Seen]) -> Vec<Option<Seen>> {
+pub(super) fn readers(proxies: &[VisibleProxy]) -> Vec<Option<VisibleProxy>> {
     // A stack with its own proxy is more likely an alternative to another than its user.
     let has_own = proxies.iter().any(|it| it.stack.is_none());
     let readers =
@@ -180,18 +194,18 @@ pub(super) fn readers(proxies: &[Seen]) -> Vec<Option<Seen>> {
 /// What the proxies of a swarm make of one stack.
 #[derive(Debug)]
 pub(crate) struct Table {
-    proxies: Vec<Seen>,
+    proxies: Vec<VisibleProxy>,
     /// One for each proxy that may read the labels of services, or else one without a proxy.
-    pub views: Vec<View>,
+    pub views: Vec<ProxyView>,
     /// One for each proxy of the stack that does not. It has only the files.
-    other_views: Vec<View>,
+    other_views: Vec<ProxyView>,
     /// One for each proxy that reads the labels of containers.
-    pub(crate) container_views: Vec<View>,
+    pub(crate) container_views: Vec<ProxyView>,
 }
 
 impl Table {
     /// Returns each Traefik of the stack, and then those of the other stacks.
-    pub(crate) fn proxies(&self) -> impl Iterator<Item = &Proxy> {
+    pub(crate) fn proxies(&self) -> impl Iterator<Item = &TraefikProxy> {
         self.proxies.iter().map(|it| &*it.proxy)
     }
 
@@ -202,13 +216,13 @@ impl Table {
     }
 
     /// Returns the view of the proxy that a service of the stack runs.
-    pub(crate) fn view_from(&self, proxy: &str) -> Option<&View> {
+    pub(crate) fn view_from(&self, proxy: &str) -> Option<&ProxyView> {
         let mut own = self.views.iter().chain(&self.other_views).filter(|it| it.has_own_proxy());
         own.find(|it| it.proxy().is_some_and(|it| it.service.name.value == proxy))
     }
 
     /// Returns the view of the first proxy that may read a service of the stack.
-    pub(crate) fn view_of(&self, service: &str) -> Option<&View> {
+    pub(crate) fn view_of(&self, service: &str) -> Option<&ProxyView> {
         self.views.iter().find(|it| it.entry(service).is_some_and(|it| it.selection.may_be_read()))
     }
 }

@@ -16,7 +16,7 @@ const STAND_ALONE: &str = "add addf all any break cat coalesce concat continue d
 
 /// What the actions of a template can do to a file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reach {
+pub(super) enum TemplateInfluence {
     /// Each stands for a piece of its line, or there is none.
     Values,
     /// They can add or remove keys.
@@ -24,7 +24,7 @@ pub(super) enum Reach {
 }
 
 /// Why Go refuses a template.
-pub(super) struct Mistake {
+pub(super) struct TemplateMistake {
     /// The byte offset of the action.
     pub offset: usize,
     /// What the template has, as a noun phrase.
@@ -36,8 +36,8 @@ pub(super) struct Mistake {
 /// # Errors
 ///
 /// Returns the first certain mistake. Of the types and numbers of arguments, only those of `env` are checked.
-pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
-    let mut reach = Reach::Values;
+pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake> {
+    let mut reach = TemplateInfluence::Values;
     // The offsets of the blocks, such as `if` and `range`, that are still open.
     let mut blocks = Vec::new();
     let mut rest = content;
@@ -45,7 +45,7 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
 
     while let Some((_, after)) = rest.split_once("{{") {
         let offset = content.len() - after.len() - "{{".len();
-        let mistake = |problem| Mistake { offset, problem };
+        let mistake = |problem| TemplateMistake { offset, problem };
         let (action, next) = split_action(after).map_err(mistake)?;
         rest = next;
 
@@ -72,12 +72,12 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
         let may_change_lines =
             !blocks.is_empty() || action.contains('\n') || code.contains("indent");
         if may_change_lines {
-            reach = Reach::Structure;
+            reach = TemplateInfluence::Structure;
         }
     }
 
     match blocks.pop() {
-        Some(offset) => Err(Mistake { offset, problem: "a block without `{{ end }}`" }),
+        Some(offset) => Err(TemplateMistake { offset, problem: "a block without `{{ end }}`" }),
         None => Ok(reach),
     }
 }

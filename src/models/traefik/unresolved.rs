@@ -1,49 +1,53 @@
 //! Finds the faults of names that refer to nothing: entry points, certificate resolvers, middlewares and services.
 
-use swarm_plan_core::image::traefik::Meaning;
+use swarm_plan_core::image::traefik::TraefikValueKind;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighbors::{NeighborService, names};
 
-use crate::models::calls::config::traefik::tree::{Node, has_unknown_part, may_be_equal};
-use crate::models::subject::{Subject, step};
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::{Labels, Protocol, Section};
-use crate::models::traefik::proxy::Proxy;
-use crate::models::traefik::resolve::{INTERNAL, MAX_VISITED, Reference, references};
+use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part, may_be_equal};
+use crate::models::subject::{FindingSubject, step};
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
+use crate::models::traefik::proxy::TraefikProxy;
+use crate::models::traefik::resolve::{INTERNAL, MAX_VISITED, TraefikReference, references};
 use crate::models::traefik::startup::EntryPoint;
-use crate::models::traefik::view::{Definition, Level, Link, OfContainer, View};
+use crate::models::traefik::view::{
+    CrossStackLink, LabelLevel, OfContainer, ProxyView, TraefikDefinition,
+};
 use crate::models::words::{code, listed, nearest, together};
 
 /// Checks the names in a definition, or in the options of the proxy.
-pub(super) struct Resolver<'a> {
-    pub view: &'a View,
+pub(super) struct ReferenceChecker<'a> {
+    pub view: &'a ProxyView,
     pub stack: &'a Stack,
     /// `None` for the options.
-    pub user: Option<Definition<'a>>,
+    pub user: Option<TraefikDefinition<'a>>,
 }
 
-impl Resolver<'_> {
-    pub(super) fn check(&self, root: &Node) -> Vec<Fault> {
+impl ReferenceChecker<'_> {
+    pub(super) fn check(&self, root: &TraefikNode) -> Vec<TraefikFault> {
         let mut faults: Vec<_> =
             references(root).into_iter().filter_map(|it| self.reference(it)).collect();
         let Some(proxy) = self.view.proxy().filter(|it| !it.is_open) else { return faults };
         for node in root.all() {
             match node.meaning() {
-                Some(Meaning::EntryPoint) => faults.extend(self.entry_points(node, proxy)),
-                Some(Meaning::Resolver) => faults.extend(certificate_resolver(node, proxy)),
+                Some(TraefikValueKind::EntryPoint) => faults.extend(self.entry_points(node, proxy)),
+                Some(TraefikValueKind::Resolver) => {
+                    faults.extend(certificate_resolver(node, proxy))
+                }
                 _ => {}
             }
         }
         faults
     }
 
-    fn protocol(&self) -> Protocol {
-        self.user.map_or(Protocol::Http, |it| it.object.protocol)
+    fn protocol(&self) -> TraefikProtocol {
+        self.user.map_or(TraefikProtocol::Http, |it| it.object.protocol)
     }
 
     /// Returns a fault for each entry point in a node that the proxy lacks, or has only for another transport.
-    fn entry_points(&self, node: &Node, proxy: &Proxy) -> Vec<Fault> {
-        let points = EntryPointNames::new(proxy, self.protocol() == Protocol::Udp);
+    fn entry_points(&self, node: &TraefikNode, proxy: &TraefikProxy) -> Vec<TraefikFault> {
+        let points = EntryPointNames::new(proxy, self.protocol() == TraefikProtocol::Udp);
         let items = node.items();
         let is_redirection = node.is("to");
         let exists = |name: &str| {
@@ -56,13 +60,13 @@ impl Resolver<'_> {
 
         let effect = match self.user {
             Some(_) if items.iter().any(|it| exists(it)) => {
-                Effect::Other("The router will listen only on its other entry points.")
+                FaultEffect::Other("The router will listen only on its other entry points.")
             }
-            Some(_) => Effect::DisablesRouter,
+            Some(_) => FaultEffect::DisablesRouter,
             None if is_redirection => {
-                Effect::Other("Requests will get 404 instead of the redirect.")
+                FaultEffect::Other("Requests will get 404 instead of the redirect.")
             }
-            None => Effect::Other("Traefik will start, but will not answer these requests."),
+            None => FaultEffect::Other("Traefik will start, but will not answer these requests."),
         };
         let only_choice = match (&items[..], &points.usable[..]) {
             ([_], [only]) => Some(*only),
@@ -72,17 +76,21 @@ impl Resolver<'_> {
         let proxy_stack = proxy_stack.unwrap_or(&self.stack.surroundings.stack_name);
 
         let fault = |name: &&str| {
-            let mut fault =
-                Fault::new(Topic::EntryPoint, effect, &node.value_at, points.message(name));
+            let mut fault = TraefikFault::new(
+                FaultTopic::EntryPoint,
+                effect,
+                &node.value_at,
+                points.message(name),
+            );
             // All uses of one missing entry point have the same subject.
             let claim = format!("entry point {:x}", step(0, name));
             fault.shared_name = Some((*name).to_owned());
-            fault.subject = Some(Subject::shared(claim, [proxy_stack]));
+            fault.subject = Some(FindingSubject::shared(claim, [proxy_stack]));
 
             let near = nearest(name, points.usable.iter().copied());
             let help = points.help(name, near.is_some());
             let meant = near.or(only_choice).or_else(|| points.synonym(name));
-            fault.meant(name, meant).help(help).only(Certainty::ForThisProxy)
+            fault.meant(name, meant).help(help).only(FaultCertainty::ForThisProxy)
         };
         items.iter().filter(|it| !exists(it)).map(fault).collect()
     }
@@ -92,12 +100,12 @@ impl Resolver<'_> {
     }
 
     /// Whether the table has a definition for a reference, or it needs none.
-    fn is_resolved(&self, Reference { section, name, .. }: Reference) -> bool {
+    fn is_resolved(&self, TraefikReference { section, name, .. }: TraefikReference) -> bool {
         let exists = |is_in_file| {
             self.view.find(self.protocol(), section, name, is_in_file).next().is_some()
         };
-        let is_default =
-            name == "default" && matches!(section, Section::TlsOptions | Section::Transports);
+        let is_default = name == "default"
+            && matches!(section, TraefikSection::TlsOptions | TraefikSection::Transports);
         // A name in the options has the provider of each router.
         exists(self.is_in_file())
             || is_default
@@ -106,14 +114,20 @@ impl Resolver<'_> {
     }
 
     /// Returns the fault of a name that its provider does not define.
-    fn reference(&self, reference: Reference) -> Option<Fault> {
+    fn reference(&self, reference: TraefikReference) -> Option<TraefikFault> {
         if self.is_resolved(reference) {
             return None;
         }
 
-        let Reference { section, name, node } = reference;
-        let fault =
-            |message| Fault::new(Topic::Reference, Effect::DisablesRouter, &node.value_at, message);
+        let TraefikReference { section, name, node } = reference;
+        let fault = |message| {
+            TraefikFault::new(
+                FaultTopic::Reference,
+                FaultEffect::DisablesRouter,
+                &node.value_at,
+                message,
+            )
+        };
         if name.is_empty() {
             return Some(
                 fault(format!("Traefik takes a stray comma for the name of a {}", section.noun()))
@@ -122,12 +136,12 @@ impl Resolver<'_> {
         }
 
         // Missing TLS options are a certain fault only in an HTTP router, and since Traefik 2.11.
-        let is_lenient = self.protocol() == Protocol::Tcp
+        let is_lenient = self.protocol() == TraefikProtocol::Tcp
             || !self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
         let may_be_tolerated =
-            section == Section::TlsOptions && (is_lenient || self.user.is_none());
+            section == TraefikSection::TlsOptions && (is_lenient || self.user.is_none());
         let fault = fault(format!("Traefik has no {} {}", section.noun(), code(name)))
-            .only_if(may_be_tolerated, Certainty::Likely);
+            .only_if(may_be_tolerated, FaultCertainty::Likely);
 
         // The provider decides where the name must be defined, and whether the fault stands.
         let fault = match name.split_once('@').map(|(_, provider)| provider) {
@@ -145,7 +159,7 @@ impl Resolver<'_> {
     }
 
     /// Returns the full name of a definition that differs from a reference only in its provider.
-    fn with_right_provider(&self, reference: Reference) -> Option<String> {
+    fn with_right_provider(&self, reference: TraefikReference) -> Option<String> {
         let mut all = self.view.named(self.protocol(), reference.section, reference.bare_name());
         let provider =
             match all.find(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))?.entry {
@@ -156,9 +170,9 @@ impl Resolver<'_> {
     }
 
     /// Completes the fault of a name with `@internal`, or drops it if Traefik may have that name.
-    fn internal(&self, reference: Reference, fault: Fault) -> Option<Fault> {
+    fn internal(&self, reference: TraefikReference, fault: TraefikFault) -> Option<TraefikFault> {
         let name = reference.bare_name();
-        if reference.section != Section::Services {
+        if reference.section != TraefikSection::Services {
             let is_own =
                 ["default", "dashboard_", "redirect-"].iter().any(|it| name.starts_with(it));
             return (!is_own).then(|| fault.help("specify the provider that defines it"));
@@ -173,14 +187,14 @@ impl Resolver<'_> {
         let proxy = self.view.proxy()?;
         let help = format!("configure Traefik with {}", proxy.option(option, ""));
         (!proxy.is_open && !proxy.options.has(option))
-            .then(|| fault.help(help).only(Certainty::ForThisProxy))
+            .then(|| fault.help(help).only(FaultCertainty::ForThisProxy))
     }
 
     /// Like [`Self::internal`], for a name of the file provider.
-    fn in_files(&self, reference: Reference, fault: Fault) -> Option<Fault> {
+    fn in_files(&self, reference: TraefikReference, fault: TraefikFault) -> Option<TraefikFault> {
         let proxy = self.view.proxy()?;
         let name = reference.bare_name();
-        let fault = fault.only(Certainty::ForThisProxy);
+        let fault = fault.only(FaultCertainty::ForThisProxy);
         let nodes = proxy.routes.iter().flat_map(|it| reference.section.nodes(self.protocol(), it));
         let names = nodes.map(|it| it.name.as_str());
         if !self.view.is_complete() || names.clone().any(|it| may_be_equal(it, name)) {
@@ -202,13 +216,13 @@ impl Resolver<'_> {
     /// provider may be on and define the name.
     fn of_other_provider(
         &self,
-        reference: Reference,
+        reference: TraefikReference,
         provider: &str,
-        fault: Fault,
-    ) -> Option<Fault> {
+        fault: TraefikFault,
+    ) -> Option<TraefikFault> {
         let proxy = self.view.proxy()?;
         let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
-        let may_provide = |option: &Node| {
+        let may_provide = |option: &TraefikNode| {
             let name = option.name.to_ascii_lowercase();
             provider.starts_with(&name) || name.starts_with("kubernetes")
         };
@@ -219,8 +233,11 @@ impl Resolver<'_> {
             // A container may define the name too.
             let is_of_service =
                 provider == "docker" && self.with_right_provider(reference).is_some();
-            let certainty =
-                if proxy.provider().is_some() { Certainty::Possible } else { Certainty::Likely };
+            let certainty = if proxy.provider().is_some() {
+                FaultCertainty::Possible
+            } else {
+                FaultCertainty::Likely
+            };
             return is_of_service.then(|| fault.only(certainty));
         }
 
@@ -230,15 +247,19 @@ impl Resolver<'_> {
             }
             _ => "after `@`, specify a provider that is enabled in Traefik".to_owned(),
         };
-        Some(fault.help(help).only(Certainty::ForThisProxy))
+        Some(fault.help(help).only(FaultCertainty::ForThisProxy))
     }
 
     /// Completes the fault of a name that labels must define, or drops it if labels that we do not see may define it.
-    fn in_labels(&self, reference: Reference, mut fault: Fault) -> Option<Fault> {
+    fn in_labels(
+        &self,
+        reference: TraefikReference,
+        mut fault: TraefikFault,
+    ) -> Option<TraefikFault> {
         let section = reference.section;
         let name = reference.bare_name();
         let protocol = self.protocol();
-        if !Section::OF_LABELS.contains(&section) {
+        if !TraefikSection::OF_LABELS.contains(&section) {
             return Some(fault.help(
                 "define it in a dynamic configuration file, and write `NAME@file`; labels \
                      cannot define it",
@@ -247,15 +268,15 @@ impl Resolver<'_> {
 
         // A view of services does not have the labels of containers.
         let has_only_containers =
-            |it: &Proxy| it.provider().is_none() && it.container_provider().is_some();
-        let reads_containers =
-            self.view.level == Level::Service && self.view.proxy().is_some_and(has_only_containers);
+            |it: &TraefikProxy| it.provider().is_none() && it.container_provider().is_some();
+        let reads_containers = self.view.level == LabelLevel::Service
+            && self.view.proxy().is_some_and(has_only_containers);
         if reads_containers || self.may_be_defined(section, name) {
             return None;
         }
 
         // A stack that we do not see may define the name.
-        fault = fault.only(Certainty::Likely);
+        fault = fault.only(FaultCertainty::Likely);
 
         let ignored_definition =
             self.view.named(protocol, section, name).find_map(|it| Some((it.object, it.entry?)));
@@ -277,7 +298,7 @@ impl Resolver<'_> {
     }
 
     /// Returns the name in labels that an undefined one was probably meant to be.
-    fn meant_in_labels(&self, section: Section, name: &str) -> Option<&str> {
+    fn meant_in_labels(&self, section: TraefikSection, name: &str) -> Option<&str> {
         let protocol = self.protocol();
         let entry = self.user.and_then(|it| it.entry);
         let own = entry.map_or(&[][..], |it| section.nodes(protocol, &it.labels.tree));
@@ -286,8 +307,8 @@ impl Resolver<'_> {
         let near =
             nearest(name, own.iter().chain(others).take(MAX_VISITED).map(|it| it.name.as_str()));
 
-        let is_service_of_router = section == Section::Services
-            && self.user.is_some_and(|it| it.object.section == Section::Routers);
+        let is_service_of_router = section == TraefikSection::Services
+            && self.user.is_some_and(|it| it.object.section == TraefikSection::Routers);
         if near.is_none() && is_service_of_router {
             return own.first().map(|it| it.name.as_str());
         }
@@ -295,15 +316,20 @@ impl Resolver<'_> {
     }
 
     /// Completes the fault of a name that no labels in sight define, or drops it if too few are in sight.
-    fn undefined_in_labels(&self, section: Section, name: &str, fault: Fault) -> Option<Fault> {
+    fn undefined_in_labels(
+        &self,
+        section: TraefikSection,
+        name: &str,
+        fault: TraefikFault,
+    ) -> Option<TraefikFault> {
         let meant = self.meant_in_labels(section, name);
         // Without a proxy, most stacks of the swarm are probably elsewhere. Containers need no stack at all.
-        let sees_swarm = self.view.proxy().is_some() && self.view.level == Level::Service;
+        let sees_swarm = self.view.proxy().is_some() && self.view.level == LabelLevel::Service;
         if !sees_swarm && meant.is_none() {
             return None;
         }
 
-        let is_login = section == Section::Middlewares && name.contains("auth");
+        let is_login = section == TraefikSection::Middlewares && name.contains("auth");
         let example = if is_login {
             ", such as `basicauth.usersfile` with a Docker secret of Traefik"
         } else {
@@ -314,8 +340,8 @@ impl Resolver<'_> {
     }
 
     /// Whether unknown or misspelled labels, or any stack that may share a network, may define a name.
-    fn may_be_defined(&self, section: Section, name: &str) -> bool {
-        let may_define = |labels: &Labels| {
+    fn may_be_defined(&self, section: TraefikSection, name: &str) -> bool {
+        let may_define = |labels: &TraefikLabels| {
             let mut nodes = section.nodes(self.protocol(), &labels.tree).iter();
             labels.is_open
                 || nodes.any(|it| has_unknown_part(&it.name) && may_be_equal(&it.name, name))
@@ -327,15 +353,16 @@ impl Resolver<'_> {
         }
 
         let neighbors = self.stack.neighborhood();
-        let defines = || Link::Defines(section, name.to_owned());
-        if self.view.level == Level::Container
+        let defines = || CrossStackLink::Defines(section, name.to_owned());
+        if self.view.level == LabelLevel::Container
             && neighbors.services(OfContainer(defines())).next().is_some()
         {
             return true;
         }
 
-        let mut with_unknown_names = neighbors.services(Link::DefinesUnknown).take(MAX_VISITED);
-        with_unknown_names.any(|it| may_define(&Labels::of(&it.service.service)))
+        let mut with_unknown_names =
+            neighbors.services(CrossStackLink::DefinesUnknown).take(MAX_VISITED);
+        with_unknown_names.any(|it| may_define(&TraefikLabels::of(&it.service.service)))
             || neighbors.strangers(&defines()).any(|it| self.may_share_network(it))
     }
 
@@ -350,7 +377,7 @@ impl Resolver<'_> {
 
 /// The entry points that a router or an option can name.
 struct EntryPointNames<'a> {
-    proxy: &'a Proxy,
+    proxy: &'a TraefikProxy,
     /// Whether it needs one for UDP.
     is_udp: bool,
     all: Vec<EntryPoint<'a>>,
@@ -359,7 +386,7 @@ struct EntryPointNames<'a> {
 }
 
 impl<'a> EntryPointNames<'a> {
-    fn new(proxy: &'a Proxy, is_udp: bool) -> Self {
+    fn new(proxy: &'a TraefikProxy, is_udp: bool) -> Self {
         let all = proxy.entry_points();
         let usable = all.iter().filter(|point| point.address.is_none_or(|it| it.is_udp == is_udp));
         let usable = usable.map(|it| it.name).collect();
@@ -423,7 +450,7 @@ fn is_plain_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
 }
 
-fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
+fn certificate_resolver(node: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFault> {
     let names: Vec<_> =
         proxy.options.below("certificatesresolvers").iter().map(|it| it.name.as_str()).collect();
     let name = node
@@ -438,7 +465,8 @@ fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
         ),
         _ => format!("use a resolver that Traefik's options define: {}", listed(names)),
     };
-    let effect = Effect::Other("Traefik will serve its self-signed default certificate instead.");
+    let effect =
+        FaultEffect::Other("Traefik will serve its self-signed default certificate instead.");
     let message = format!("Traefik has no certificate resolver {}", code(name));
-    Some(Fault::new(Topic::Reference, effect, &node.value_at, message).help(help))
+    Some(TraefikFault::new(FaultTopic::Reference, effect, &node.value_at, message).help(help))
 }

@@ -2,18 +2,18 @@
 
 use std::net::IpAddr;
 
-use swarm_plan_core::image::traefik::{Meaning, Type};
+use swarm_plan_core::image::traefik::{TraefikKeyType, TraefikValueKind};
 
-use crate::models::calls::config::traefik::tree::{Node, boolean, has_unknown_part};
+use crate::models::calls::config::traefik::tree::{TraefikNode, boolean, has_unknown_part};
 use crate::models::files::may_exist;
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::Object;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::TraefikObject;
 use crate::models::traefik::placeholder;
-use crate::models::traefik::proxy::Proxy;
-use crate::models::traefik::startup::Address;
+use crate::models::traefik::proxy::TraefikProxy;
+use crate::models::traefik::startup::ListenAddress;
 use crate::models::words::{code, listed, together};
 
-const FAILS: Effect = Effect::Other("The router exists, but its requests will fail.");
+const FAILS: FaultEffect = FaultEffect::Other("The router exists, but its requests will fail.");
 
 /// Whether a text is an IP address, or a range in CIDR notation.
 pub(super) fn is_range(text: &str) -> bool {
@@ -88,10 +88,12 @@ fn has_bare_word(formula: &str) -> bool {
 }
 
 /// Checks the values below a node against their meanings. `effect` is that of one which Traefik refuses.
-pub(super) fn check(root: &Node, effect: Effect) -> Vec<Fault> {
-    let first = |node: &Node| {
-        if matches!(node.key?.kind, Type::Text | Type::List | Type::Switch)
-            && let Some(fault) = placeholder::check_text(node, effect)
+pub(super) fn check(root: &TraefikNode, effect: FaultEffect) -> Vec<TraefikFault> {
+    let first = |node: &TraefikNode| {
+        if matches!(
+            node.key?.kind,
+            TraefikKeyType::Text | TraefikKeyType::List | TraefikKeyType::Switch
+        ) && let Some(fault) = placeholder::check_text(node, effect)
         {
             return Some(fault);
         }
@@ -103,26 +105,32 @@ pub(super) fn check(root: &Node, effect: Effect) -> Vec<Fault> {
 }
 
 /// Returns the fault of one value of a node, if it does not fit the `meaning` of its key.
-fn check_item(node: &Node, meaning: Meaning, text: &str, effect: Effect) -> Option<Fault> {
-    let fault = |effect, message| Fault::new(Topic::Value, effect, &node.value_at, message);
+fn check_item(
+    node: &TraefikNode,
+    meaning: TraefikValueKind,
+    text: &str,
+    effect: FaultEffect,
+) -> Option<TraefikFault> {
+    let fault =
+        |effect, message| TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message);
     let refuse = |effect, help: &str| {
         let value = if text.is_empty() { "an empty item".to_owned() } else { code(text) };
         fault(effect, format!("Traefik cannot use {value} for {}", code(&node.name))).help(help)
     };
 
     Some(match meaning {
-        Meaning::Range if !is_range(text.trim()) => {
+        TraefikValueKind::Range if !is_range(text.trim()) => {
             // A depth takes the place of the excluded addresses.
             refuse(
                 effect,
                 "write addresses or ranges such as `10.0.0.0/8`, with commas between them",
             )
-            .only_if(node.is("excludedips"), Certainty::Likely)
+            .only_if(node.is("excludedips"), FaultCertainty::Likely)
         }
-        Meaning::Address if Address::parse(text).is_none() => {
+        TraefikValueKind::Address if ListenAddress::parse(text).is_none() => {
             refuse(effect, "write `:PORT` or `:PORT/udp`, without quotes")
         }
-        Meaning::Regex => {
+        TraefikValueKind::Regex => {
             let message = format!(
                 "Traefik cannot read the regular expression in {}, which {}",
                 code(&node.name),
@@ -130,45 +138,50 @@ fn check_item(node: &Node, meaning: Meaning, text: &str, effect: Effect) -> Opti
             );
             fault(effect, message).help("use the syntax of Go, in which `.+` stands for any text")
         }
-        Meaning::Port if text.split('/').next()?.parse::<u16>().is_err() => {
+        TraefikValueKind::Port if text.split('/').next()?.parse::<u16>().is_err() => {
             let is_parsed = text.contains([':', '#', '?']) || text.parse::<u64>().is_ok();
             refuse(
                 if is_parsed { FAILS } else { effect },
                 "write only the port on which the container listens",
             )
         }
-        Meaning::Url if !text.contains("://") => {
+        TraefikValueKind::Url if !text.contains("://") => {
             fault(FAILS, format!("Traefik needs a scheme in {}", code(&node.name)))
                 .help("start it with `http://` or `https://`")
         }
-        Meaning::Status if !text.split('-').all(|it| it.trim().parse::<u32>().is_ok()) => {
+        TraefikValueKind::Status if !text.split('-').all(|it| it.trim().parse::<u32>().is_ok()) => {
             refuse(effect, "write a status such as `404`, or a range such as `500-599`")
         }
-        Meaning::Formula if has_bare_word(text) => {
+        TraefikValueKind::Formula if has_bare_word(text) => {
             refuse(effect, "write each function with `()`, and join conditions with `&&` or `||`")
         }
-        Meaning::OneOf(words) if !words.split('|').any(|it| it.eq_ignore_ascii_case(text)) => {
+        TraefikValueKind::OneOf(words)
+            if !words.split('|').any(|it| it.eq_ignore_ascii_case(text)) =>
+        {
             let effect = if node.is("scheme") { FAILS } else { effect };
             refuse(effect, &format!("use one of {}", listed(words.split('|'))))
-                .only(Certainty::Likely)
+                .only(FaultCertainty::Likely)
         }
         _ => return None,
     })
 }
 
 /// Whether a key has the value that Go gives it if it is left out.
-pub(super) fn is_zero(node: &Node) -> bool {
+pub(super) fn is_zero(node: &TraefikNode) -> bool {
     match node.key.map(|it| it.kind) {
-        Some(Type::Boolean | Type::Integer | Type::Duration) => {
+        Some(TraefikKeyType::Boolean | TraefikKeyType::Integer | TraefikKeyType::Duration) => {
             node.text().and_then(boolean) == Some(false)
         }
-        Some(Type::Text | Type::List) => node.items().is_empty(),
+        Some(TraefikKeyType::Text | TraefikKeyType::List) => node.items().is_empty(),
         _ => false,
     }
 }
 
 /// Returns why Traefik cannot build a middleware whose values it can read.
-pub(super) fn check_middleware(middleware: Object, proxy: Option<&Proxy>) -> Option<Fault> {
+pub(super) fn check_middleware(
+    middleware: TraefikObject,
+    proxy: Option<&TraefikProxy>,
+) -> Option<TraefikFault> {
     let kinds = &middleware.node.children;
     if middleware.is_open || kinds.iter().any(|it| it.key.is_none() || it.is_unknown()) {
         return None;
@@ -192,7 +205,11 @@ pub(super) fn check_middleware(middleware: Object, proxy: Option<&Proxy>) -> Opt
 }
 
 /// Checks the keys below `kind`, the one type of a middleware.
-fn check_type(middleware: Object, kind: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
+fn check_type(
+    middleware: TraefikObject,
+    kind: &TraefikNode,
+    proxy: Option<&TraefikProxy>,
+) -> Option<TraefikFault> {
     let key = kind.key?;
     let has_wrong_key = key.name != "plugin" && kind.children.iter().any(|it| it.key.is_none());
     if kind.children.is_empty() || has_wrong_key {
@@ -210,7 +227,7 @@ fn check_type(middleware: Object, kind: &Node, proxy: Option<&Proxy>) -> Option<
     match key.name {
         "basicauth" | "digestauth" => check_users(kind, proxy),
         "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => {
-            Some(fault("sets no header", "remove the middleware").only(Certainty::Likely))
+            Some(fault("sets no header", "remove the middleware").only(FaultCertainty::Likely))
         }
         "compress" if has_list("includedcontenttypes") && has_list("excludedcontenttypes") => {
             Some(fault("both includes and excludes content types", "keep one of the lists"))
@@ -221,20 +238,20 @@ fn check_type(middleware: Object, kind: &Node, proxy: Option<&Proxy>) -> Option<
 }
 
 /// Starts a fault at a `node` of a middleware. `problem` follows the name of the middleware.
-fn broken_middleware(middleware: Object, node: &Node, problem: &str) -> Fault {
+fn broken_middleware(middleware: TraefikObject, node: &TraefikNode, problem: &str) -> TraefikFault {
     let message = format!("Traefik's middleware {} {problem}", code(middleware.name()));
-    Fault::new(Topic::Value, Effect::DisablesRouter, &node.name_at, message)
+    TraefikFault::new(FaultTopic::Value, FaultEffect::DisablesRouter, &node.name_at, message)
 }
 
 /// Checks that the `users` of a login have the right form, and that its `usersfile` exists.
-fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
+fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<TraefikFault> {
     let form = if login.is("basicauth") { "NAME:HASH" } else { "NAME:REALM:HASH" };
     let is_wrong =
         |it: &&str| !has_unknown_part(it) && it.split(':').count() != form.split(':').count();
     if let Some(users) = login.child("users").filter(|it| it.items().iter().any(is_wrong)) {
-        let fault = Fault::new(
-            Topic::Value,
-            Effect::DisablesRouter,
+        let fault = TraefikFault::new(
+            FaultTopic::Value,
+            FaultEffect::DisablesRouter,
             &users.value_at,
             "Traefik cannot read an item of `users`",
         );
@@ -250,11 +267,20 @@ fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
     }
 
     let message = format!("Traefik's container has no file {}", code(file.written()));
-    let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &file.value_at, message);
-    Some(fault.help("give the file to the service that runs Traefik").only(Certainty::ForThisProxy))
+    let fault = TraefikFault::new(
+        FaultTopic::Reference,
+        FaultEffect::DisablesRouter,
+        &file.value_at,
+        message,
+    );
+    Some(
+        fault
+            .help("give the file to the service that runs Traefik")
+            .only(FaultCertainty::ForThisProxy),
+    )
 }
 
-fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
+fn check_plugin(plugin: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFault> {
     let lists = ["experimental.plugins", "experimental.localplugins"];
     let mut installed = lists.iter().flat_map(|it| proxy.options.below(it));
     let may_exist = proxy.is_open
@@ -267,7 +293,12 @@ fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
     }
 
     let message = format!("Traefik has no plugin {}", code(&plugin.name));
-    let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &plugin.name_at, message);
+    let fault = TraefikFault::new(
+        FaultTopic::Reference,
+        FaultEffect::DisablesRouter,
+        &plugin.name_at,
+        message,
+    );
     let option = proxy.option("experimental.plugins.NAME.moduleName", "MODULE");
-    Some(fault.help(format!("configure Traefik with {option}")).only(Certainty::ForThisProxy))
+    Some(fault.help(format!("configure Traefik with {option}")).only(FaultCertainty::ForThisProxy))
 }

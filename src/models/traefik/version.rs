@@ -1,28 +1,28 @@
 //! The releases of Traefik that the tag of an image can mean.
 
 use swarm_plan_core::image;
-use swarm_plan_core::image::traefik::{CHECKED, Key, Release, release};
+use swarm_plan_core::image::traefik::{CHECKED, TraefikKey, TraefikRelease, release};
 
 const LAST: u32 = u32::MAX;
 
 /// The newest release whose keys are known.
-const NEWEST: Release = CHECKED[CHECKED.len() - 1];
+const NEWEST: TraefikRelease = CHECKED[CHECKED.len() - 1];
 
 /// A range of releases, with both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Version {
-    low: Release,
-    high: Release,
+pub(crate) struct ReleaseRange {
+    low: TraefikRelease,
+    high: TraefikRelease,
 }
 
-impl Default for Version {
+impl Default for ReleaseRange {
     /// Any release since 2.0.
     fn default() -> Self {
         Self { low: [2, 0, 0], high: [LAST; 3] }
     }
 }
 
-impl Version {
+impl ReleaseRange {
     /// Reads the tag of an image. A tag without a patch number follows the newest patch.
     pub(super) fn of(image: &str) -> Self {
         // In `v2.${MINOR}`, the start is known.
@@ -55,17 +55,17 @@ impl Version {
     }
 
     /// Whether all of its releases are at least this one.
-    pub(crate) fn is_since(self, release: Release) -> bool {
+    pub(crate) fn is_since(self, release: TraefikRelease) -> bool {
         self.low >= release
     }
 
     /// Whether all of its releases are older than this one.
-    pub(crate) fn is_before(self, release: Release) -> bool {
+    pub(crate) fn is_before(self, release: TraefikRelease) -> bool {
         self.high < release
     }
 
     /// Whether none of its releases has a key.
-    pub(super) fn lacks(self, key: &Key) -> bool {
+    pub(super) fn lacks(self, key: &TraefikKey) -> bool {
         !key.releases.is_empty()
             && key.releases.iter().all(|[first, last]| self.high < *first || *last < self.low)
     }
@@ -81,7 +81,7 @@ impl Version {
     }
 
     /// Returns the last release of its series that the table has, or else the newest series.
-    pub(super) fn last_checked(self) -> Release {
+    pub(super) fn last_checked(self) -> TraefikRelease {
         let own = CHECKED.into_iter().find(|it| it[..2] == self.high[..2]);
         own.unwrap_or([NEWEST[0], NEWEST[1], LAST])
     }
@@ -93,7 +93,7 @@ impl Version {
 }
 
 /// Formats the start or the end of a range, such as `3.2` or `3.3.6`.
-pub(crate) fn shown([major, minor, patch]: Release) -> String {
+pub(crate) fn shown([major, minor, patch]: TraefikRelease) -> String {
     match patch {
         0 | LAST => format!("{major}.{minor}"),
         _ => format!("{major}.{minor}.{patch}"),

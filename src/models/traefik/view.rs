@@ -8,34 +8,36 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighborhood::{Key, Resident};
+use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey};
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
 use crate::models::services::replicas;
 use crate::models::traefik::complete;
-use crate::models::traefik::fault::{Effect, Fault};
-use crate::models::traefik::labels::{self, Labels, Object, Protocol, Section};
-use crate::models::traefik::proxy::Proxy;
+use crate::models::traefik::fault::{FaultEffect, TraefikFault};
+use crate::models::traefik::labels::{
+    self, TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection,
+};
+use crate::models::traefik::proxy::TraefikProxy;
 use crate::models::traefik::resolve::references;
-use crate::models::traefik::select::Selection;
-use crate::models::traefik::version::Version;
+use crate::models::traefik::select::ProviderSelection;
+use crate::models::traefik::version::ReleaseRange;
 
 /// The number of services of other stacks that are taken for one name or host.
 const MAX_HOLDERS: usize = 4;
 
 /// A Traefik as one stack sees it.
 #[derive(Clone, Debug)]
-pub(crate) struct Seen {
-    pub proxy: Arc<Proxy>,
+pub(crate) struct VisibleProxy {
+    pub proxy: Arc<TraefikProxy>,
     /// The name of its stack, if that is another one.
     pub stack: Option<String>,
     /// Whether it certainly runs in the same swarm.
     pub is_tied: bool,
 }
 
-impl Seen {
+impl VisibleProxy {
     /// Whether it certainly runs in the same swarm, with the options that we see.
     pub(crate) fn is_known(&self) -> bool {
         self.is_tied && self.proxy.is_known()
@@ -44,7 +46,7 @@ impl Seen {
 
 /// Whose labels a provider reads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Level {
+pub(super) enum LabelLevel {
     /// `deploy.labels`.
     #[default]
     Service,
@@ -53,7 +55,7 @@ pub(super) enum Level {
 }
 
 /// A service of the swarm with its labels.
-pub(super) struct Member<'a> {
+pub(super) struct LabeledService<'a> {
     pub service: &'a str,
     /// The name of its stack, if that is another one.
     pub stack: Option<&'a str>,
@@ -64,7 +66,7 @@ pub(super) struct Member<'a> {
     pub is_tied: bool,
 }
 
-impl<'a> Member<'a> {
+impl<'a> LabeledService<'a> {
     pub(super) fn of(service: &'a Named<Service>, stack: Option<&'a str>) -> Self {
         let labels = labels::written(service);
         let has_tasks = replicas(service) != Some(0);
@@ -74,21 +76,21 @@ impl<'a> Member<'a> {
 
 /// A service that has labels for Traefik.
 #[derive(Debug)]
-pub(crate) struct Entry {
+pub(crate) struct ProviderEntry {
     /// Its key in its stack.
     pub service: String,
     /// The name of its stack, if that is another one. Places in its labels then mean nothing here.
     pub stack: Option<String>,
-    pub labels: Arc<Labels>,
-    pub selection: Selection,
+    pub labels: Arc<TraefikLabels>,
+    pub selection: ProviderSelection,
     pub(super) has_tasks: bool,
     pub(super) is_tied: bool,
 }
 
-impl Entry {
+impl ProviderEntry {
     /// Whether Traefik refuses all of its labels.
     pub(super) fn is_dropped(&self) -> bool {
-        self.labels.faults.iter().any(|it| it.effect == Effect::DropsService && it.is_outage())
+        self.labels.faults.iter().any(|it| it.effect == FaultEffect::DropsService && it.is_outage())
     }
 
     /// Whether its definitions can meet those of other services.
@@ -99,40 +101,43 @@ impl Entry {
             && !self.labels.may_be_off()
     }
 
-    pub(crate) fn definitions(&self, section: Section) -> impl Iterator<Item = Definition<'_>> {
-        self.labels.objects(section).map(|object| Definition { object, entry: Some(self) })
+    pub(crate) fn definitions(
+        &self,
+        section: TraefikSection,
+    ) -> impl Iterator<Item = TraefikDefinition<'_>> {
+        self.labels.objects(section).map(|object| TraefikDefinition { object, entry: Some(self) })
     }
 }
 
 /// An object, and where it comes from.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Definition<'a> {
-    pub object: Object<'a>,
+pub(crate) struct TraefikDefinition<'a> {
+    pub object: TraefikObject<'a>,
     /// `None` if a file of the proxy defines it.
-    pub entry: Option<&'a Entry>,
+    pub entry: Option<&'a ProviderEntry>,
 }
 
-impl Definition<'_> {
+impl TraefikDefinition<'_> {
     /// Tells it from all other definitions of its view.
-    pub(super) fn id(self) -> *const Node {
+    pub(super) fn id(self) -> *const TraefikNode {
         self.object.node
     }
 }
 
 /// What services of different stacks have to do with each other.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(super) enum Link {
-    Defines(Section, String),
+pub(super) enum CrossStackLink {
+    Defines(TraefikSection, String),
     /// The name of something that it defines has an unknown part.
     DefinesUnknown,
-    Uses(Section, String),
+    Uses(TraefikSection, String),
     Host(String),
 }
 
-impl Link {
-    pub(super) fn of(labels: &Labels) -> Vec<Self> {
+impl CrossStackLink {
+    pub(super) fn of(labels: &TraefikLabels) -> Vec<Self> {
         let mut links = Vec::from_iter(labels.is_open.then_some(Self::DefinesUnknown));
-        for object in Section::OF_LABELS.into_iter().flat_map(|it| labels.objects(it)) {
+        for object in TraefikSection::OF_LABELS.into_iter().flat_map(|it| labels.objects(it)) {
             links.push(Self::Defines(object.section, object.name().to_owned()));
             links.extend(has_unknown_part(object.name()).then_some(Self::DefinesUnknown));
             links.extend(object.requests().into_iter().filter_map(|it| it.host).map(Self::Host));
@@ -141,7 +146,7 @@ impl Link {
         links
     }
 
-    fn uses(tree: &Node) -> impl Iterator<Item = Self> {
+    fn uses(tree: &TraefikNode) -> impl Iterator<Item = Self> {
         references(tree).into_iter().map(|it| Self::Uses(it.section, it.bare_name().to_owned()))
     }
 
@@ -156,20 +161,20 @@ impl Link {
     }
 }
 
-impl Key for Link {
+impl NeighborKey for CrossStackLink {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
-        Self::of(&Labels::of(&it.service))
+        Self::of(&TraefikLabels::of(&it.service))
     }
 }
 
 /// A link in the labels of containers.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(super) struct OfContainer(pub Link);
+pub(super) struct OfContainer(pub CrossStackLink);
 
-impl Key for OfContainer {
+impl NeighborKey for OfContainer {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
-        let labels = Labels::read(&it.service.labels, Version::default());
-        Link::of(&labels).into_iter().map(Self).collect()
+        let labels = TraefikLabels::read(&it.service.labels, ReleaseRange::default());
+        CrossStackLink::of(&labels).into_iter().map(Self).collect()
     }
 }
 
@@ -179,18 +184,18 @@ struct Position {
     is_in_file: bool,
     /// The index of the file or of the entry.
     owner: usize,
-    protocol: Protocol,
-    section: Section,
+    protocol: TraefikProtocol,
+    section: TraefikSection,
     index: usize,
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct View {
+pub(crate) struct ProxyView {
     /// `None` if no Traefik is in sight.
-    pub seen: Option<Seen>,
-    pub(super) level: Level,
+    pub seen: Option<VisibleProxy>,
+    pub(super) level: LabelLevel,
     /// The services that were asked for, followed by those of other stacks that matter to them.
-    pub(super) entries: Vec<Entry>,
+    pub(super) entries: Vec<ProviderEntry>,
     /// The indexes of the entries of the own stack, by their keys.
     own: FxHashMap<String, usize>,
     positions: Vec<Position>,
@@ -200,44 +205,53 @@ pub(crate) struct View {
 }
 
 /// Returns the names that identify a service of another stack. A stack without a name is told apart by its file.
-fn stack_and_service(other: Resident<'_>) -> (&str, &str) {
+fn stack_and_service(other: IndexedService<'_>) -> (&str, &str) {
     let name = other.stack.name.as_str();
     let stack = if name.is_empty() { other.stack.file.as_str() } else { name };
     (stack, other.service.service.name.as_str())
 }
 
-impl View {
+impl ProxyView {
     /// Builds the table for some services of a swarm. It also gets the services of other stacks that matter to them.
-    pub(super) fn new(seen: Option<Seen>, members: &[Member], stack: &Stack) -> Self {
+    pub(super) fn new(
+        seen: Option<VisibleProxy>,
+        members: &[LabeledService],
+        stack: &Stack,
+    ) -> Self {
         let mut view = Self { seen, ..Self::default() };
         for member in members {
             view.add(member, stack);
         }
         view.add_files();
 
-        if !stack.neighborhood().is_alone() && view.proxy().is_none_or(Proxy::may_read_services) {
+        if !stack.neighborhood().is_alone()
+            && view.proxy().is_none_or(TraefikProxy::may_read_services)
+        {
             view.add_linked_neighbors(members, stack);
         }
         view
     }
 
     /// Returns the links of its entries, of its entry points, and of the files of its own proxy.
-    fn links(&self) -> Vec<Link> {
-        let mut links: Vec<_> = self.entries.iter().flat_map(|it| Link::of(&it.labels)).collect();
+    fn links(&self) -> Vec<CrossStackLink> {
+        let mut links: Vec<_> =
+            self.entries.iter().flat_map(|it| CrossStackLink::of(&it.labels)).collect();
         let Some(proxy) = self.proxy() else { return links };
 
-        links.extend(proxy.options.child("entrypoints").into_iter().flat_map(Link::uses));
+        links.extend(proxy.options.child("entrypoints").into_iter().flat_map(CrossStackLink::uses));
         if self.has_own_proxy() {
-            links.extend(proxy.routes.iter().flat_map(Link::uses));
-            for Definition { object, .. } in self.definitions().filter(|it| it.entry.is_none()) {
-                links.push(Link::Defines(object.section, object.name().to_owned()));
+            links.extend(proxy.routes.iter().flat_map(CrossStackLink::uses));
+            for TraefikDefinition { object, .. } in
+                self.definitions().filter(|it| it.entry.is_none())
+            {
+                links.push(CrossStackLink::Defines(object.section, object.name().to_owned()));
             }
         }
         links
     }
 
     /// Adds the services of other stacks that are linked to the table, and in turn those whose definitions they use.
-    fn add_linked_neighbors(&mut self, members: &[Member], stack: &Stack) {
+    fn add_linked_neighbors(&mut self, members: &[LabeledService], stack: &Stack) {
         let mut links = self.links();
         let mut taken: FxHashSet<_> =
             members.iter().filter_map(|it| Some((it.stack?, it.service))).collect();
@@ -247,31 +261,34 @@ impl View {
         while let Some(link) = links.pop() {
             for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
                 // Any user of a name is enough.
-                let most = if matches!(link, Link::Uses(..)) { 1 } else { MAX_HOLDERS };
+                let most = if matches!(link, CrossStackLink::Uses(..)) { 1 } else { MAX_HOLDERS };
                 let linked = stack.neighborhood().services(link).take(most);
                 for other in linked.filter(|it| taken.insert(stack_and_service(*it))) {
                     self.add_neighbor(other, stack);
                     let added = self.entries.last().into_iter();
-                    links.extend(added.flat_map(|it| Link::uses(&it.labels.tree)));
+                    links.extend(added.flat_map(|it| CrossStackLink::uses(&it.labels.tree)));
                 }
             }
         }
     }
 
-    fn add_neighbor(&mut self, other: Resident, stack: &Stack) {
-        let mut member = Member::of(&other.service.service, Some(&other.stack.name));
+    fn add_neighbor(&mut self, other: IndexedService, stack: &Stack) {
+        let mut member = LabeledService::of(&other.service.service, Some(&other.stack.name));
         member.is_tied = other.tie > Tie::Named;
-        let labels = Labels::of_neighbor(other, self.version(), stack.neighborhood());
+        let labels = TraefikLabels::of_neighbor(other, self.version(), stack.neighborhood());
         self.add_decoded(&member, labels, stack);
     }
 
     /// Builds the table for the labels of the containers of one stack.
-    pub(super) fn of_containers(seen: Seen, stack: &Stack) -> Self {
-        let mut view = Self { seen: Some(seen), level: Level::Container, ..Self::default() };
+    pub(super) fn of_containers(seen: VisibleProxy, stack: &Stack) -> Self {
+        let mut view = Self { seen: Some(seen), level: LabelLevel::Container, ..Self::default() };
         for service in stack.services.iter().filter(|it| !it.labels.is_empty()) {
             let mut labels = service.labels.clone();
             labels.retain(|it| !it.name.starts_with("traefik.swarm."));
-            view.add(&Member { labels: &labels, ..Member::of(service, None) }, stack);
+            view.add(
+                &LabeledService { labels: &labels, ..LabeledService::of(service, None) },
+                stack,
+            );
         }
         if !view.entries.is_empty() {
             view.add_files();
@@ -288,34 +305,38 @@ impl View {
         }
     }
 
-    fn version(&self) -> Version {
+    fn version(&self) -> ReleaseRange {
         self.proxy().map(|it| it.version).unwrap_or_default()
     }
 
-    fn add(&mut self, member: &Member, stack: &Stack) {
-        self.add_decoded(member, Arc::new(Labels::read(member.labels, self.version())), stack);
+    fn add(&mut self, member: &LabeledService, stack: &Stack) {
+        self.add_decoded(
+            member,
+            Arc::new(TraefikLabels::read(member.labels, self.version())),
+            stack,
+        );
     }
 
     /// Adds a service with its decoded `labels` to the table, unless it certainly has none for Traefik.
-    fn add_decoded(&mut self, member: &Member, labels: Arc<Labels>, stack: &Stack) {
+    fn add_decoded(&mut self, member: &LabeledService, labels: Arc<TraefikLabels>, stack: &Stack) {
         if labels.is_empty() && !labels.is_open {
             return;
         }
 
         let is_in_file = false;
         self.index(&labels.tree, is_in_file, self.entries.len());
-        let mut entry = Entry {
+        let mut entry = ProviderEntry {
             service: member.service.to_owned(),
             stack: member.stack.map(str::to_owned),
-            selection: Selection::of(&labels, member.labels, self),
+            selection: ProviderSelection::of(&labels, member.labels, self),
             labels,
             has_tasks: member.has_tasks,
             is_tied: member.is_tied,
         };
 
-        let fault: Option<Fault> = match self.level {
-            Level::Service => complete::check_ports(&entry, self.version(), stack),
-            Level::Container => complete::check_replicas(&entry, stack),
+        let fault: Option<TraefikFault> = match self.level {
+            LabelLevel::Service => complete::check_ports(&entry, self.version(), stack),
+            LabelLevel::Container => complete::check_replicas(&entry, stack),
         };
         if let Some(fault) = fault {
             Arc::make_mut(&mut entry.labels).faults.push(fault);
@@ -327,10 +348,12 @@ impl View {
         self.entries.push(entry);
     }
 
-    fn index(&mut self, tree: &Node, is_in_file: bool, owner: usize) {
-        let sections = Section::OF_LABELS.into_iter().chain([Section::Transports]);
-        let kinds = sections.flat_map(|section| Protocol::ALL.map(|it| (it, section)));
-        for (protocol, section) in kinds.chain([(Protocol::Http, Section::TlsOptions)]) {
+    fn index(&mut self, tree: &TraefikNode, is_in_file: bool, owner: usize) {
+        let sections = TraefikSection::OF_LABELS.into_iter().chain([TraefikSection::Transports]);
+        let kinds = sections.flat_map(|section| TraefikProtocol::ALL.map(|it| (it, section)));
+        for (protocol, section) in
+            kinds.chain([(TraefikProtocol::Http, TraefikSection::TlsOptions)])
+        {
             for (index, node) in section.nodes(protocol, tree).iter().enumerate() {
                 let position = Position { is_in_file, owner, protocol, section, index };
                 self.positions.push(position);
@@ -342,54 +365,62 @@ impl View {
     fn at(
         &self,
         Position { is_in_file, owner, protocol, section, index }: Position,
-    ) -> Definition<'_> {
+    ) -> TraefikDefinition<'_> {
         if is_in_file && let Some(proxy) = self.proxy() {
             let node = &section.nodes(protocol, &proxy.routes[owner])[index];
             let is_open = node.children.iter().any(|it| it.key.is_none());
-            return Definition { object: Object { protocol, section, node, is_open }, entry: None };
+            return TraefikDefinition {
+                object: TraefikObject { protocol, section, node, is_open },
+                entry: None,
+            };
         }
         let entry = &self.entries[owner];
-        Definition { object: entry.labels.object(protocol, section, index), entry: Some(entry) }
+        TraefikDefinition {
+            object: entry.labels.object(protocol, section, index),
+            entry: Some(entry),
+        }
     }
 
-    pub(crate) fn proxy(&self) -> Option<&Proxy> {
+    pub(crate) fn proxy(&self) -> Option<&TraefikProxy> {
         self.seen.as_ref().map(|it| &*it.proxy)
     }
 
     /// Returns the options of the provider that reads the labels.
-    pub(super) fn provider(&self) -> Option<&Node> {
+    pub(super) fn provider(&self) -> Option<&TraefikNode> {
         match self.level {
-            Level::Service => self.proxy()?.provider(),
-            Level::Container => self.proxy()?.container_provider(),
+            LabelLevel::Service => self.proxy()?.provider(),
+            LabelLevel::Container => self.proxy()?.container_provider(),
         }
     }
 
     /// Returns the name after `@` of what the labels define.
     pub(super) fn provider_name(&self) -> Option<&'static str> {
         match self.level {
-            Level::Service => self.proxy()?.provider_name(),
-            Level::Container => Some("docker"),
+            LabelLevel::Service => self.proxy()?.provider_name(),
+            LabelLevel::Container => Some("docker"),
         }
     }
 
     /// Whether the options and all files of its proxy were read, if it has one. If not, a route or a middleware
     /// that it lacks may still exist.
     pub(crate) fn is_complete(&self) -> bool {
-        self.proxy().is_none_or(Proxy::is_complete)
+        self.proxy().is_none_or(TraefikProxy::is_complete)
     }
 
     /// Whether a known proxy would certainly read a service with these labels.
     pub(crate) fn would_read(&self, written: &[Named<Text>]) -> bool {
         self.seen.as_ref().filter(|it| it.is_known()).is_some_and(|seen| {
-            Selection::of(&Labels::read(written, seen.proxy.version), written, self)
-                == Selection::Read
+            ProviderSelection::of(&TraefikLabels::read(written, seen.proxy.version), written, self)
+                == ProviderSelection::Read
         })
     }
 
     /// Whether a known proxy certainly reads the service of the own stack with this key.
     pub(crate) fn reads(&self, service: &str) -> bool {
-        self.seen.as_ref().is_some_and(Seen::is_known)
-            && self.entry(service).is_some_and(|it| it.selection == Selection::Read && it.has_tasks)
+        self.seen.as_ref().is_some_and(VisibleProxy::is_known)
+            && self
+                .entry(service)
+                .is_some_and(|it| it.selection == ProviderSelection::Read && it.has_tasks)
     }
 
     /// Whether the proxy is a service of the stack.
@@ -398,36 +429,37 @@ impl View {
     }
 
     /// Returns the service of the own stack with this key, if it has labels for Traefik.
-    pub(crate) fn entry(&self, service: &str) -> Option<&Entry> {
+    pub(crate) fn entry(&self, service: &str) -> Option<&ProviderEntry> {
         self.own.get(service).map(|it| &self.entries[*it])
     }
 
     /// Returns the services of the own stack that have labels for Traefik.
-    pub(crate) fn own_entries(&self) -> impl Iterator<Item = &Entry> {
+    pub(crate) fn own_entries(&self) -> impl Iterator<Item = &ProviderEntry> {
         self.entries.iter().filter(|it| it.stack.is_none())
     }
 
     /// Returns the definitions of the files, and of the services that Traefik may read.
-    pub(crate) fn definitions(&self) -> impl Iterator<Item = Definition<'_>> {
+    pub(crate) fn definitions(&self) -> impl Iterator<Item = TraefikDefinition<'_>> {
         let all = self.positions.iter().map(|it| self.at(*it));
         all.filter(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))
     }
 
     /// Like [`Self::definitions`], for the routers.
-    pub(crate) fn routers(&self) -> impl Iterator<Item = Definition<'_>> {
-        self.definitions().filter(|it| it.object.section == Section::Routers)
+    pub(crate) fn routers(&self) -> impl Iterator<Item = TraefikDefinition<'_>> {
+        self.definitions().filter(|it| it.object.section == TraefikSection::Routers)
     }
 
     /// Returns all definitions of a name, also those that Traefik does not read.
     pub(super) fn named<'v>(
         &'v self,
-        protocol: Protocol,
-        section: Section,
+        protocol: TraefikProtocol,
+        section: TraefikSection,
         name: &str,
-    ) -> impl Iterator<Item = Definition<'v>> + use<'v> {
+    ) -> impl Iterator<Item = TraefikDefinition<'v>> + use<'v> {
         let all = self.by_name.get(name).into_iter().flatten();
         let is_meant = move |it: &&Position| {
-            it.section == section && (it.protocol == protocol || section == Section::TlsOptions)
+            it.section == section
+                && (it.protocol == protocol || section == TraefikSection::TlsOptions)
         };
         all.filter(is_meant).map(|it| self.at(*it))
     }

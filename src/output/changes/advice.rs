@@ -7,20 +7,20 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::changes::Reviewed;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::changes::ReviewedComparison;
 use crate::output::finding::HelpLine;
-use crate::rules::advice::{Action, new_name};
+use crate::rules::advice::{SuggestedAction, new_name};
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Advice {
+pub(super) struct RejectionAdvice {
     pub text: String,
     /// The command that does it.
     pub command: Option<String>,
 }
 
-impl Advice {
+impl RejectionAdvice {
     /// Returns it as the help of a finding.
     pub(super) fn help(&self) -> HelpLine {
         HelpLine::with_commands(&self.text, self.command.iter().cloned().collect())
@@ -43,7 +43,7 @@ impl Advice {
     }
 }
 
-impl fmt::Display for Advice {
+impl fmt::Display for RejectionAdvice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.text)?;
         self.command.iter().try_for_each(|it| write!(f, ": {it}"))
@@ -53,10 +53,10 @@ impl fmt::Display for Advice {
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
 /// error, with secrets masked.
 pub(super) fn advice(
-    reviewed: &Reviewed,
+    reviewed: &ReviewedComparison,
     change: &Change,
     message: Option<&str>,
-) -> Option<Advice> {
+) -> Option<RejectionAdvice> {
     let diff = reviewed.diff;
     let swarm = &*reviewed.review.swarm;
     let shares_files = reviewed.review.shares_files;
@@ -66,28 +66,31 @@ pub(super) fn advice(
     let placeholder =
         if guessed_stack.is_some() { " (replace STACK with the stack name)" } else { "" };
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
-        return Some(Advice {
-            text: Action::FreePort.advise("free the port before the deploy") + placeholder,
+        return Some(RejectionAdvice {
+            text: SuggestedAction::FreePort.advise("free the port before the deploy") + placeholder,
             command: Some(commands),
         });
     }
 
     if let Some((object, name)) = message.and_then(missing_object) {
-        let create = Command::create(swarm, object).argument(name).text("FILE");
-        return Some(Advice::before_deploy("create it", &create));
+        let create = SuggestedCommand::create(swarm, object).argument(name).text("FILE");
+        return Some(RejectionAdvice::before_deploy("create it", &create));
     }
 
-    let remove = |text: String, service: &str| Advice {
+    let remove = |text: String, service: &str| RejectionAdvice {
         text: text + placeholder,
-        command: Some(Command::remove_service(swarm, service, guessed_stack).into()),
+        command: Some(SuggestedCommand::remove_service(swarm, service, guessed_stack).into()),
     };
     match (change.object, change.outcome) {
         (Object::Secret | Object::Config, Outcome::Fails) if has("Data") => {
-            Some(Advice::edit(new_name(change, diff, shares_files)))
+            Some(RejectionAdvice::edit(new_name(change, diff, shares_files)))
         }
         (Object::Service, Outcome::Fails) if has("Mode") => {
             let spec = diff.specs.services.get(change.key.as_ref()?)?;
-            Some(remove(Action::Recreate(spec).advise("remove the service first"), &change.name))
+            Some(remove(
+                SuggestedAction::Recreate(spec).advise("remove the service first"),
+                &change.name,
+            ))
         }
         (Object::Service, Outcome::Fails) => {
             let old = change.remarks.iter().find_map(|it| match it {
@@ -95,7 +98,7 @@ pub(super) fn advice(
                 _ => None,
             })?;
             Some(remove(
-                Action::Remove(&old.spec, diff.specs)
+                SuggestedAction::Remove(&old.spec, diff.specs)
                     .advise("remove the old service before the deploy"),
                 &old.spec.name,
             ))
@@ -175,7 +178,7 @@ fn unpublish(
     swarm: &SwarmSelection,
     ports: &[PortConfig],
     is_freed: impl Fn(&PortConfig) -> bool,
-) -> Vec<Command> {
+) -> Vec<SuggestedCommand> {
     let freed = ports.iter().filter(|port| is_freed(port));
     let removed: BTreeSet<String> = freed.map(publish_rm_value).collect();
     let is_removed_too =
@@ -184,14 +187,18 @@ fn unpublish(
 
     let mut commands = Vec::new();
     if !removed.is_empty() {
-        commands.push(removed.iter().fold(Command::docker(swarm, "service update"), |it, port| {
-            it.option("--publish-rm", port)
-        }));
+        commands.push(
+            removed.iter().fold(SuggestedCommand::docker(swarm, "service update"), |it, port| {
+                it.option("--publish-rm", port)
+            }),
+        );
     }
     if !kept.is_empty() {
-        commands.push(kept.iter().fold(Command::docker(swarm, "service update"), |it, port| {
-            it.option("--publish-add", port)
-        }));
+        commands.push(
+            kept.iter().fold(SuggestedCommand::docker(swarm, "service update"), |it, port| {
+                it.option("--publish-add", port)
+            }),
+        );
     }
     commands
 }

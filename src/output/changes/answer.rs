@@ -7,25 +7,27 @@ use swarm_plan_core::plan::diff::{self, Object, Outcome};
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
-use crate::output::changes::document::Document;
-use crate::output::changes::edit::Edit;
-use crate::output::changes::problem::Problem;
-use crate::output::changes::row::{Reached, Row};
-use crate::output::changes::summary::{Effect, StackEvent};
-use crate::output::changes::{Reviewed, View, left, routes, shorten, totals, words, written};
+use crate::output::changes::document::DiffJson;
+use crate::output::changes::edit::ShownEdit;
+use crate::output::changes::problem::DiffProblem;
+use crate::output::changes::row::{ChangeRow, ReachedByDeploy};
+use crate::output::changes::summary::{ObjectEvent, StackEvent};
+use crate::output::changes::{
+    ReviewedComparison, View, left, routes, shorten, totals, words, written,
+};
 use crate::output::finding::FindingBlock;
 use crate::output::not_checked::{Gaps, assumed_values, has_changed_file};
 use crate::output::plan::{UpdateChart, lost_managers};
 use crate::output::signs::Sign;
-use crate::output::views::order::Listing;
+use crate::output::views::order::CaptionedLines;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 use crate::secrecy::mask::Mask;
 
-pub(super) struct Answer {
+pub(super) struct DiffAnswer {
     /// An extra sentence below the headline.
     pub remark: Option<&'static str>,
-    pub content: Content,
+    pub content: StackDiffContent,
     pub gaps: Gaps,
     /// Whether the deploy adds or removes tasks, or gives them a reason to run on other nodes.
     pub moves_tasks: bool,
@@ -36,20 +38,20 @@ pub(super) struct Answer {
 
 /// The part of a report that can be joined with those of other stacks.
 #[derive(Default)]
-pub(super) struct Content {
+pub(super) struct StackDiffContent {
     /// The name of the stack.
     pub name: String,
     pub label: String,
     /// The part of the label that distinguishes deploys with the same name, such as `production`.
     pub qualifier: Option<String>,
     /// In Docker's order.
-    pub rows: Vec<Row>,
+    pub rows: Vec<ChangeRow>,
     /// How the updates stop losing requests.
     pub remedy: Option<String>,
     /// The updates on one time axis, for the formats that cannot draw.
     pub timeline: Option<UpdateChart>,
     /// The sections about the order of the updates.
-    pub order: Vec<Listing>,
+    pub order: Vec<CaptionedLines>,
     /// Where the deploy stops, and what it has changed by then.
     pub halt: Option<String>,
     /// The sentence about the managers that are down.
@@ -58,10 +60,10 @@ pub(super) struct Content {
     pub asides: Vec<String>,
     /// The names of the values from outside Git, which are taken to be the same on both sides.
     pub assumed: Vec<String>,
-    pub problems: Vec<Problem>,
+    pub problems: Vec<DiffProblem>,
     /// The problems of the plan that no finding reports.
     pub plan_problems: Vec<FindingBlock>,
-    pub effects: Vec<Effect>,
+    pub effects: Vec<ObjectEvent>,
     pub service_outcomes: Vec<Outcome>,
     /// The number of services that are no longer in the stack file, but will keep running.
     pub orphaned: usize,
@@ -74,17 +76,22 @@ pub(super) struct Content {
     /// The level of `--fail-on`, if the change adds a finding of at least that level.
     pub fails_on: Option<Severity>,
     /// The objects that are no longer in the stack file, but stay in the swarm.
-    pub left: Vec<left::Group>,
+    pub left: Vec<left::OrphanGroup>,
     /// The secrets and configs whose content cannot be compared.
     pub unread: Vec<String>,
     pub unchanged: Vec<(Object, String)>,
 }
 
-impl Answer {
-    pub(super) fn of(reviewed: &Reviewed, document: &Document, mask: &Mask, view: View) -> Self {
+impl DiffAnswer {
+    pub(super) fn of(
+        reviewed: &ReviewedComparison,
+        document: &DiffJson,
+        mask: &Mask,
+        view: View,
+    ) -> Self {
         let moves_tasks = reviewed.diff.changes().any(moves_tasks);
         let mut gaps = Gaps::of(reviewed, moves_tasks && !reviewed.review.is_old_refused, mask);
-        let mut content = Content::of(reviewed, document, mask);
+        let mut content = StackDiffContent::of(reviewed, document, mask);
         content.shorten(view);
 
         // A commit cannot edit a file that Git does not have.
@@ -110,7 +117,7 @@ impl Answer {
     }
 }
 
-impl Content {
+impl StackDiffContent {
     /// Whether it is about a file that belongs to no stack.
     pub(super) fn is_file(&self) -> bool {
         self.problems.iter().flat_map(|it| &it.finding).any(|it| it.path == self.label)
@@ -130,7 +137,7 @@ impl Content {
     }
 
     /// Returns as much as the first line needs.
-    pub(super) fn summary(reviewed: &Reviewed, mask: &Mask) -> Self {
+    pub(super) fn summary(reviewed: &ReviewedComparison, mask: &Mask) -> Self {
         let review = reviewed.review;
         Self {
             label: review.label.as_deref().unwrap_or(reviewed.diff.name).to_owned(),
@@ -151,7 +158,7 @@ impl Content {
     }
 
     /// Collects all that the report says about one stack, with its secrets masked.
-    fn of(reviewed: &Reviewed, document: &Document, mask: &Mask) -> Self {
+    fn of(reviewed: &ReviewedComparison, document: &DiffJson, mask: &Mask) -> Self {
         let diff = reviewed.diff;
         let review = reviewed.review;
         let mut content = Self {
@@ -185,20 +192,25 @@ impl Content {
     }
 
     /// Counts the orphaned services, and gives a row to those that no finding reports.
-    fn add_orphaned_services(&mut self, reviewed: &Reviewed) {
+    fn add_orphaned_services(&mut self, reviewed: &ReviewedComparison) {
         for service in reviewed.diff.left.iter().filter(|it| it.object == Object::Service) {
             self.orphaned += 1;
 
             let mut reported = reviewed.review.concerns.iter().flat_map(|it| &it.removed_service);
             if !reported.any(|name| *name == service.name) {
                 let effect = "not in the stack file, but will keep running".to_owned();
-                self.rows.push(Row::new(Sign::Risk, "orphaned", service.name.clone(), effect));
+                self.rows.push(ChangeRow::new(
+                    Sign::Risk,
+                    "orphaned",
+                    service.name.clone(),
+                    effect,
+                ));
             }
         }
     }
 
     /// Sorts the objects into unchanged ones, unread ones and rows, and adds the changed routes.
-    fn add_changes(&mut self, reviewed: &Reviewed, document: &Document, mask: &Mask) {
+    fn add_changes(&mut self, reviewed: &ReviewedComparison, document: &DiffJson, mask: &Mask) {
         let diff = reviewed.diff;
         let dependents = reviewed.review.connections.dependents();
         // After a refused version, everything only seems to be new.
@@ -211,9 +223,9 @@ impl Content {
                 } else if change.is_unread() && change.fields.len() == 1 {
                     self.unread.push(change.name.clone());
                 } else if lists_new || change.outcome != Outcome::Create {
-                    let reached = Reached::of(diff, step.stage, change);
-                    let row = Row::of(reviewed, change, shown, &dependents, mask);
-                    self.add_row(Row { reached, ..row }, change, shown);
+                    let reached = ReachedByDeploy::of(diff, step.stage, change);
+                    let row = ChangeRow::of(reviewed, change, shown, &dependents, mask);
+                    self.add_row(ChangeRow { reached, ..row }, change, shown);
                 }
             }
         }
@@ -224,7 +236,7 @@ impl Content {
     }
 
     /// Removes the rows of objects that Docker rejected in the previous revision too. Their findings say the same.
-    fn drop_old_rejections(&mut self, reviewed: &Reviewed) {
+    fn drop_old_rejections(&mut self, reviewed: &ReviewedComparison) {
         let review = reviewed.review;
         if review.old_gaps.is_some() && review.has_only_old_failures && self.is_blocked() {
             self.rows
@@ -247,13 +259,13 @@ impl Content {
         let (Some(line), Some(cause)) = (routes::line(route), &route.cause) else { return };
         let name = cause.full_name();
         let at = self.rows.iter().rposition(|it| it.name == name).unwrap_or_else(|| {
-            self.rows.push(Row::new(Sign::Update, "route", name, String::new()));
+            self.rows.push(ChangeRow::new(Sign::Update, "route", name, String::new()));
             self.rows.len() - 1
         });
 
         match self.rows[at].edits.last_mut().filter(|it| it.name == "route") {
             Some(edit) => edit.lines.push(line),
-            None => self.rows[at].edits.push(Edit {
+            None => self.rows[at].edits.push(ShownEdit {
                 name: "route".to_owned(),
                 section: "routes".to_owned(),
                 lines: vec![line],
@@ -280,7 +292,7 @@ fn moves_tasks(change: &diff::Change) -> bool {
 
 /// Returns a caveat for the first line: that the change is not why the deploy fails, or what a deploy without
 /// changes still restarts.
-fn remark(reviewed: &Reviewed) -> Option<&'static str> {
+fn remark(reviewed: &ReviewedComparison) -> Option<&'static str> {
     if reviewed.review.is_untouched && !reviewed.succeeds() {
         return Some("This stack is unchanged. Use --changed to skip unchanged stacks.");
     }

@@ -7,10 +7,10 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Object;
 use swarm_plan_core::plural::plural;
 
-use crate::output::changes::answer::Content;
-use crate::output::changes::edit::Edit;
-use crate::output::changes::place::Places;
-use crate::output::changes::row::{Reached, Row};
+use crate::output::changes::answer::StackDiffContent;
+use crate::output::changes::edit::ShownEdit;
+use crate::output::changes::place::LinesByFile;
+use crate::output::changes::row::{ChangeRow, ReachedByDeploy};
 use crate::output::signs::Sign;
 use crate::output::text::{few, listed};
 
@@ -18,15 +18,15 @@ use crate::output::text::{few, listed};
 const LEAST_SHARED: usize = 3;
 
 /// The edits that reach the same objects.
-pub(super) struct Block<'a> {
-    pub reached: Reached,
+pub(super) struct EditBlock<'a> {
+    pub reached: ReachedByDeploy,
     /// At least one, the worst first.
-    pub targets: Vec<Target<'a>>,
-    pub edits: Vec<(&'a Edit, Places<'a>)>,
+    pub targets: Vec<EditTargets<'a>>,
+    pub edits: Vec<(&'a ShownEdit, LinesByFile<'a>)>,
     pub notes: Vec<String>,
 }
 
-impl Block<'_> {
+impl EditBlock<'_> {
     /// Whether anything follows its headings.
     pub(super) fn has_details(&self) -> bool {
         !self.edits.is_empty() || !self.notes.is_empty()
@@ -34,17 +34,17 @@ impl Block<'_> {
 }
 
 /// The objects on which a deploy has the same effect.
-pub(super) struct Target<'a> {
+pub(super) struct EditTargets<'a> {
     pub sign: Sign,
     pub word: &'static str,
     /// The type of the objects, if the heading has to name it.
     pub kind: Option<Object>,
     pub names: Vec<&'a str>,
     pub effect: String,
-    pub place: Places<'a>,
+    pub place: LinesByFile<'a>,
 }
 
-impl Target<'_> {
+impl EditTargets<'_> {
     /// Returns the text in front of the names, such as `networks `.
     pub(super) fn kind_prefix(&self) -> String {
         self.kind.map(|it| plural(self.names.len(), it.word()) + " ").unwrap_or_default()
@@ -57,11 +57,14 @@ struct Group<'a> {
     /// The indexes of its rows.
     indexes: Vec<usize>,
     /// The copies of each of its edits.
-    edits: Vec<Vec<&'a Edit>>,
+    edits: Vec<Vec<&'a ShownEdit>>,
 }
 
 /// Returns the blocks of the rows that are shown, in the order of the deploys. Those that Docker refuses come last.
-pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<Block<'a>> {
+pub(super) fn of<'a>(
+    stacks: &[&'a StackDiffContent],
+    is_shown: fn(&ChangeRow) -> bool,
+) -> Vec<EditBlock<'a>> {
     let mentions = mentions(stacks, is_shown);
 
     let mut groups = groups(&mentions);
@@ -74,25 +77,25 @@ pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<
         let mention =
             |&index: &usize| Mention { has_row: homes[index] == group_index, ..mentions[index] };
         let members: Vec<_> = indexes.iter().map(mention).collect();
-        let reached = members.iter().map(|it| it.row.reached).min().unwrap_or(Reached::Yes);
+        let reached = members.iter().map(|it| it.row.reached).min().unwrap_or(ReachedByDeploy::Yes);
 
         let mut targets = targets(&members, reached);
         let mut notes = notes(&members, &edits);
         let others = listed_elsewhere(&members, &mentions);
         if targets.is_empty() {
-            targets.push(Target {
+            targets.push(EditTargets {
                 sign: Sign::Update,
                 word: "edited",
                 kind: None,
                 names: others,
                 effect: String::new(),
-                place: Places::default(),
+                place: LinesByFile::default(),
             });
         } else if !others.is_empty() {
             let subject = if edits.len() == 1 { "edit applies" } else { "edits apply" };
             notes.insert(0, format!("The same {subject} to {}.", listed(&others)));
         }
-        blocks.push(Block { reached, targets, edits: with_places(&edits), notes });
+        blocks.push(EditBlock { reached, targets, edits: with_places(&edits), notes });
     }
     blocks
 }
@@ -100,14 +103,17 @@ pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<
 /// A row as a block names it.
 #[derive(Clone, Copy)]
 struct Mention<'a> {
-    row: &'a Row,
+    row: &'a ChangeRow,
     /// What tells its deploy from others with the same name.
     qualifier: Option<&'a str>,
     /// Whether this is the one block that shows its effect.
     has_row: bool,
 }
 
-fn mentions<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<Mention<'a>> {
+fn mentions<'a>(
+    stacks: &[&'a StackDiffContent],
+    is_shown: fn(&ChangeRow) -> bool,
+) -> Vec<Mention<'a>> {
     let mut mentions = Vec::new();
     for stack in stacks {
         let qualifier = if stacks.len() > 1 { stack.qualifier.as_deref() } else { None };
@@ -138,7 +144,7 @@ fn groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
 
 /// Groups the widely shared edits by the rows that they reach.
 fn shared_groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
-    let mut by_edit: IndexMap<_, (Vec<usize>, Vec<&Edit>)> = IndexMap::new();
+    let mut by_edit: IndexMap<_, (Vec<usize>, Vec<&ShownEdit>)> = IndexMap::new();
     for (index, Mention { row, .. }) in mentions.iter().enumerate() {
         for edit in &row.edits {
             let (indexes, copies) = by_edit.entry(edit.key()).or_default();
@@ -149,7 +155,7 @@ fn shared_groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
         }
     }
 
-    let mut by_rows: IndexMap<Vec<usize>, Vec<Vec<&Edit>>> = IndexMap::new();
+    let mut by_rows: IndexMap<Vec<usize>, Vec<Vec<&ShownEdit>>> = IndexMap::new();
     for (indexes, copies) in by_edit.into_values() {
         let names: FxHashSet<_> = indexes.iter().map(|it| &mentions[*it].row.name).collect();
         if names.len() >= LEAST_SHARED {
@@ -198,27 +204,32 @@ fn unedited_groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
 fn sort_key(group: &Group, mentions: &[Mention]) -> impl Ord + use<> {
     let rows = || group.indexes.iter().map(|index| mentions[*index].row);
     let reached = rows().map(|row| row.reached).min();
-    let stops_deploy = rows().any(|row| row.sign == Sign::Fails && row.reached == Reached::Yes);
+    let stops_deploy =
+        rows().any(|row| row.sign == Sign::Fails && row.reached == ReachedByDeploy::Yes);
     let first_row = group.indexes[0];
     (reached, stops_deploy, first_row, std::cmp::Reverse(group.indexes.len()))
 }
 
 /// Returns the effect of a row for its heading, such as `2 tasks (in staging) (will not be applied)`.
-fn qualified_effect(row: &Row, qualifiers: &[&str], block_reached: Reached) -> String {
+fn qualified_effect(
+    row: &ChangeRow,
+    qualifiers: &[&str],
+    block_reached: ReachedByDeploy,
+) -> String {
     let deploys =
         if qualifiers.is_empty() { String::new() } else { format!(" (in {})", few(qualifiers)) };
     let doubt = match row.reached {
         reached if reached == block_reached => "",
-        Reached::No => " (will not be applied)",
+        ReachedByDeploy::No => " (will not be applied)",
         _ => " (might not be applied)",
     };
     format!("{}{deploys}{doubt}", row.effect).trim_start().to_owned()
 }
 
 /// Returns a heading for each effect in a block, the worst first.
-fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
+fn targets<'a>(mentions: &[Mention<'a>], reached: ReachedByDeploy) -> Vec<EditTargets<'a>> {
     // The objects of deploys with the same name have equal names too.
-    let mut namesakes: IndexMap<_, (&Row, Vec<&str>)> = IndexMap::new();
+    let mut namesakes: IndexMap<_, (&ChangeRow, Vec<&str>)> = IndexMap::new();
     for Mention { row, qualifier, .. } in mentions.iter().filter(|it| it.has_row) {
         let key = (row.word, row.kind, row.effect.as_str(), row.reached, &row.name);
         let (_, qualifiers) = namesakes.entry(key).or_insert((row, Vec::new()));
@@ -226,13 +237,13 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     }
 
     // Rows with the same wording share a heading.
-    let mut alike: IndexMap<_, Vec<&Row>> = IndexMap::new();
+    let mut alike: IndexMap<_, Vec<&ChangeRow>> = IndexMap::new();
     for (row, qualifiers) in namesakes.into_values() {
         let effect = qualified_effect(row, &qualifiers, reached);
         alike.entry((row.word, row.kind, effect)).or_default().push(row);
     }
 
-    let target = |((word, kind, effect), rows): ((_, _, String), Vec<&'a Row>)| Target {
+    let target = |((word, kind, effect), rows): ((_, _, String), Vec<&'a ChangeRow>)| EditTargets {
         sign: rows[0].sign,
         word,
         names: rows.iter().map(|it| it.name.as_str()).collect(),
@@ -240,7 +251,7 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
         effect,
         place: rows.iter().flat_map(|it| &it.place).collect(),
     };
-    let mut targets: Vec<Target> = alike.into_iter().map(target).collect();
+    let mut targets: Vec<EditTargets> = alike.into_iter().map(target).collect();
 
     let order = [Sign::Fails, Sign::Restart, Sign::Unknown, Sign::Risk];
     targets.sort_by_key(|it| order.iter().position(|sign| *sign == it.sign).unwrap_or(order.len()));
@@ -259,7 +270,7 @@ fn listed_elsewhere<'a>(block: &[Mention<'a>], all: &[Mention]) -> Vec<&'a str> 
 }
 
 /// Returns the first copy of each edit, with the places of all.
-fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Places<'a>)> {
+fn with_places<'a>(edits: &[Vec<&'a ShownEdit>]) -> Vec<(&'a ShownEdit, LinesByFile<'a>)> {
     edits
         .iter()
         .map(|copies| (copies[0], copies.iter().filter_map(|it| it.place.as_ref()).collect()))
@@ -269,7 +280,7 @@ fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Places<'a>)> {
 /// Returns each note of a block, with the names of the objects that it is about.
 fn owners_of_notes<'a>(
     mentions: &[Mention<'a>],
-    edits: &[Vec<&Edit>],
+    edits: &[Vec<&ShownEdit>],
 ) -> IndexMap<&'a String, IndexSet<&'a str>> {
     let keys: FxHashSet<_> = edits.iter().map(|copies| copies[0].key()).collect();
 
@@ -286,7 +297,7 @@ fn owners_of_notes<'a>(
 }
 
 /// Returns each sentence of a block once. One that is only about some of its objects starts with their names.
-fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
+fn notes(mentions: &[Mention], edits: &[Vec<&ShownEdit>]) -> Vec<String> {
     let owners = owners_of_notes(mentions, edits);
 
     let names: FxHashSet<&str> = mentions.iter().map(|it| it.row.name.as_str()).collect();

@@ -7,26 +7,26 @@ use swarm_plan_core::plan::diff::Object;
 use swarm_plan_core::plural::count;
 
 use crate::output::changes::View;
-use crate::output::changes::answer::Content;
-use crate::output::changes::blocks::{self, Block};
+use crate::output::changes::answer::StackDiffContent;
+use crate::output::changes::blocks::{self, EditBlock};
 use crate::output::changes::headline::{Headline, worst_sign};
 use crate::output::changes::problem::{self, ListedProblem};
-use crate::output::changes::row::Reached;
+use crate::output::changes::row::ReachedByDeploy;
 use crate::output::changes::{left, summary, totals};
-use crate::output::links::Links;
+use crate::output::links::WebLinks;
 use crate::output::signs::Sign;
 use crate::output::text::few;
-use crate::output::views::order::Listing;
+use crate::output::views::order::CaptionedLines;
 
 /// A report without its gaps.
-pub(super) struct Body<'a> {
+pub(super) struct DiffBody<'a> {
     pub headline: Headline,
     /// The status of the whole comparison, including the stacks that the headline is not about.
     pub status: Sign,
-    blocks: Vec<Block<'a>>,
+    blocks: Vec<EditBlock<'a>>,
     /// Lines of help on how the updates stop losing requests. Each deploy would get them, so they are shown on request.
     pub remedies: IndexSet<&'a str>,
-    pub stacks: Vec<&'a Content>,
+    pub stacks: Vec<&'a StackDiffContent>,
     /// Sentences about where the deploys stop, the state of the swarm, and harms that leave the sign alone.
     pub halts: Vec<String>,
     /// The new ones first.
@@ -34,8 +34,8 @@ pub(super) struct Body<'a> {
     /// The sentences that count the changed services and the new findings.
     pub totals: Vec<String>,
     /// Where the places in a comment lead.
-    pub links: Links<'a>,
-    pub left: IndexSet<&'a left::Group>,
+    pub links: WebLinks<'a>,
+    pub left: IndexSet<&'a left::OrphanGroup>,
     pub unchanged: BTreeMap<Object, Vec<&'a str>>,
 }
 
@@ -43,13 +43,13 @@ pub(super) struct Body<'a> {
 pub(super) const SEE_ALL_EDITS: &str = "Use -v to see each edit in full.";
 
 /// The titles of the changes that a deploy may not reach.
-pub(super) const AFTER_HALT: [(Reached, &str); 2] = [
-    (Reached::Maybe, "These changes might be applied before the deploy stops:"),
-    (Reached::No, "Once that is fixed, the deploy will make these changes:"),
+pub(super) const AFTER_HALT: [(ReachedByDeploy, &str); 2] = [
+    (ReachedByDeploy::Maybe, "These changes might be applied before the deploy stops:"),
+    (ReachedByDeploy::No, "Once that is fixed, the deploy will make these changes:"),
 ];
 
-impl<'a> Body<'a> {
-    pub(super) fn of(stacks: &[&'a Content], view: View) -> Self {
+impl<'a> DiffBody<'a> {
+    pub(super) fn of(stacks: &[&'a StackDiffContent], view: View) -> Self {
         let mut unchanged: BTreeMap<_, Vec<&str>> = BTreeMap::new();
         for (object, name) in stacks.iter().flat_map(|it| &it.unchanged) {
             unchanged.entry(*object).or_default().push(name);
@@ -85,7 +85,7 @@ impl<'a> Body<'a> {
             status,
             problems,
             totals,
-            links: Links::default(),
+            links: WebLinks::default(),
             left: stacks.iter().flat_map(|it| &it.left).collect(),
             unchanged,
         }
@@ -102,12 +102,12 @@ impl<'a> Body<'a> {
     }
 
     /// Returns the sections about the order of the updates.
-    pub(super) fn listings(&self) -> impl Iterator<Item = &Listing> {
+    pub(super) fn listings(&self) -> impl Iterator<Item = &CaptionedLines> {
         self.stacks.iter().flat_map(|it| &it.order)
     }
 
     /// Returns the blocks that the deploy reaches with this certainty.
-    pub(super) fn blocks(&self, reached: Reached) -> Vec<&Block<'a>> {
+    pub(super) fn blocks(&self, reached: ReachedByDeploy) -> Vec<&EditBlock<'a>> {
         self.blocks.iter().filter(|it| it.reached == reached).collect()
     }
 }
@@ -123,7 +123,7 @@ fn limit_existing(problems: &mut Vec<ListedProblem>) -> Option<String> {
     Some(format!("Use -v to see {}.", count(hidden, "more existing problem")))
 }
 
-fn halts(stacks: &[&Content]) -> Vec<String> {
+fn halts(stacks: &[&StackDiffContent]) -> Vec<String> {
     let mut labels: IndexMap<&String, Vec<&str>> = IndexMap::new();
     for stack in stacks {
         if let Some(halt) = &stack.halt {

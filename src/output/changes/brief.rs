@@ -3,20 +3,23 @@
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::count;
 
-use crate::output::changes::answer::Content;
-use crate::output::changes::edit::Edit;
-use crate::output::changes::row::{Reached, Row};
+use crate::output::changes::answer::StackDiffContent;
+use crate::output::changes::edit::ShownEdit;
+use crate::output::changes::row::{ChangeRow, ReachedByDeploy};
 use crate::output::signs::Sign;
 use crate::output::text::listed;
 
 /// The services that have the same edits, with the same effect.
 pub(super) struct BriefRow<'a> {
-    pub first: &'a Row,
+    pub first: &'a ChangeRow,
     pub names: Vec<String>,
 }
 
 /// Returns the rows without a finding that the deploys reach with this certainty.
-pub(super) fn rows<'a>(stacks: &[&'a Content], reached: Reached) -> Vec<BriefRow<'a>> {
+pub(super) fn rows<'a>(
+    stacks: &[&'a StackDiffContent],
+    reached: ReachedByDeploy,
+) -> Vec<BriefRow<'a>> {
     let mut alike = IndexMap::new();
     for stack in stacks {
         for row in stack.rows.iter().filter(|it| it.brief.is_some() && it.reached == reached) {
@@ -25,7 +28,7 @@ pub(super) fn rows<'a>(stacks: &[&'a Content], reached: Reached) -> Vec<BriefRow
                 _ => row.name.clone(),
             };
 
-            let edits: Vec<_> = row.edits.iter().map(Edit::key).collect();
+            let edits: Vec<_> = row.edits.iter().map(ShownEdit::key).collect();
             let same = alike.entry((row.word, &row.brief, edits));
             same.or_insert(BriefRow { first: row, names: Vec::new() }).names.push(name);
         }
@@ -46,7 +49,7 @@ impl BriefRow<'_> {
             return format!("{effect}, with {}", count(edits[0].lines.len(), "route"));
         }
 
-        let with = |describe: fn(&Edit) -> String| {
+        let with = |describe: fn(&ShownEdit) -> String| {
             format!("{}; {effect}", edits.iter().map(describe).collect::<Vec<_>>().join(", "))
         };
         [with(with_value), with(with_short_value)]
@@ -57,18 +60,18 @@ impl BriefRow<'_> {
 }
 
 /// Lists the keys that some edits change, such as `image and deploy.labels`.
-fn changed_keys(edits: &[Edit]) -> String {
+fn changed_keys(edits: &[ShownEdit]) -> String {
     let keys: IndexSet<_> = edits.iter().map(|it| &it.section).collect();
     listed(&Vec::from_iter(keys))
 }
 
-fn with_value(edit: &Edit) -> String {
+fn with_value(edit: &ShownEdit) -> String {
     match &edit.lines[..] {
         [only] => format!("{} {only}", edit.name),
         _ => format!("{} changed", edit.name),
     }
 }
 
-fn with_short_value(edit: &Edit) -> String {
+fn with_short_value(edit: &ShownEdit) -> String {
     edit.tags.as_ref().map_or_else(|| with_value(edit), |tags| format!("{} {tags}", edit.name))
 }

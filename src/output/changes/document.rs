@@ -12,9 +12,9 @@ use crate::analysis::not_checked::NotChecked;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
-use crate::output::changes::{Reviewed, advice, left, words};
+use crate::output::changes::{ReviewedComparison, advice, left, words};
 use crate::output::concern::verdict_word;
-use crate::output::concern_json::ShownConcern;
+use crate::output::concern_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
@@ -35,7 +35,7 @@ const OBJECTS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, 
 /// The changes that a deploy would make, step by step. New versions only add fields.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Document<'a> {
+pub(super) struct DiffJson<'a> {
     #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
     /// The version of swarm-plan.
@@ -60,10 +60,10 @@ pub(super) struct Document<'a> {
     volumes: Vec<Volume<'a>>,
     /// The errors and warnings that the change introduces.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
-    findings: Vec<ShownConcern>,
+    findings: Vec<StatusFindingJson>,
     /// The findings that the stack already had, and that can stop the deploy or its tasks.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    earlier_findings: Vec<ShownConcern>,
+    earlier_findings: Vec<StatusFindingJson>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: &'a NotChecked,
     #[serde(flatten)]
@@ -83,7 +83,7 @@ pub(super) struct Document<'a> {
     /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub(super) undeclared: Vec<Undeclared<'a>>,
+    pub(super) undeclared: Vec<UndeclaredStackJson<'a>>,
     /// Services that belong to no stack, such as those from `docker service create`. Only if
     /// `diff --live` compares the whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -93,13 +93,13 @@ pub(super) struct Document<'a> {
 /// A running stack that has no stack file.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Undeclared<'a> {
+pub(super) struct UndeclaredStackJson<'a> {
     name: &'a str,
     /// The names of its services in the swarm.
     services: &'a [String],
 }
 
-impl<'a> Undeclared<'a> {
+impl<'a> UndeclaredStackJson<'a> {
     pub(super) fn all(stacks: &'a [(String, Vec<String>)]) -> Vec<Self> {
         stacks.iter().map(|(name, services)| Self { name, services }).collect()
     }
@@ -150,7 +150,7 @@ pub(super) struct JsonChange<'a> {
     tasks: Option<u64>,
     /// The number of running tasks that the deploy replaces; null if unknown.
     replaced: Option<u64>,
-    pub(super) fields: Vec<Field<'a>>,
+    pub(super) fields: Vec<FieldChangeJson<'a>>,
     /// The variables with unknown values that decide whether the service changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     depends_on: Option<&'a BTreeSet<String>>,
@@ -162,13 +162,13 @@ pub(super) struct JsonChange<'a> {
     #[serde(skip)]
     pub(super) told: Vec<String>,
     #[serde(skip)]
-    pub(super) advice: Option<advice::Advice>,
-    pub(super) place: Option<Place<'a>>,
+    pub(super) advice: Option<advice::RejectionAdvice>,
+    pub(super) place: Option<LocationJson<'a>>,
 }
 
 impl<'a> JsonChange<'a> {
     /// Returns the field with the content of a secret or a config.
-    pub(super) fn content(&self) -> Option<&Field<'a>> {
+    pub(super) fn content(&self) -> Option<&FieldChangeJson<'a>> {
         self.fields.iter().find(|it| it.unit == Unit::Content)
     }
 }
@@ -192,7 +192,7 @@ enum OutcomeJson {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Field<'a> {
+pub(super) struct FieldChangeJson<'a> {
     /// The path in the Engine API, such as `TaskTemplate.ContainerSpec.Env[LOG_LEVEL]`.
     pub(super) path: &'a str,
     /// The keys of the stack file, such as `environment LOG_LEVEL`.
@@ -208,7 +208,7 @@ pub(super) struct Field<'a> {
     #[serde(with = "OutcomeJson")]
     pub(super) outcome: diff::Outcome,
     pub(super) note: Option<String>,
-    pub(super) place: Option<Place<'a>>,
+    pub(super) place: Option<LocationJson<'a>>,
     #[serde(skip)]
     pub(super) unit: Unit,
     /// Whether the note is specific to this field, instead of a description of the outcome.
@@ -222,7 +222,7 @@ pub(super) struct Field<'a> {
 /// The location in the stack file, or in the env file that has the changed value.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Place<'a> {
+pub(super) struct LocationJson<'a> {
     pub(super) file: &'a str,
     /// Starts at 1.
     #[cfg_attr(test, schemars(range(min = 1)))]
@@ -252,9 +252,9 @@ struct Volume<'a> {
     note: String,
 }
 
-impl<'a> Document<'a> {
+impl<'a> DiffJson<'a> {
     /// Builds the document of one stack, with its secrets masked.
-    pub(super) fn of(reviewed: &Reviewed<'a>, mask: &Mask) -> Self {
+    pub(super) fn of(reviewed: &ReviewedComparison<'a>, mask: &Mask) -> Self {
         let swarm = &reviewed.review.swarm;
         let diff = reviewed.diff;
         let builder = StepBuilder { comparison: reviewed, mask };
@@ -263,7 +263,7 @@ impl<'a> Document<'a> {
             reviewed.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
         let (new, earlier): (Vec<_>, Vec<_>) = concerns.partition(|it| it.is_new());
         let [findings, earlier_findings] =
-            [new, earlier].map(|it| it.iter().map(ShownConcern::from).collect());
+            [new, earlier].map(|it| it.iter().map(StatusFindingJson::from).collect());
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
 
         Self {
@@ -316,7 +316,7 @@ impl<'a> Document<'a> {
 
 /// Converts the steps of a diff for the document, and masks their secrets.
 struct StepBuilder<'w, 'a> {
-    comparison: &'w Reviewed<'a>,
+    comparison: &'w ReviewedComparison<'a>,
     mask: &'w Mask,
 }
 
@@ -395,7 +395,7 @@ impl<'a> StepBuilder<'_, 'a> {
     }
 
     /// Prepares a changed field for display, and records whether a part of its values is hidden.
-    fn field(&self, change: &diff::Change, field: &'a diff::Field) -> Field<'a> {
+    fn field(&self, change: &diff::Change, field: &'a diff::Field) -> FieldChangeJson<'a> {
         // The name in the last brackets of the path, such as that of a variable.
         let key = field.path.rsplit_once('[').map_or("", |(_, key)| key.trim_end_matches(']'));
         let shown = |value: &Option<Value>| {
@@ -414,7 +414,7 @@ impl<'a> StepBuilder<'_, 'a> {
         };
 
         let note = words::field(field, change.outcome);
-        Field {
+        FieldChangeJson {
             path: &field.path,
             name: self.mask.text(&field.name),
             hidden,
@@ -459,7 +459,7 @@ impl<'a> StepBuilder<'_, 'a> {
     }
 
     /// Returns the line of the env file that has changed a variable in the value of a field.
-    fn place_of_variable(&self, field: &diff::Field) -> Option<Place<'a>> {
+    fn place_of_variable(&self, field: &diff::Field) -> Option<LocationJson<'a>> {
         // A removed field has the span of its parent.
         field.new.as_ref()?;
 
@@ -469,14 +469,14 @@ impl<'a> StepBuilder<'_, 'a> {
             let before = text.get(span.start()..variable.used_at.start()).unwrap_or_default();
             span.contains(variable.used_at) && !leads_to_sibling(before, &field.name)
         })?;
-        Some(Place { file: &variable.file, line: variable.line, column: 1 })
+        Some(LocationJson { file: &variable.file, line: variable.line, column: 1 })
     }
 
-    fn place(&self, span: Option<Span>) -> Option<Place<'a>> {
+    fn place(&self, span: Option<Span>) -> Option<LocationJson<'a>> {
         let span = span?;
         let sources = self.comparison.sources;
         let (line, column) = place(sources, span, span.start());
-        Some(Place { file: &sources.get(span.source).name, line, column })
+        Some(LocationJson { file: &sources.get(span.source).name, line, column })
     }
 }
 
@@ -501,5 +501,5 @@ fn content(object: Object, value: &Value) -> Value {
 
 #[test]
 fn the_published_schema_is_current() {
-    schema::assert_output::<Document>("diff", "swarm-plan diff --format json");
+    schema::assert_output::<DiffJson>("diff", "swarm-plan diff --format json");
 }

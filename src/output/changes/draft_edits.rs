@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Span;
 
-use crate::output::changes::document::Document;
-use crate::output::changes::edit::Edit;
-use crate::output::changes::row::Row;
-use crate::output::changes::{Comparison, Review, Reviewed};
+use crate::output::changes::document::DiffJson;
+use crate::output::changes::edit::ShownEdit;
+use crate::output::changes::row::ChangeRow;
+use crate::output::changes::{Comparison, DiffReview, ReviewedComparison};
 use crate::output::signs::Sign;
 use crate::secrecy::mask::Mask;
 
 /// A row for each edited service, without secrets.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DraftEdits {
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Vec<ChangeRow>,
 }
 
 impl DraftEdits {
@@ -24,11 +24,12 @@ impl DraftEdits {
         comparison: Comparison,
         defaults_in_use: BTreeMap<Span, String>,
     ) -> Self {
-        let review = &Review { defaults_in_use, ..Review::default() };
+        let review = &DiffReview { defaults_in_use, ..DiffReview::default() };
         let diff = comparison.diff;
-        let document = Document::of(&Reviewed { comparison, review }, &Mask::of(comparison.hidden));
+        let document =
+            DiffJson::of(&ReviewedComparison { comparison, review }, &Mask::of(comparison.hidden));
         let row = |name: &str, effect: &str| {
-            Row::new(Sign::Update, "edited", name.to_owned(), effect.to_owned())
+            ChangeRow::new(Sign::Update, "edited", name.to_owned(), effect.to_owned())
         };
 
         let mut rows = Vec::new();
@@ -37,9 +38,9 @@ impl DraftEdits {
             if change.outcome == Outcome::Delete {
                 rows.push(row(&change.name, "removed from the stack file"));
             } else if diff.running.services.contains_key(&change.name) {
-                let edits: Vec<_> = shown.fields.iter().map(Edit::of).collect();
+                let edits: Vec<_> = shown.fields.iter().map(ShownEdit::of).collect();
                 if !edits.is_empty() {
-                    rows.push(Row { edits, ..row(&change.name, "") });
+                    rows.push(ChangeRow { edits, ..row(&change.name, "") });
                 }
             } else if !diff.running.services.is_empty() {
                 // Without any old service, the mistake can have hidden them all.

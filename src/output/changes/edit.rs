@@ -8,7 +8,7 @@ use swarm_plan_core::value::image;
 
 use crate::deploy::relative;
 use crate::output::changes::document;
-use crate::output::changes::place::Place;
+use crate::output::changes::place::FileLine;
 use crate::output::changes::value::{SAVED_AS_HASH, written};
 use crate::output::style::Style;
 use crate::output::text::listed;
@@ -16,13 +16,13 @@ use crate::rules::framework::edit::lines::steps;
 
 /// One field that changes, or neighboring lines of a file.
 #[derive(Clone, Debug)]
-pub(super) struct Edit {
+pub(super) struct ShownEdit {
     pub name: String,
     /// The [`top_key`] that it is under, such as `environment`.
     pub section: String,
     /// At least one line such as `info → debug` or `+ --verbose`. Control characters are not escaped yet.
     pub lines: Vec<String>,
-    pub place: Option<Place>,
+    pub place: Option<FileLine>,
     /// A sentence about its effect.
     pub note: Option<String>,
     /// For an image that only gets another tag, a shorter line such as `1.4 → 1.5`.
@@ -49,8 +49,8 @@ const CONTEXT: usize = 2;
 /// The most words or lines that are matched one by one, which can take quadratic time.
 const MAX_MATCHED: usize = 4_000;
 
-impl Edit {
-    pub(super) fn of(field: &document::Field) -> Self {
+impl ShownEdit {
+    pub(super) fn of(field: &document::FieldChangeJson) -> Self {
         let name = if let Some((target, option)) = mount_option(field) {
             format!("volume at {target}, {option}")
         } else if field.path == "TaskTemplate.LogDriver.Name" {
@@ -66,14 +66,17 @@ impl Edit {
             name,
             section: top_key(&field.name).to_owned(),
             lines: with_defaults(lines(field), field),
-            place: field.place.as_ref().map(Place::from),
+            place: field.place.as_ref().map(FileLine::from),
             note,
             tags: only_tags(field),
         }
     }
 
     /// Describes a label that was `removed` from one section and `added` to the other.
-    pub(super) fn of_moved_label(removed: &document::Field, added: &document::Field) -> Self {
+    pub(super) fn of_moved_label(
+        removed: &document::FieldChangeJson,
+        added: &document::FieldChangeJson,
+    ) -> Self {
         let mut edit = Self::of(added);
         let section = removed.name.split(' ').next().unwrap_or_default();
         if let (Some(old), Some(new)) = (&removed.old, &added.new) {
@@ -123,7 +126,7 @@ pub(super) fn top_key(name: &str) -> &str {
 }
 
 /// Splits a field name such as `volumes /data source` into the mount's target and the option.
-fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
+fn mount_option<'f>(field: &'f document::FieldChangeJson) -> Option<(&'f str, &'f str)> {
     let (_, mount) = field.path.split_once(".Mounts[")?;
     let (target, _) = mount.split_once("].")?;
     let option = field.name.strip_prefix("volumes ")?.strip_prefix(target)?.strip_prefix(' ')?;
@@ -131,7 +134,7 @@ fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
 }
 
 /// Describes the change of a field in at least one line.
-fn lines(field: &document::Field) -> Vec<String> {
+fn lines(field: &document::FieldChangeJson) -> Vec<String> {
     match (&field.old, &field.new) {
         (Some(old), Some(new)) => replaced(field, old, new),
         (None, Some(new)) => whole(ADDED, field, new, &value_text(field, new)),
@@ -141,7 +144,7 @@ fn lines(field: &document::Field) -> Vec<String> {
 }
 
 /// Adds the variables to an edit whose defaults give its new value.
-fn with_defaults(mut lines: Vec<String>, field: &document::Field) -> Vec<String> {
+fn with_defaults(mut lines: Vec<String>, field: &document::FieldChangeJson) -> Vec<String> {
     let names: Vec<_> = field.defaults.iter().map(|name| format!("${name}")).collect();
     if !names.is_empty()
         && let Some(last) = lines.last_mut()
@@ -168,7 +171,7 @@ pub(super) fn of_lines(removed: &[String], added: &[String]) -> Vec<String> {
     }
 }
 
-fn value_text(field: &document::Field, value: &Value) -> String {
+fn value_text(field: &document::FieldChangeJson, value: &Value) -> String {
     // The comparison has `false` for a name without `=`. A literal `false` is a string.
     if field.path.contains(".Env[") && value.is_boolean() {
         return "(no value)".to_owned();
@@ -179,7 +182,7 @@ fn value_text(field: &document::Field, value: &Value) -> String {
 }
 
 /// Turns the source of a bind mount back into a relative path, if it is below the current directory.
-fn with_relative_source(field: &document::Field, value: &Value) -> Value {
+fn with_relative_source(field: &document::FieldChangeJson, value: &Value) -> Value {
     let mut value = value.clone();
     let source =
         if field.path.ends_with("].Source") { Some(&mut value) } else { value.get_mut("Source") };
@@ -208,7 +211,7 @@ fn line_style(line: &str, above: Style) -> Style {
 }
 
 /// Describes a value that is replaced by another.
-fn replaced(field: &document::Field, old: &Value, new: &Value) -> Vec<String> {
+fn replaced(field: &document::FieldChangeJson, old: &Value, new: &Value) -> Vec<String> {
     let text = |value: &Value| value_text(field, value);
     let before = text(old);
     let after = text(new);
@@ -241,7 +244,7 @@ fn replaced(field: &document::Field, old: &Value, new: &Value) -> Vec<String> {
 }
 
 /// Describes the difference between two values whose texts are equal.
-fn changed_details(field: &document::Field, old: &Value, new: &Value) -> String {
+fn changed_details(field: &document::FieldChangeJson, old: &Value, new: &Value) -> String {
     let (Value::Object(old), Value::Object(new)) = (old, new) else {
         // The words of a command can be split in another way.
         return format!("{old} → {new}");
@@ -259,7 +262,7 @@ fn changed_details(field: &document::Field, old: &Value, new: &Value) -> String 
 }
 
 /// Describes a value that is added or removed, and is written as `text`.
-fn whole(what: &str, field: &document::Field, value: &Value, text: &str) -> Vec<String> {
+fn whole(what: &str, field: &document::FieldChangeJson, value: &Value, text: &str) -> Vec<String> {
     // The name has the numbers of a port, whose default mode is `ingress`, and the file of a secret.
     let is_in_name = value.is_object()
         && (text == "ingress"
@@ -381,7 +384,7 @@ fn is_starred(text: &str) -> bool {
 
 /// Returns the change of size, such as ` (27 → 37 bytes)`, or an empty string if it is equal or
 /// unknown.
-pub(super) fn sizes(field: &document::Field) -> String {
+pub(super) fn sizes(field: &document::FieldChangeJson) -> String {
     let bytes = |it: &Option<Value>| it.as_ref().and_then(|it| it.get("bytes")?.as_u64());
     match (bytes(&field.old), bytes(&field.new)) {
         (Some(old), Some(new)) if old != new => format!(" ({old} → {new} bytes)"),
@@ -416,7 +419,7 @@ fn tags(old: &str, new: &str) -> Option<String> {
 }
 
 /// Returns `old → new` if a field is an image that keeps its name, and gets another tag.
-fn only_tags(field: &document::Field) -> Option<String> {
+fn only_tags(field: &document::FieldChangeJson) -> Option<String> {
     if field.path != IMAGE {
         return None;
     }

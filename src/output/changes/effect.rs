@@ -8,12 +8,12 @@ use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::Entrances;
-use crate::output::changes::{Reviewed, words};
+use crate::output::changes::{ReviewedComparison, words};
 use crate::output::downtime::Downtime;
 
 /// How a service gets through its restart. The first line, the row and the lens all show this.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Restart {
+pub(super) enum RestartImpact {
     Unknown,
     /// Every request gets an answer.
     Seamless,
@@ -28,7 +28,7 @@ pub(super) enum Restart {
     Loses(Downtime),
 }
 
-impl Restart {
+impl RestartImpact {
     /// Returns the words for a row, if callers notice anything.
     pub(super) fn words(&self) -> Option<String> {
         match self {
@@ -41,7 +41,7 @@ impl Restart {
     }
 }
 
-impl Reviewed<'_> {
+impl ReviewedComparison<'_> {
     /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.
     pub(super) fn effect(&self, change: &diff::Change) -> String {
         if change.outcome == Outcome::Unknown
@@ -60,7 +60,10 @@ impl Reviewed<'_> {
         let restart = self.restart(change);
         let noticed = restart.words().map(|it| format!(", {it}")).unwrap_or_default();
         if !is_update(change)
-            || matches!(restart, Restart::Fails | Restart::Stuck | Restart::AlreadyDown)
+            || matches!(
+                restart,
+                RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::AlreadyDown
+            )
         {
             return format!("{text}{noticed}");
         }
@@ -77,9 +80,9 @@ impl Reviewed<'_> {
     /// Like [`Self::effect`], for a row of one line.
     pub(super) fn brief_effect(&self, change: &diff::Change) -> Option<String> {
         match self.restart(change) {
-            Restart::Seamless => Some("no downtime".to_owned()),
-            Restart::Rolling => Some("rolling update".to_owned()),
-            Restart::Fails | Restart::Stuck => None,
+            RestartImpact::Seamless => Some("no downtime".to_owned()),
+            RestartImpact::Rolling => Some("rolling update".to_owned()),
+            RestartImpact::Fails | RestartImpact::Stuck => None,
             other => other.words(),
         }
     }
@@ -127,42 +130,42 @@ impl Reviewed<'_> {
     }
 
     /// Returns what the callers of a service notice while its tasks are replaced.
-    pub(super) fn restart(&self, change: &diff::Change) -> Restart {
-        let Some(spec) = self.spec(change) else { return Restart::Unknown };
+    pub(super) fn restart(&self, change: &diff::Change) -> RestartImpact {
+        let Some(spec) = self.spec(change) else { return RestartImpact::Unknown };
         if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
             let until = "until the deploy has created the service again";
-            return Restart::Loses(Downtime::Whole(until.to_owned()));
+            return RestartImpact::Loses(Downtime::Whole(until.to_owned()));
         }
         if !is_update(change) {
-            return Restart::Unknown;
+            return RestartImpact::Unknown;
         }
 
         // The simulation assumes that the new tasks work.
         if self.review.failing_services().any(|it| Some(it) == change.key.as_deref()) {
-            return Restart::Fails;
+            return RestartImpact::Fails;
         }
         if self.plan.and_then(|it| planned_update(it, &change.name)).is_some_and(Update::never_ends)
         {
-            return Restart::Stuck;
+            return RestartImpact::Stuck;
         }
         if self.is_already_down(change) {
-            return Restart::AlreadyDown;
+            return RestartImpact::AlreadyDown;
         }
 
         let entrances = self.entrances();
         let downtime = match self.simulation(change) {
             Some((plan, update)) => entrances.downtime(plan, update),
-            None if change.replaced() == Some(0) => return Restart::Unknown,
+            None if change.replaced() == Some(0) => return RestartImpact::Unknown,
             None if stops_all(spec, change.replaced()) => Some(Downtime::Untimed),
             None => entrances.downtime_without_plan(spec),
         };
 
         match downtime {
-            Some(downtime) => Restart::Loses(downtime),
+            Some(downtime) => RestartImpact::Loses(downtime),
             // Without nodes, a global service may have only one task.
-            None if change.tasks.is_none_or(|it| it == 0) => Restart::Unknown,
-            None if entrances.of(spec).has_health_check == Some(true) => Restart::Seamless,
-            None => Restart::Rolling,
+            None if change.tasks.is_none_or(|it| it == 0) => RestartImpact::Unknown,
+            None if entrances.of(spec).has_health_check == Some(true) => RestartImpact::Seamless,
+            None => RestartImpact::Rolling,
         }
     }
 

@@ -3,9 +3,9 @@
 use indexmap::IndexSet;
 use swarm_plan_core::plural::count;
 
-use crate::output::changes::answer::Content;
+use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::problem::ListedProblem;
-use crate::output::changes::summary::{self, Effect};
+use crate::output::changes::summary::{self, ObjectEvent};
 use crate::output::changes::written;
 use crate::output::signs::Sign;
 use crate::output::text::{either, few};
@@ -26,7 +26,7 @@ pub(super) struct Headline {
 
 impl Headline {
     /// Takes some stacks, and the list of their `problems`, in which the new ones come first.
-    pub(super) fn of(stacks: &[&Content], problems: &[ListedProblem]) -> Self {
+    pub(super) fn of(stacks: &[&StackDiffContent], problems: &[ListedProblem]) -> Self {
         let mut line = match problems.first() {
             Some(first) if first.is_added() => Self::of_new_problem(first, stacks),
             _ => Self::of_summary(stacks, problems),
@@ -40,7 +40,7 @@ impl Headline {
         line
     }
 
-    fn of_new_problem(worst: &ListedProblem, stacks: &[&Content]) -> Self {
+    fn of_new_problem(worst: &ListedProblem, stacks: &[&StackDiffContent]) -> Self {
         let mut own = stacks.iter().filter(|it| worst.block.stacks.contains(&it.label));
         let has_old_failure = worst.sign != Sign::Fails
             && own.any(|it| it.problems.iter().any(|problem| problem.sign == Sign::Fails));
@@ -58,7 +58,7 @@ impl Headline {
     }
 
     /// Returns the line for a change that adds no error or warning.
-    fn of_summary(all: &[&Content], problems: &[ListedProblem]) -> Self {
+    fn of_summary(all: &[&StackDiffContent], problems: &[ListedProblem]) -> Self {
         let stacks: Vec<_> = all.iter().copied().filter(|it| !it.is_file()).collect();
         let (blocked, deployable): (Vec<_>, Vec<_>) =
             stacks.iter().copied().partition(|it| it.is_blocked());
@@ -80,7 +80,7 @@ impl Headline {
             clauses.push(still_blocked(&blocked, stacks.len()));
         } else if !existing.is_empty() {
             let existing = count_existing(&existing);
-            let restarts = stacks.iter().flat_map(|it| &it.effects).any(Effect::restarts);
+            let restarts = stacks.iter().flat_map(|it| &it.effects).any(ObjectEvent::restarts);
             let subject =
                 if stacks.len() == 1 { "the stack also has" } else { "the stacks also have" };
             match &mut clauses[..] {
@@ -112,7 +112,7 @@ pub(super) fn worst_sign(problems: &[ListedProblem]) -> Sign {
 }
 
 /// Describes the stacks that Docker rejected before the change too, in a line about a `total` number of stacks.
-fn still_blocked(blocked: &[&Content], total: usize) -> String {
+fn still_blocked(blocked: &[&StackDiffContent], total: usize) -> String {
     if blocked.len() < total {
         let labels: Vec<_> = blocked.iter().map(|it| &it.label).collect();
         return format!("{} still cannot be deployed", few(&labels));
@@ -138,7 +138,7 @@ fn count_existing(problems: &[&ListedProblem]) -> String {
     }
 }
 
-fn no_changes(stacks: &[&Content]) -> String {
+fn no_changes(stacks: &[&StackDiffContent]) -> String {
     let optional: IndexSet<_> =
         stacks.iter().flat_map(|it| &it.optional_variables).map(|it| format!("`{it}`")).collect();
     if optional.is_empty() {

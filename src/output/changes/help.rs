@@ -2,12 +2,12 @@
 
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 
-use crate::output::changes::Reviewed;
-use crate::output::changes::advice::Advice;
-use crate::output::changes::answer::Content;
+use crate::output::changes::ReviewedComparison;
+use crate::output::changes::advice::RejectionAdvice;
+use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::document::JsonChange;
-use crate::output::changes::problem::Problem;
-use crate::output::changes::row::Row;
+use crate::output::changes::problem::DiffProblem;
+use crate::output::changes::row::ChangeRow;
 use crate::output::changes::words;
 use crate::output::concern::ReportedFinding;
 use crate::output::plan::problem_blocks;
@@ -15,10 +15,10 @@ use crate::rules::framework::diagnostic::{Severity, docker_note};
 use crate::rules::framework::rule::Stops;
 use crate::rules::id;
 
-impl Content {
+impl StackDiffContent {
     /// Adds the row of a change. If a finding says that Docker rejects the change, that finding gets the advice, and a
     /// row that would only repeat it is omitted.
-    pub(super) fn add_row(&mut self, mut row: Row, change: &Change, shown: &JsonChange) {
+    pub(super) fn add_row(&mut self, mut row: ChangeRow, change: &Change, shown: &JsonChange) {
         let is_rejected = change.outcome == Outcome::Fails;
         let problem = if is_rejected || shown.advice.is_some() {
             self.problem_about(change, shown)
@@ -26,12 +26,12 @@ impl Content {
             None
         };
         let Some(problem) = problem else {
-            row.notes.extend(shown.advice.iter().map(Advice::sentence));
+            row.notes.extend(shown.advice.iter().map(RejectionAdvice::sentence));
             self.rows.push(row);
             return;
         };
 
-        if let Some(help) = shown.advice.as_ref().map(Advice::help)
+        if let Some(help) = shown.advice.as_ref().map(RejectionAdvice::help)
             && !problem.help.contains(&help)
         {
             problem.help.push(help);
@@ -50,7 +50,7 @@ impl Content {
     }
 
     /// Returns the problem that reports the rejection of a change.
-    fn problem_about(&mut self, change: &Change, shown: &JsonChange) -> Option<&mut Problem> {
+    fn problem_about(&mut self, change: &Change, shown: &JsonChange) -> Option<&mut DiffProblem> {
         let is_at_edit = |finding: &ReportedFinding| {
             let mut places = shown.fields.iter().flat_map(|it| &it.place).chain(&shown.place);
             places.any(|it| it.file == finding.path && it.line == finding.line)
@@ -75,7 +75,7 @@ impl Content {
     }
 
     /// Gives each finding about placement the plan's reasons and fixes, and records the plan's other problems.
-    pub(super) fn add_plan_problems(&mut self, reviewed: &Reviewed) {
+    pub(super) fn add_plan_problems(&mut self, reviewed: &ReviewedComparison) {
         let Some(mut plan) = reviewed.plan else { return };
 
         // Findings and rows already report the services that Docker rejects.
@@ -100,7 +100,7 @@ impl Content {
 
             // If no finding explains the failure, the report has a problem for the plan's first error.
             let is_failure = reviewed.diff.halt.is_none() && block.severity == Severity::Error;
-            let reports_it = |problem: &Problem| match &problem.finding {
+            let reports_it = |problem: &DiffProblem| match &problem.finding {
                 Some(finding) => is_same(finding),
                 None => is_failure && problem.notes.is_empty() && problem.help.is_empty(),
             };

@@ -6,13 +6,13 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::changes::answer::Answer;
-use crate::output::changes::blocks::{Block, Target};
-use crate::output::changes::body::{AFTER_HALT, Body};
+use crate::output::changes::answer::DiffAnswer;
+use crate::output::changes::blocks::{EditBlock, EditTargets};
+use crate::output::changes::body::{AFTER_HALT, DiffBody};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::problem::ListedProblem;
-use crate::output::changes::row::Reached;
-use crate::output::changes::{Reviewed, View, left};
+use crate::output::changes::row::ReachedByDeploy;
+use crate::output::changes::{ReviewedComparison, View, left};
 use crate::output::escaped;
 use crate::output::not_checked::Gaps;
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
@@ -37,7 +37,10 @@ pub(super) struct PlanData(String);
 
 impl PlanData {
     /// Returns `None` if the nodes are not known.
-    pub(super) fn of(reviewed: &Reviewed, answer: &Answer) -> io::Result<Option<Self>> {
+    pub(super) fn of(
+        reviewed: &ReviewedComparison,
+        answer: &DiffAnswer,
+    ) -> io::Result<Option<Self>> {
         let Some(plan) = reviewed.plan else { return Ok(None) };
         let broken = reviewed.review.concerns.iter().filter_map(|concern| {
             let spec = reviewed.diff.specs.services.get(concern.service.as_ref()?)?;
@@ -59,8 +62,8 @@ impl PlanData {
 }
 
 pub(super) fn write(
-    reviewed: &Reviewed,
-    answer: &Answer,
+    reviewed: &ReviewedComparison,
+    answer: &DiffAnswer,
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
@@ -68,7 +71,7 @@ pub(super) fn write(
     let remark = format!("Compared with {}{remark}", reviewed.diff.running.name);
     let plan = PlanData::of(reviewed, answer)?;
     write_page(
-        &Body::of(&[&answer.content], view),
+        &DiffBody::of(&[&answer.content], view),
         &remark,
         plan.as_ref().as_slice(),
         &answer.gaps,
@@ -78,7 +81,7 @@ pub(super) fn write(
 
 /// Writes the page for one or more stacks. A `remark` ends the banner.
 pub(super) fn write_page(
-    body: &Body,
+    body: &DiffBody,
     remark: &str,
     plans: &[&PlanData],
     gaps: &Gaps,
@@ -135,7 +138,7 @@ fn marked(parts: &[(Style, &str)]) -> String {
 }
 
 /// Writes the `main` element.
-fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fmt::Result {
+fn fill(body: &DiffBody, remark: &str, has_plan: bool, page: &mut String) -> std::fmt::Result {
     writeln!(page, "<main class=\"changes\">")?;
     banner(body, remark, page)?;
     other_problems(body, page)?;
@@ -146,7 +149,7 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
 }
 
 /// Writes the first line, with the details of the worst problem and the totals.
-fn banner(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
+fn banner(body: &DiffBody, remark: &str, page: &mut String) -> std::fmt::Result {
     let Headline { sign, label, text, remarks, .. } = &body.headline;
     writeln!(page, "<header class=\"card verdict {}\">", class(*sign))?;
     writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
@@ -160,7 +163,7 @@ fn banner(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
     writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))
 }
 
-fn other_problems(body: &Body, page: &mut String) -> std::fmt::Result {
+fn other_problems(body: &DiffBody, page: &mut String) -> std::fmt::Result {
     for problem in body.other_problems() {
         let class = class(problem.sign);
         let sign = problem.sign.sign();
@@ -176,8 +179,8 @@ fn other_problems(body: &Body, page: &mut String) -> std::fmt::Result {
 }
 
 /// Writes the blocks in the order in which the deploy reaches them.
-fn changes(body: &Body, page: &mut String) -> std::fmt::Result {
-    section("Changes", &body.blocks(Reached::Yes), page)?;
+fn changes(body: &DiffBody, page: &mut String) -> std::fmt::Result {
+    section("Changes", &body.blocks(ReachedByDeploy::Yes), page)?;
     for halt in &body.halts {
         writeln!(page, "<p class=\"card halt\">{}</p>", prose(halt))?;
     }
@@ -187,7 +190,7 @@ fn changes(body: &Body, page: &mut String) -> std::fmt::Result {
     Ok(())
 }
 
-fn section(title: &str, blocks: &[&Block], page: &mut String) -> std::fmt::Result {
+fn section(title: &str, blocks: &[&EditBlock], page: &mut String) -> std::fmt::Result {
     if !blocks.is_empty() {
         writeln!(page, "<h2>{title}</h2>")?;
     }
@@ -195,7 +198,7 @@ fn section(title: &str, blocks: &[&Block], page: &mut String) -> std::fmt::Resul
 }
 
 /// Writes the order of the updates, the remedies, and the element in which the script draws the plans.
-fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
+fn updates(body: &DiffBody, has_plan: bool, page: &mut String) -> std::fmt::Result {
     for listing in body.stacks.iter().flat_map(|it| &it.order) {
         let lines: Vec<String> = listing.lines.iter().map(|it| shown(it)).collect();
         writeln!(page, "<div class=\"card\"><p>{}</p>", prose(&listing.text))?;
@@ -210,7 +213,7 @@ fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
         writeln!(page, "<p class=\"card change\">{}</p>", lines.join("<br>"))?;
     }
 
-    let blocks = body.blocks(Reached::Yes);
+    let blocks = body.blocks(ReachedByDeploy::Yes);
     if has_plan {
         writeln!(page, "<div id=\"plans\"></div>")?;
     } else if blocks.iter().flat_map(|it| &it.targets).any(|it| it.sign == Sign::Restart) {
@@ -223,7 +226,7 @@ fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
 }
 
 /// Lists the objects that are not removed, and those that are unchanged.
-fn remaining_objects(body: &Body, page: &mut String) -> std::fmt::Result {
+fn remaining_objects(body: &DiffBody, page: &mut String) -> std::fmt::Result {
     if !body.left.is_empty() {
         writeln!(page, "<h2>{}</h2>\n<ul class=\"card\">", left::TITLE)?;
         for group in &body.left {
@@ -266,7 +269,7 @@ fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
     Ok(())
 }
 
-fn heading(target: &Target) -> String {
+fn heading(target: &EditTargets) -> String {
     let class = class(target.sign);
     let sign = target.sign.sign();
     let word = target.word;
@@ -279,7 +282,7 @@ fn heading(target: &Target) -> String {
     )
 }
 
-fn block(block: &Block, page: &mut String) -> std::fmt::Result {
+fn block(block: &EditBlock, page: &mut String) -> std::fmt::Result {
     let head = block.targets.iter().map(heading).collect::<Vec<_>>().join("<br>");
     let notes: Vec<_> = block.notes.iter().map(|it| prose(it)).collect();
     if block.edits.is_empty() && notes.is_empty() {
@@ -294,7 +297,7 @@ fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     writeln!(page, "</details>")
 }
 
-fn edits_table(block: &Block, page: &mut String) -> std::fmt::Result {
+fn edits_table(block: &EditBlock, page: &mut String) -> std::fmt::Result {
     writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
     for (edit, place) in &block.edits {
         let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();

@@ -6,10 +6,10 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
-use crate::output::changes::answer::{Answer, Content};
-use crate::output::changes::body::{AFTER_HALT, Body, SEE_ALL_EDITS};
-use crate::output::changes::row::Reached;
-use crate::output::changes::table::Table;
+use crate::output::changes::answer::{DiffAnswer, StackDiffContent};
+use crate::output::changes::body::{AFTER_HALT, DiffBody, SEE_ALL_EDITS};
+use crate::output::changes::row::ReachedByDeploy;
+use crate::output::changes::table::ChangeTable;
 use crate::output::changes::{View, blocks, brief, left};
 use crate::output::escaped;
 use crate::output::plan::{left_out, placement};
@@ -21,12 +21,12 @@ use crate::output::text::wrap_to;
 const MAX_LINES: usize = 36;
 
 pub(super) fn write(
-    answer: &Answer,
+    answer: &DiffAnswer,
     plan: Option<&Plan>,
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let report = Body::of(&[&answer.content], view);
+    let report = DiffBody::of(&[&answer.content], view);
     body(&report, answer.remark, view, out)?;
     if let Some(plan) = plan {
         placement_problems(answer, plan, view, out)?;
@@ -36,7 +36,7 @@ pub(super) fn write(
 }
 
 /// Writes the totals after an empty line, if the report has any.
-pub(super) fn totals(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn totals(body: &DiffBody, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
     if !body.totals.is_empty() {
         writeln!(out)?;
     }
@@ -54,7 +54,7 @@ fn headline(sign: Sign, text: &str, view: View, out: &mut dyn WriteColor) -> io:
 }
 
 fn placement_problems(
-    answer: &Answer,
+    answer: &DiffAnswer,
     plan: &Plan,
     view: View,
     out: &mut dyn WriteColor,
@@ -76,7 +76,7 @@ fn placement_problems(
 
 /// Writes the problems of a stack's plan that no finding reports.
 pub(super) fn plan_problems(
-    stack: &Content,
+    stack: &StackDiffContent,
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
@@ -89,7 +89,7 @@ pub(super) fn plan_problems(
 
 /// Writes the first line, a `remark` on it, and the problems.
 fn findings(
-    body: &Body,
+    body: &DiffBody,
     remark: Option<&str>,
     view: View,
     out: &mut dyn WriteColor,
@@ -118,7 +118,7 @@ fn findings(
 
 /// Writes the first line, the problems, the services and the remaining objects. A `remark` follows the first line.
 pub(super) fn body(
-    body: &Body,
+    body: &DiffBody,
     remark: Option<&str>,
     view: View,
     out: &mut dyn WriteColor,
@@ -157,25 +157,26 @@ pub(super) fn body(
 }
 
 /// The order of the tables of edits.
-const TABLES: [Reached; 3] = [Reached::Yes, Reached::Maybe, Reached::No];
+const TABLES: [ReachedByDeploy; 3] =
+    [ReachedByDeploy::Yes, ReachedByDeploy::Maybe, ReachedByDeploy::No];
 
 /// Returns the tables in which each service without a finding takes one line.
-fn brief_tables(body: &Body, view: View) -> [Table; 3] {
+fn brief_tables(body: &DiffBody, view: View) -> [ChangeTable; 3] {
     let detailed = blocks::of(&body.stacks, |it| it.brief.is_none());
     TABLES.map(|reached| {
         let blocks: Vec<_> = detailed.iter().filter(|it| it.reached == reached).collect();
-        let mut table = Table::new(&blocks, view);
+        let mut table = ChangeTable::new(&blocks, view);
         table.add_brief(&brief::rows(&body.stacks, reached));
         table
     })
 }
 
 /// Writes the edits, briefly if they would take more than this number of `lines`.
-fn edits(body: &Body, lines: usize, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-    let height = |tables: &[Table]| {
+fn edits(body: &DiffBody, lines: usize, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    let height = |tables: &[ChangeTable]| {
         tables.iter().filter(|it| !it.is_empty()).map(|it| it.len() + 1).sum::<usize>()
     };
-    let full = TABLES.map(|it| Table::new(&body.blocks(it), view));
+    let full = TABLES.map(|it| ChangeTable::new(&body.blocks(it), view));
     if view.shows_all() || height(&full) <= lines {
         return write_tables(body, full, view, out);
     }
@@ -193,12 +194,12 @@ fn edits(body: &Body, lines: usize, view: View, out: &mut dyn WriteColor) -> io:
 
 /// Writes the edits in the order in which the deploy reaches them.
 fn write_tables(
-    body: &Body,
-    [mut reached, after_halt @ ..]: [Table; 3],
+    body: &DiffBody,
+    [mut reached, after_halt @ ..]: [ChangeTable; 3],
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let write = |title: Option<&str>, table: Table, out: &mut dyn WriteColor| {
+    let write = |title: Option<&str>, table: ChangeTable, out: &mut dyn WriteColor| {
         if !table.is_empty() {
             writeln!(out)?;
             title.iter().try_for_each(|it| writeln!(out, "{}", wrap(it, 0, 0, view)))?;

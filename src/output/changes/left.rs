@@ -3,12 +3,12 @@
 use swarm_plan_core::plan::diff::{Diff, KeptVolume, Left, Object};
 use swarm_plan_core::plural::plural;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::text::few;
 
 /// Objects of a kind that are used by the same services.
 #[derive(PartialEq, Eq, Hash)]
-pub(super) struct Group {
+pub(super) struct OrphanGroup {
     /// The kind of the objects, or `None` for volumes.
     object: Option<Object>,
     names: Vec<String>,
@@ -26,12 +26,12 @@ pub(super) const TITLE: &str = "No longer in the stack file, but Docker will not
 const KINDS: [Object; 3] = [Object::Network, Object::Secret, Object::Config];
 
 /// Groups the objects that stay in the swarm, sorted by kind. Services get a finding or a row instead.
-pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
-    let mut groups: Vec<Group> = Vec::new();
+pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<OrphanGroup> {
+    let mut groups: Vec<OrphanGroup> = Vec::new();
     for leftover in diff.left.iter().filter(|it| it.object != Object::Service) {
         let users = diff.users(leftover);
         let former_users = diff.former_users(leftover);
-        let is_same = |group: &&mut Group| {
+        let is_same = |group: &&mut OrphanGroup| {
             group.object == Some(leftover.object)
                 && group.users == users
                 && group.former_users.is_empty() == former_users.is_empty()
@@ -43,7 +43,7 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
             same.former_users.sort();
             same.former_users.dedup();
         } else {
-            groups.push(Group {
+            groups.push(OrphanGroup {
                 object: Some(leftover.object),
                 names: vec![leftover.name.clone()],
                 users,
@@ -56,7 +56,7 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
 
     if !diff.volumes.is_empty() {
         let names = diff.volumes.iter().map(|it| format!("{} of {}", it.name, it.service));
-        groups.push(Group {
+        groups.push(OrphanGroup {
             object: None,
             names: names.collect(),
             users: None,
@@ -68,7 +68,7 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
 }
 
 /// Describes a group in one sentence. The list of names is shortened unless `all` is set.
-pub(super) fn sentence(group: &Group, all: bool) -> String {
+pub(super) fn sentence(group: &OrphanGroup, all: bool) -> String {
     let noun = plural(group.names.len(), group.object.map_or("volume", Object::word));
     let names = if all { group.names.join(", ") } else { few(&group.names) };
     let Some(object) = group.object else {
@@ -93,7 +93,8 @@ pub(super) fn note(diff: &Diff, object: &Left, swarm: &SwarmSelection) -> String
 
 /// Returns the command that knows what a rollback, a task or another stack file still needs.
 fn unused(swarm: &SwarmSelection) -> String {
-    Command::reading_swarm(&SwarmSelection { is_read: true, ..swarm.clone() }, "unused").into()
+    SuggestedCommand::reading_swarm(&SwarmSelection { is_read: true, ..swarm.clone() }, "unused")
+        .into()
 }
 
 fn fate(

@@ -12,9 +12,9 @@ use swarm_plan_core::plan::diff::{
 use swarm_plan_core::plural::count;
 
 use crate::output::changes::edit::top_key;
-use crate::output::changes::effect::Restart;
-use crate::output::changes::problem::Problem;
-use crate::output::changes::{Comparison, Reviewed, words};
+use crate::output::changes::effect::RestartImpact;
+use crate::output::changes::problem::DiffProblem;
+use crate::output::changes::{Comparison, ReviewedComparison, words};
 use crate::output::plan::nowhere;
 use crate::output::text::few;
 use crate::secrecy::mask::Mask;
@@ -40,12 +40,12 @@ pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {
     comparison.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
 }
 
-impl Reviewed<'_> {
+impl ReviewedComparison<'_> {
     /// Returns the words of a service's row that replace the duration of its update, such as `down for 13s`.
     fn noticed(&self, change: &Change) -> Option<String> {
         match self.restart(change) {
-            Restart::Loses(_) if self.simulation(change).is_none() => None,
-            Restart::Stuck => None,
+            RestartImpact::Loses(_) if self.simulation(change).is_none() => None,
+            RestartImpact::Stuck => None,
             restart => restart.words(),
         }
     }
@@ -94,16 +94,16 @@ impl Reviewed<'_> {
 
     fn service_fails(&self, change: &Change) -> bool {
         change.outcome == Outcome::Fails
-            || self.restart(change) == Restart::Fails
+            || self.restart(change) == RestartImpact::Fails
             || self.plan.and_then(|it| pending(it, change)).is_some()
     }
 
     /// Returns the first harm that a successful deploy does to a service. Its secrets are not masked yet.
-    fn harm_to(&self, change: &Change) -> Option<Problem> {
+    fn harm_to(&self, change: &Change) -> Option<DiffProblem> {
         let concerns = self.review.concerns.iter();
         let mut harms = concerns.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
         let harm = harms.find(|it| it.service == change.key && self.diff.succeeds())?;
-        Some(Problem::of(harm.clone(), None))
+        Some(DiffProblem::of(harm.clone(), None))
     }
 }
 

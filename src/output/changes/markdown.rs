@@ -5,16 +5,16 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::changes::answer::Answer;
-use crate::output::changes::blocks::{Block, Target};
-use crate::output::changes::body::{AFTER_HALT, Body};
+use crate::output::changes::answer::DiffAnswer;
+use crate::output::changes::blocks::{EditBlock, EditTargets};
+use crate::output::changes::body::{AFTER_HALT, DiffBody};
 use crate::output::changes::headline::Headline;
-use crate::output::changes::place::{Place, Places};
-use crate::output::changes::row::Reached;
+use crate::output::changes::place::{FileLine, LinesByFile};
+use crate::output::changes::row::ReachedByDeploy;
 use crate::output::changes::{View, left};
 use crate::output::finding::FindingBlock;
-use crate::output::links::Links;
-use crate::output::markdown::{Comment, code, folded, plain, with_code};
+use crate::output::links::WebLinks;
+use crate::output::markdown::{MarkdownComment, code, folded, plain, with_code};
 use crate::output::plan::markdown_placement;
 use crate::output::text::in_column;
 use crate::output::{PlanFormat, escaped};
@@ -26,20 +26,20 @@ const MAX_LINES: usize = 40;
 const MAX_NAMES: usize = 16;
 
 pub(super) fn write(
-    answer: &Answer,
+    answer: &DiffAnswer,
     plan: Option<&Plan>,
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let mut comment = Comment::default();
-    let report = Body::of(&[&answer.content], view);
+    let mut comment = MarkdownComment::default();
+    let report = DiffBody::of(&[&answer.content], view);
     comment.end_with(answer.gaps.markdown(view) + &totals(&report));
     body(&report, answer.remark, &[&PlanText::of(answer, plan, view)?], view, &mut comment);
     write!(out, "{}", comment.into_text())
 }
 
 /// Makes some Markdown a link to a place.
-fn link(markdown: String, place: Option<&Place>, links: Links) -> String {
+fn link(markdown: String, place: Option<&FileLine>, links: WebLinks) -> String {
     match place {
         Some(place) => links.to(&place.file, place.line, markdown),
         None => markdown,
@@ -47,17 +47,17 @@ fn link(markdown: String, place: Option<&Place>, links: Links) -> String {
 }
 
 /// Returns the paragraph with the totals, or an empty string.
-pub(super) fn totals(body: &Body) -> String {
+pub(super) fn totals(body: &DiffBody) -> String {
     if body.totals.is_empty() { String::new() } else { format!("\n{}\n", body.totals.join(" ")) }
 }
 
 /// Adds the report of one or more stacks without the gaps. A `remark` follows the first line.
 pub(super) fn body(
-    body: &Body,
+    body: &DiffBody,
     remark: Option<&str>,
     plans: &[&PlanText],
     view: View,
-    comment: &mut Comment,
+    comment: &mut MarkdownComment,
 ) {
     problems(body, remark, comment);
     changes(body, view, comment);
@@ -67,7 +67,7 @@ pub(super) fn body(
 }
 
 /// Adds the first line with the details of the worst problem, and lists the others.
-fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
+fn problems(body: &DiffBody, remark: Option<&str>, comment: &mut MarkdownComment) {
     let Headline { label, text, remarks, .. } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
     // A notification might show only the heading, so it names the services too.
@@ -101,8 +101,8 @@ fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
 }
 
 /// Adds the tables of edits in the order in which the deploy reaches them.
-fn changes(body: &Body, view: View, comment: &mut Comment) {
-    table(None, &body.blocks(Reached::Yes), body.links, view, comment);
+fn changes(body: &DiffBody, view: View, comment: &mut MarkdownComment) {
+    table(None, &body.blocks(ReachedByDeploy::Yes), body.links, view, comment);
 
     if view.placement {
         for remedy in &body.remedies {
@@ -118,7 +118,7 @@ fn changes(body: &Body, view: View, comment: &mut Comment) {
     }
 }
 
-fn listings(body: &Body, comment: &mut Comment) {
+fn listings(body: &DiffBody, comment: &mut MarkdownComment) {
     for chart in body.stacks.iter().flat_map(|it| &it.timeline) {
         comment.add(&chart.markdown());
     }
@@ -133,7 +133,7 @@ fn listings(body: &Body, comment: &mut Comment) {
 }
 
 /// Lists the objects that are not removed, and on request those that are unchanged.
-fn remaining_objects(body: &Body, view: View, comment: &mut Comment) {
+fn remaining_objects(body: &DiffBody, view: View, comment: &mut MarkdownComment) {
     let left = body.left.iter().map(|it| with_code(&left::sentence(it, view.unchanged)));
     list(&format!("{}:", left::TITLE), left.map(|it| format!("- {it}\n")), comment);
 
@@ -147,7 +147,7 @@ fn remaining_objects(body: &Body, view: View, comment: &mut Comment) {
 }
 
 /// Adds a folded section for each plan that says where the tasks run.
-fn placements(plans: &[&PlanText], comment: &mut Comment) {
+fn placements(plans: &[&PlanText], comment: &mut MarkdownComment) {
     for PlanText { stack, after } in plans {
         let of = if plans.len() > 1 { format!(" of {stack}") } else { String::new() };
         let title = format!("After the deploy{of}");
@@ -157,7 +157,7 @@ fn placements(plans: &[&PlanText], comment: &mut Comment) {
     }
 }
 
-fn list(title: &str, items: impl Iterator<Item = String>, comment: &mut Comment) {
+fn list(title: &str, items: impl Iterator<Item = String>, comment: &mut MarkdownComment) {
     let items: Vec<_> = items.collect();
     if !items.is_empty() {
         comment.add(&format!("\n{title}\n\n"));
@@ -174,7 +174,7 @@ pub(super) struct PlanText {
 }
 
 impl PlanText {
-    pub(super) fn of(answer: &Answer, plan: Option<&Plan>, view: View) -> io::Result<Self> {
+    pub(super) fn of(answer: &DiffAnswer, plan: Option<&Plan>, view: View) -> io::Result<Self> {
         let mut text = Self { stack: answer.content.label.clone(), ..Self::default() };
         let Some(plan) = plan else { return Ok(text) };
 
@@ -195,7 +195,13 @@ fn text_of(write: impl FnOnce(&mut dyn WriteColor) -> io::Result<()>) -> io::Res
     Ok(String::from_utf8_lossy(text.get_ref()).into_owned())
 }
 
-fn table(title: Option<&str>, blocks: &[&Block], links: Links, view: View, comment: &mut Comment) {
+fn table(
+    title: Option<&str>,
+    blocks: &[&EditBlock],
+    links: WebLinks,
+    view: View,
+    comment: &mut MarkdownComment,
+) {
     if blocks.is_empty() {
         return;
     }
@@ -206,7 +212,7 @@ fn table(title: Option<&str>, blocks: &[&Block], links: Links, view: View, comme
     comment.add_all(&rows, |count| format!("| and {count} more | |\n"));
 }
 
-fn rows(block: &Block, links: Links, view: View) -> Vec<String> {
+fn rows(block: &EditBlock, links: WebLinks, view: View) -> Vec<String> {
     let targets: Vec<_> =
         block.targets.iter().flat_map(|it| target_lines(it, links, view)).collect();
     let edits = edit_lines(block, links);
@@ -218,7 +224,7 @@ fn rows(block: &Block, links: Links, view: View) -> Vec<String> {
 }
 
 /// Returns the link to some places in parentheses, after a space.
-fn place_suffix(places: &Places, links: Links) -> String {
+fn place_suffix(places: &LinesByFile, links: WebLinks) -> String {
     match places.text() {
         Some(text) => format!(" ({})", link(plain(&text), places.first().as_ref(), links)),
         None => String::new(),
@@ -226,7 +232,7 @@ fn place_suffix(places: &Places, links: Links) -> String {
 }
 
 /// Returns the lines of a target in the column "Change".
-fn target_lines(target: &Target, links: Links, view: View) -> Vec<String> {
+fn target_lines(target: &EditTargets, links: WebLinks, view: View) -> Vec<String> {
     let sign = plain(target.sign.sign());
     let kind = target.kind_prefix();
     let colon = if target.effect.is_empty() { "" } else { ": " };
@@ -242,7 +248,7 @@ fn target_lines(target: &Target, links: Links, view: View) -> Vec<String> {
 }
 
 /// Returns the lines of a block in the column "Edit".
-fn edit_lines(block: &Block, links: Links) -> Vec<String> {
+fn edit_lines(block: &EditBlock, links: WebLinks) -> Vec<String> {
     let mut cell = Vec::new();
     for (edit, place) in &block.edits {
         let place = place_suffix(place, links);

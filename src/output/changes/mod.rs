@@ -35,7 +35,7 @@ pub(super) use draft_edits::DraftEdits;
 pub use line::service_lines;
 pub(crate) use overview::GateReport;
 pub use overview::{Overview, StackChange};
-pub(crate) use review::{Refusal, Review, Reviewed};
+pub(crate) use review::{DiffReview, RejectionSummary, ReviewedComparison};
 pub use view::View;
 
 use std::io;
@@ -45,8 +45,8 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Sources;
 use termcolor::WriteColor;
 
-use crate::output::changes::answer::Answer;
-use crate::output::changes::document::{Document, Undeclared};
+use crate::output::changes::answer::DiffAnswer;
+use crate::output::changes::document::{DiffJson, UndeclaredStackJson};
 use crate::output::{Checked, PlanFormat};
 use crate::secrecy::mask::Mask;
 
@@ -70,7 +70,8 @@ impl Comparison<'_> {
 
     /// Writes the diff with the sections and the width of `view`.
     pub fn show(&self, format: PlanFormat, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-        Reviewed { comparison: *self, review: &Review::of(self) }.show(format, view, out)
+        ReviewedComparison { comparison: *self, review: &DiffReview::of(self) }
+            .show(format, view, out)
     }
 
     /// Writes the diff as JSON. `undeclared` lists the running stacks without a file, each with its
@@ -80,7 +81,7 @@ impl Comparison<'_> {
         undeclared: &[(String, Vec<String>)],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        Reviewed { comparison: *self, review: &Review::of(self) }.json_of_swarm(
+        ReviewedComparison { comparison: *self, review: &DiffReview::of(self) }.json_of_swarm(
             undeclared,
             &[],
             out,
@@ -88,7 +89,7 @@ impl Comparison<'_> {
     }
 }
 
-impl Reviewed<'_> {
+impl ReviewedComparison<'_> {
     /// Writes the changes, the findings that they introduce, and what was not checked.
     pub(crate) fn show(
         &self,
@@ -97,14 +98,14 @@ impl Reviewed<'_> {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let mask = Mask::of_comparison(self);
-        let document = Document::of(self, &mask);
-        self.write(&document, &Answer::of(self, &document, &mask, view), format, view, out)
+        let document = DiffJson::of(self, &mask);
+        self.write(&document, &DiffAnswer::of(self, &document, &mask, view), format, view, out)
     }
 
     fn write(
         &self,
-        document: &Document,
-        answer: &Answer,
+        document: &DiffJson,
+        answer: &DiffAnswer,
         format: PlanFormat,
         view: View,
         out: &mut dyn WriteColor,
@@ -126,8 +127,8 @@ impl Reviewed<'_> {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let mask = Mask::of_comparison(self);
-        let mut document = Document::of(self, &mask);
-        document.undeclared = Undeclared::all(undeclared);
+        let mut document = DiffJson::of(self, &mask);
+        document.undeclared = UndeclaredStackJson::all(undeclared);
         document.standalone_services = standalone.iter().map(String::as_str).collect();
         document.write(out)
     }

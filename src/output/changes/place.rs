@@ -9,26 +9,26 @@ use crate::output::changes::document;
 
 /// A line of a file.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Place {
+pub(super) struct FileLine {
     pub file: String,
     /// Starts at 1.
     pub line: usize,
 }
 
-impl From<&document::Place<'_>> for Place {
-    fn from(place: &document::Place) -> Self {
+impl From<&document::LocationJson<'_>> for FileLine {
+    fn from(place: &document::LocationJson) -> Self {
         Self { file: place.file.to_owned(), line: place.line }
     }
 }
 
 /// Distinct lines, by their files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Places<'a>(IndexMap<&'a str, BTreeSet<usize>>);
+pub(super) struct LinesByFile<'a>(IndexMap<&'a str, BTreeSet<usize>>);
 
 /// The most lines that are named for one edit.
 const MAX_NAMED: usize = 4;
 
-impl<'a> Places<'a> {
+impl<'a> LinesByFile<'a> {
     pub(super) fn add(&mut self, file: &'a str, line: usize) {
         self.0.entry(file).or_default().insert(line);
     }
@@ -44,9 +44,9 @@ impl<'a> Places<'a> {
     }
 
     /// Returns the first line of the first file.
-    pub(super) fn first(&self) -> Option<Place> {
+    pub(super) fn first(&self) -> Option<FileLine> {
         let (file, lines) = self.0.first()?;
-        Some(Place { file: (*file).to_owned(), line: *lines.first()? })
+        Some(FileLine { file: (*file).to_owned(), line: *lines.first()? })
     }
 
     /// Names the first lines of the first file, and counts the others. What the `previous` places have said is left
@@ -67,8 +67,8 @@ impl<'a> Places<'a> {
     }
 }
 
-impl<'a> FromIterator<&'a Place> for Places<'a> {
-    fn from_iter<I: IntoIterator<Item = &'a Place>>(places: I) -> Self {
+impl<'a> FromIterator<&'a FileLine> for LinesByFile<'a> {
+    fn from_iter<I: IntoIterator<Item = &'a FileLine>>(places: I) -> Self {
         let mut all = Self::default();
         for place in places {
             all.add(&place.file, place.line);

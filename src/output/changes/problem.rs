@@ -7,16 +7,16 @@ use swarm_plan_core::plan::Cause;
 use swarm_plan_core::plan::diff::{Reach, Stage};
 use swarm_plan_core::plural::count;
 
-use crate::analysis::outcome::{DeploySign, failures};
-use crate::output::changes::answer::Content;
-use crate::output::changes::{Reviewed, words};
+use crate::analysis::outcome::{DeployStatus, failures};
+use crate::output::changes::answer::StackDiffContent;
+use crate::output::changes::{ReviewedComparison, words};
 use crate::output::concern::ReportedFinding;
 use crate::output::finding::{FindingBlock, HelpLine, drop_repeated_notes, fold_by};
 use crate::output::plan::{causes, nowhere};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Harm, Stops};
+use crate::rules::framework::rule::{Impact, Stops};
 use crate::rules::{is_refusal, join_doubts};
 use crate::secrecy::mask::Mask;
 
@@ -25,7 +25,7 @@ const LONG_RUN: usize = 4;
 
 /// Something that keeps a stack from getting a check mark.
 #[derive(Clone, Debug)]
-pub(super) struct Problem {
+pub(super) struct DiffProblem {
     pub sign: Sign,
     message: String,
     /// What it leads to, such as `2 tasks cannot run`. The report puts this in front of the message.
@@ -38,7 +38,7 @@ pub(super) struct Problem {
     pub help: Vec<HelpLine>,
 }
 
-impl Problem {
+impl DiffProblem {
     /// Takes a finding whose secrets are masked. `effect` is what it does to the deploy.
     pub(super) fn of(finding: ReportedFinding, effect: Option<String>) -> Self {
         let outage = || {
@@ -73,12 +73,12 @@ impl Problem {
         let sign = self.sign;
         match &self.finding {
             Some(it) => Rank { sign, is_new: it.is_new(), severity: it.severity, harm: it.harm() },
-            None => Rank { sign, is_new: true, severity: Severity::Error, harm: Harm::Refusal },
+            None => Rank { sign, is_new: true, severity: Severity::Error, harm: Impact::Refusal },
         }
     }
 
     /// Prepares a problem of `stack` for the renderer, without its effect.
-    fn block(&self, stack: &Content) -> FindingBlock {
+    fn block(&self, stack: &StackDiffContent) -> FindingBlock {
         let mut block = match &self.finding {
             Some(finding) => finding.block(),
             None if self.sign == Sign::Fails => FindingBlock::new(Severity::Error, &self.message),
@@ -110,12 +110,12 @@ struct Rank {
     is_new: bool,
     sign: Sign,
     severity: Severity,
-    harm: Harm,
+    harm: Impact,
 }
 
-impl Reviewed<'_> {
+impl ReviewedComparison<'_> {
     /// Returns the problems of the deploy.
-    pub(super) fn problems(&self, mask: &Mask) -> Vec<Problem> {
+    pub(super) fn problems(&self, mask: &Mask) -> Vec<DiffProblem> {
         // The first finding that stops the deploy takes the place of this sentence.
         let mut stop = self
             .diff
@@ -145,14 +145,14 @@ impl Reviewed<'_> {
                 }
                 _ => None,
             };
-            problems.push(Problem::of(mask.concern(finding), effect));
+            problems.push(DiffProblem::of(mask.concern(finding), effect));
         }
 
         // A failure that no finding explains becomes a problem of its own.
         let is_explained =
-            self.sign() < DeploySign::Fails || problems.iter().any(|it| it.sign == Sign::Fails);
+            self.sign() < DeployStatus::Fails || problems.iter().any(|it| it.sign == Sign::Fails);
         let failure = stop.or_else(|| if is_explained { None } else { self.failure_of_plan() });
-        problems.extend(failure.map(|it| Problem::failure(mask.text(&it))));
+        problems.extend(failure.map(|it| DiffProblem::failure(mask.text(&it))));
         problems
     }
 
@@ -239,7 +239,7 @@ impl ListedProblem {
 
 /// Returns the problems of some stacks, in this order: the new ones, one for all that was not understood, and the
 /// existing ones. Each note is given once.
-pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
+pub(super) fn list(stacks: &[&StackDiffContent]) -> Vec<ListedProblem> {
     let blocks = stacks.iter().flat_map(|stack| {
         let problems = stack.problems.iter().filter(|it| it.sign != Sign::Unknown);
         problems.map(move |problem| (problem, problem.block(stack)))
@@ -260,7 +260,7 @@ pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
 }
 
 /// Returns the one line about the changed inputs that were not understood.
-fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
+fn doubts(stacks: &[&StackDiffContent]) -> Option<ListedProblem> {
     let mut labels = IndexSet::new();
     let mut doubts = Vec::new();
     for stack in stacks {

@@ -6,17 +6,17 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Span;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::outcome::{self, DeploySign};
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::partial::findings_of_diff;
 use crate::deploy::ChangedVariable;
 use crate::deployers::command::SwarmSelection;
 use crate::models::traefik::route_change::RouteChange;
-use crate::output::changes::answer::Content;
+use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::headline::Headline;
 use crate::output::changes::{Comparison, DraftEdits, problem};
 use crate::output::views::concerns;
-use crate::output::views::order::UpdateOrder;
+use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
 use crate::output::{Connections, ReportedFinding};
 use crate::rules::framework::change::UnshownEdit;
@@ -26,7 +26,7 @@ use crate::secrecy::mask::Mask;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Review {
+pub(crate) struct DiffReview {
     /// The label of the deploy, which replaces the name of the stack in text.
     pub label: Option<String>,
     /// The part of the label that tells the deploy from others of the same name.
@@ -62,7 +62,7 @@ pub(crate) struct Review {
     pub not_checked: NotChecked,
     /// What was not checked before the change either; `None` unless the old side is a revision.
     pub old_gaps: Option<NotChecked>,
-    pub external_objects: BTreeMap<(Kind, String), ExternalObject>,
+    pub external_objects: BTreeMap<(GapKind, String), ExternalObject>,
     /// The variables and placeholders in the names of the images.
     pub image_variables: BTreeSet<String>,
     /// The variables whose default applies, by the location of each use.
@@ -73,14 +73,14 @@ pub(crate) struct Review {
     pub unshown_edits: Vec<UnshownEdit>,
 
     pub connections: Connections,
-    pub order: UpdateOrder,
+    pub order: SafeDeployOrder,
     /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
     pub routes: Vec<RouteChange>,
     /// The swarm that suggested commands reach.
     pub swarm: Arc<SwarmSelection>,
 }
 
-impl Review {
+impl DiffReview {
     /// Returns the keys of the services whose new tasks get a node, but do not work.
     pub(crate) fn failing_services(&self) -> impl Iterator<Item = &str> {
         let stopping = self
@@ -101,7 +101,7 @@ impl Review {
 
 /// What an overview says about a stack whose files Docker refuses.
 #[derive(Debug)]
-pub(crate) struct Refusal {
+pub(crate) struct RejectionSummary {
     /// The first mistake, followed by the other findings that the change adds.
     pub findings: Vec<ReportedFinding>,
     /// Takes the place of the first mistake if no finding has it.
@@ -113,12 +113,12 @@ pub(crate) struct Refusal {
 
 /// The outcome of a deploy as `diff` shows it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Reviewed<'a> {
+pub(crate) struct ReviewedComparison<'a> {
     pub comparison: Comparison<'a>,
-    pub review: &'a Review,
+    pub review: &'a DiffReview,
 }
 
-impl<'a> Deref for Reviewed<'a> {
+impl<'a> Deref for ReviewedComparison<'a> {
     type Target = Comparison<'a>;
 
     fn deref(&self) -> &Self::Target {
@@ -126,19 +126,19 @@ impl<'a> Deref for Reviewed<'a> {
     }
 }
 
-impl Reviewed<'_> {
-    pub(crate) fn sign(&self) -> DeploySign {
+impl ReviewedComparison<'_> {
+    pub(crate) fn sign(&self) -> DeployStatus {
         let concerns = self.review.concerns.iter().map(ReportedFinding::sign);
         let doubted = self.review.concerns.iter().filter_map(|it| it.doubted_service.as_deref());
         let is_half_read = self.review.is_inventory_half_read;
         let plan = self.plan.filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted));
         let sign = outcome::sign(Some(self.diff), plan, concerns);
-        if self.review.has_only_excused_outage { sign.min(DeploySign::Risk) } else { sign }
+        if self.review.has_only_excused_outage { sign.min(DeployStatus::Risk) } else { sign }
     }
 
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.
     pub(crate) fn succeeds(&self) -> bool {
-        self.sign() < DeploySign::Fails
+        self.sign() < DeployStatus::Fails
             && self.diff.may_stop().next().is_none()
             && self.review.adds_too_much.is_none()
     }
@@ -149,7 +149,7 @@ impl Reviewed<'_> {
     }
 
     pub(super) fn verdict_with(&self, mask: &Mask) -> String {
-        let stacks = [&Content::summary(self, mask)];
+        let stacks = [&StackDiffContent::summary(self, mask)];
         let problems = problem::list(&stacks);
         let headline = Headline::of(&stacks, &problems);
 

@@ -5,10 +5,10 @@ use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::output::changes::edit::{Edit, sizes};
-use crate::output::changes::place::Place;
+use crate::output::changes::edit::{ShownEdit, sizes};
+use crate::output::changes::place::FileLine;
 use crate::output::changes::written::EditedSetting;
-use crate::output::changes::{Review, Reviewed, document, words};
+use crate::output::changes::{DiffReview, ReviewedComparison, document, words};
 use crate::output::concern::ReportedFinding;
 use crate::output::signs::Sign;
 use crate::rules::advice::dependents::Dependents;
@@ -16,14 +16,14 @@ use crate::secrecy::mask::Mask;
 
 /// Whether a deploy gets as far as a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Reached {
+pub(super) enum ReachedByDeploy {
     Yes,
     /// It is in the step that fails, so Docker's random order decides.
     Maybe,
     No,
 }
 
-impl Reached {
+impl ReachedByDeploy {
     pub(super) fn of(diff: &diff::Diff, stage: diff::Stage, change: &diff::Change) -> Self {
         let stops_here = diff.halt.is_some_and(|it| it.stage == stage);
         if stops_here && change.outcome == Outcome::Fails {
@@ -40,7 +40,7 @@ impl Reached {
 
 /// One object or file that changes.
 #[derive(Clone, Debug)]
-pub(super) struct Row {
+pub(super) struct ChangeRow {
     pub sign: Sign,
     pub word: &'static str,
     pub name: String,
@@ -50,9 +50,9 @@ pub(super) struct Row {
     pub effect: String,
     /// The effect in a few words, if the row has no finding, and so can take one line in a long report.
     pub brief: Option<String>,
-    pub reached: Reached,
-    pub place: Option<Place>,
-    pub edits: Vec<Edit>,
+    pub reached: ReachedByDeploy,
+    pub place: Option<FileLine>,
+    pub edits: Vec<ShownEdit>,
     /// Sentences that are shown below the edits.
     pub notes: Vec<String>,
     /// The services that call it, and the routes that lead to it, if it is down for some time.
@@ -68,7 +68,7 @@ pub(super) struct Row {
     pub uninterpreted: Vec<EditedSetting>,
 }
 
-impl Row {
+impl ChangeRow {
     /// Returns a row without edits and notes.
     pub(super) fn new(sign: Sign, word: &'static str, name: String, effect: String) -> Self {
         Self {
@@ -78,7 +78,7 @@ impl Row {
             effect,
             kind: None,
             brief: None,
-            reached: Reached::Yes,
+            reached: ReachedByDeploy::Yes,
             place: None,
             edits: Vec::new(),
             notes: Vec::new(),
@@ -92,7 +92,7 @@ impl Row {
     }
 
     /// Whether a finding that names no service is in the line of one of its edits.
-    fn has_finding_at_edit(&self, reviewed: &Reviewed) -> bool {
+    fn has_finding_at_edit(&self, reviewed: &ReviewedComparison) -> bool {
         let mut findings = reviewed.review.concerns.iter().filter(|it| it.service.is_none());
         findings.any(|finding| {
             let mut places = self.edits.iter().flat_map(|it| &it.place);
@@ -101,7 +101,7 @@ impl Row {
     }
 
     pub(super) fn of(
-        reviewed: &Reviewed,
+        reviewed: &ReviewedComparison,
         change: &diff::Change,
         shown: &document::JsonChange,
         dependents: &Dependents,
@@ -150,7 +150,7 @@ impl Row {
     /// Makes the effect more specific. Docker's error becomes either the effect or the first note.
     fn explain_effect(
         &mut self,
-        reviewed: &Reviewed,
+        reviewed: &ReviewedComparison,
         change: &diff::Change,
         shown: &document::JsonChange,
         mask: &Mask,
@@ -184,15 +184,15 @@ impl Row {
     }
 
     /// Returns the place of the changed content, or that of the object if no edit has its own line.
-    fn place_of_cause(&self, shown: &document::JsonChange) -> Option<Place> {
+    fn place_of_cause(&self, shown: &document::JsonChange) -> Option<FileLine> {
         match shown.content() {
-            Some(content) => content.place.as_ref().map(Place::from),
-            None if self.edits.is_empty() => shown.place.as_ref().map(Place::from),
+            Some(content) => content.place.as_ref().map(FileLine::from),
+            None if self.edits.is_empty() => shown.place.as_ref().map(FileLine::from),
             None => None,
         }
     }
 
-    fn needs_attention(&self, reviewed: &Reviewed, change: &diff::Change) -> bool {
+    fn needs_attention(&self, reviewed: &ReviewedComparison, change: &diff::Change) -> bool {
         findings_about(reviewed.review, change).next().is_some()
             || self.has_finding_at_edit(reviewed)
             || self.has_advice
@@ -202,7 +202,7 @@ impl Row {
 
 /// Whether a field has a value that Docker sets anyway: the namespace label of a volume, or a default of
 /// `update_config` or `rollback_config`.
-fn is_implied(field: &document::Field) -> bool {
+fn is_implied(field: &document::FieldChangeJson) -> bool {
     let ((Some(value), None) | (None, Some(value))) = (&field.old, &field.new) else {
         return false;
     };
@@ -214,7 +214,7 @@ fn is_implied(field: &document::Field) -> bool {
 }
 
 /// Returns the edits of a change other than those of content. Those that cause its outcome come first.
-fn edits(shown: &document::JsonChange, outcome: Outcome) -> Vec<Edit> {
+fn edits(shown: &document::JsonChange, outcome: Outcome) -> Vec<ShownEdit> {
     let mut fields: Vec<_> = shown.fields.iter().filter(|it| it.unit != Unit::Content).collect();
     fields.sort_by_key(|it| it.outcome != outcome);
     if !fields.iter().all(|it| is_implied(it)) {
@@ -225,7 +225,7 @@ fn edits(shown: &document::JsonChange, outcome: Outcome) -> Vec<Edit> {
 }
 
 /// Returns an edit for each field, but only one for a label that moves between `labels` and `deploy.labels`.
-fn with_moves_joined(fields: &[&document::Field]) -> Vec<Edit> {
+fn with_moves_joined(fields: &[&document::FieldChangeJson]) -> Vec<ShownEdit> {
     let removed = fields.iter().filter(|it| it.new.is_none());
     let removed: FxHashMap<_, _> = removed.filter_map(|it| Some((label_key(it)?, *it))).collect();
     let added: FxHashSet<_> =
@@ -235,20 +235,20 @@ fn with_moves_joined(fields: &[&document::Field]) -> Vec<Edit> {
     for field in fields {
         match label_key(field).filter(|key| added.contains(key)).and_then(|key| removed.get(key)) {
             Some(_) if field.new.is_none() => {}
-            Some(origin) => edits.push(Edit::of_moved_label(origin, field)),
-            None => edits.push(Edit::of(field)),
+            Some(origin) => edits.push(ShownEdit::of_moved_label(origin, field)),
+            None => edits.push(ShownEdit::of(field)),
         }
     }
     edits
 }
 
-fn label_key<'a>(field: &document::Field<'a>) -> Option<&'a str> {
+fn label_key<'a>(field: &document::FieldChangeJson<'a>) -> Option<&'a str> {
     field.path.trim_start_matches("TaskTemplate.ContainerSpec.").strip_prefix("Labels[")
 }
 
 /// Returns the findings about the service that changes. Other objects have none.
 fn findings_about<'a>(
-    review: &'a Review,
+    review: &'a DiffReview,
     change: &'a diff::Change,
 ) -> impl Iterator<Item = &'a ReportedFinding> {
     let is_service = change.object == Object::Service;
@@ -260,7 +260,7 @@ fn findings_about<'a>(
 
 /// Returns the sentence with Docker's error, if it adds something to the row.
 fn docker_error(
-    review: &Review,
+    review: &DiffReview,
     change: &diff::Change,
     shown: &document::JsonChange,
 ) -> Option<String> {
@@ -280,10 +280,11 @@ fn docker_error(
 }
 
 /// Makes one edit of those that a range of ports brings.
-fn with_ranges_joined(edits: &[Edit]) -> Vec<Edit> {
-    let port =
-        |it: &Edit| it.name.strip_prefix("ports ")?.split([':', '/']).next()?.parse::<u32>().ok();
-    let continues = |one: &Edit, next: &Edit| {
+fn with_ranges_joined(edits: &[ShownEdit]) -> Vec<ShownEdit> {
+    let port = |it: &ShownEdit| {
+        it.name.strip_prefix("ports ")?.split([':', '/']).next()?.parse::<u32>().ok()
+    };
+    let continues = |one: &ShownEdit, next: &ShownEdit| {
         let are_adjacent =
             port(one).zip(port(next)).is_some_and(|(one, next)| one.abs_diff(next) == 1);
         are_adjacent && one.lines == next.lines && one.place == next.place && one.note == next.note
@@ -294,7 +295,7 @@ fn with_ranges_joined(edits: &[Edit]) -> Vec<Edit> {
         match range {
             [first, _, .., last] => {
                 let name = format!("{} to {}", first.name, last.name.trim_start_matches("ports "));
-                joined.push(Edit { name, ..first.clone() });
+                joined.push(ShownEdit { name, ..first.clone() });
             }
             _ => joined.extend_from_slice(range),
         }

@@ -2,8 +2,8 @@
 
 use swarm_plan_core::plural::count;
 
-use crate::output::changes::edit::{Edit, NEW_VALUE, OLD_VALUE};
-use crate::output::changes::row::Row;
+use crate::output::changes::edit::{NEW_VALUE, OLD_VALUE, ShownEdit};
+use crate::output::changes::row::ChangeRow;
 
 /// The most characters in one line of an edit.
 const MAX_CHARACTERS: usize = 140;
@@ -15,7 +15,7 @@ const MAX_LINES: usize = 6;
 const MAX_WRITTEN_EDITS: usize = 6;
 
 /// Shortens the edits of some rows. Returns whether anything was left out.
-pub(super) fn rows(rows: &mut [Row]) -> bool {
+pub(super) fn rows(rows: &mut [ChangeRow]) -> bool {
     let mut is_shortened = false;
     for row in rows {
         if row.is_as_written && row.edits.len() > MAX_WRITTEN_EDITS + 1 {
@@ -23,7 +23,7 @@ pub(super) fn rows(rows: &mut [Row]) -> bool {
             row.notes.push(format!("Use -v to see {}.", count(hidden, "more edit")));
         }
 
-        for Edit { lines, .. } in &mut row.edits {
+        for ShownEdit { lines, .. } in &mut row.edits {
             let mut short = limit_lines(lines);
             skip_common_starts(&mut short, OLD_VALUE, NEW_VALUE);
             skip_common_starts(&mut short, "- ", "+ ");

@@ -9,10 +9,10 @@ use swarm_plan_core::plan::diff::{Change, Object, Outcome, Remark};
 use swarm_plan_core::plural::{NAMED, count};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::output::changes::answer::Content;
-use crate::output::changes::effect::Restart;
+use crate::output::changes::answer::StackDiffContent;
+use crate::output::changes::effect::RestartImpact;
 
-use crate::output::changes::{Reviewed, words};
+use crate::output::changes::{ReviewedComparison, words};
 
 use crate::output::downtime::Downtime;
 
@@ -24,13 +24,13 @@ const MAX_CLAUSES: usize = 3;
 
 /// What a deploy does to one object.
 #[derive(Clone, Debug)]
-pub(super) struct Effect {
+pub(super) struct ObjectEvent {
     /// Its key in the stack file.
     name: String,
     event: Event,
     /// The numbers of its tasks before and after, if they differ.
     tasks: Option<(u64, u64)>,
-    restart: Restart,
+    restart: RestartImpact,
     /// Its name in the swarm.
     full_name: String,
     audience: Audience,
@@ -80,15 +80,15 @@ impl Event {
     }
 }
 
-impl Reviewed<'_> {
+impl ReviewedComparison<'_> {
     /// Returns what the deploy does to each object that it changes.
-    pub(super) fn effects(&self) -> Vec<Effect> {
+    pub(super) fn effects(&self) -> Vec<ObjectEvent> {
         let dependents = self.review.connections.dependents();
         self.diff.changes().filter_map(|it| self.effect_on(it, &dependents)).collect()
     }
 
     /// Returns what the deploy does to an object, or `None` if it is not known to do anything.
-    fn effect_on(&self, change: &Change, dependents: &Dependents) -> Option<Effect> {
+    fn effect_on(&self, change: &Change, dependents: &Dependents) -> Option<ObjectEvent> {
         let short = Namespace(self.diff.name).key_of(&change.name);
         let mut name = change.key.as_deref().or(short).unwrap_or(&change.name).to_owned();
         let tasks = words::scaling(change);
@@ -113,13 +113,13 @@ impl Reviewed<'_> {
         };
 
         let restart =
-            if event == Event::Restarts { self.restart(change) } else { Restart::Unknown };
-        let audience = if matches!(restart, Restart::Loses(_)) {
+            if event == Event::Restarts { self.restart(change) } else { RestartImpact::Unknown };
+        let audience = if matches!(restart, RestartImpact::Loses(_)) {
             self.audience(change, dependents)
         } else {
             Audience::Nobody
         };
-        Some(Effect { name, event, tasks, restart, full_name: change.name.clone(), audience })
+        Some(ObjectEvent { name, event, tasks, restart, full_name: change.name.clone(), audience })
     }
 
     fn audience(&self, change: &Change, dependents: &Dependents) -> Audience {
@@ -138,7 +138,7 @@ impl Reviewed<'_> {
     }
 }
 
-impl Effect {
+impl ObjectEvent {
     /// Whether the deploy will or might replace the tasks of a service.
     pub(super) fn restarts(&self) -> bool {
         matches!(
@@ -149,7 +149,7 @@ impl Effect {
 
     fn downtime(&self) -> Option<&Downtime> {
         match &self.restart {
-            Restart::Loses(downtime) => Some(downtime),
+            RestartImpact::Loses(downtime) => Some(downtime),
             _ => None,
         }
     }
@@ -167,7 +167,7 @@ impl Effect {
 }
 
 /// Names some objects, or counts them if many stacks use the same keys.
-fn subject(effects: &[&Effect]) -> String {
+fn subject(effects: &[&ObjectEvent]) -> String {
     let keys: IndexSet<_> = effects.iter().map(|it| it.name.as_str()).collect();
     let services: IndexSet<_> = effects.iter().map(|it| it.full_name.as_str()).collect();
     if keys.len() > NAMED && services.len() > keys.len() {
@@ -177,7 +177,7 @@ fn subject(effects: &[&Effect]) -> String {
 }
 
 /// Says which objects have changed, for a stack that cannot be deployed.
-pub(super) fn changed_objects(stack: &Content) -> Option<String> {
+pub(super) fn changed_objects(stack: &StackDiffContent) -> Option<String> {
     let namespace = Namespace(&stack.name);
     let edited = stack.rows.iter().filter(|row| !row.edits.is_empty() && !row.has_no_effect);
     let edited = edited.map(|row| namespace.strip(&row.name));
@@ -189,7 +189,7 @@ pub(super) fn changed_objects(stack: &Content) -> Option<String> {
 }
 
 /// Describes the objects with one kind of event.
-fn clause(event: Event, effects: &[&Effect]) -> String {
+fn clause(event: Event, effects: &[&ObjectEvent]) -> String {
     let subject = subject(effects);
     let scaling = effects[0].tasks.filter(|_| are_alike(effects));
     let text = match (event, scaling) {
@@ -206,10 +206,10 @@ fn clause(event: Event, effects: &[&Effect]) -> String {
         return text;
     }
 
-    let are_all = |kinds: &[Restart]| effects.iter().all(|it| kinds.contains(&it.restart));
-    if are_all(&[Restart::Seamless]) {
+    let are_all = |kinds: &[RestartImpact]| effects.iter().all(|it| kinds.contains(&it.restart));
+    if are_all(&[RestartImpact::Seamless]) {
         text + " without downtime"
-    } else if are_all(&[Restart::Seamless, Restart::Rolling]) {
+    } else if are_all(&[RestartImpact::Seamless, RestartImpact::Rolling]) {
         text + " in a rolling update"
     } else {
         text + &common_downtime(effects).unwrap_or_default()
@@ -217,7 +217,7 @@ fn clause(event: Event, effects: &[&Effect]) -> String {
 }
 
 /// Returns the end of a clause about services that all have the same kind of downtime.
-fn common_downtime(effects: &[&Effect]) -> Option<String> {
+fn common_downtime(effects: &[&ObjectEvent]) -> Option<String> {
     let (audience, _) = effects[0].loss()?;
     let mut downtime = effects[0].downtime()?.clone();
     if effects.iter().any(|it| it.downtime() != Some(&downtime)) {
@@ -229,7 +229,7 @@ fn common_downtime(effects: &[&Effect]) -> Option<String> {
 }
 
 /// Returns the effects on some stacks. Services with the same key but different effects get their full names.
-fn with_distinct_names(stacks: &[&Content]) -> Vec<Effect> {
+fn with_distinct_names(stacks: &[&StackDiffContent]) -> Vec<ObjectEvent> {
     let effects = || stacks.iter().flat_map(|it| &it.effects);
     let mut kinds: IndexMap<&str, IndexSet<_>> = IndexMap::new();
     for effect in effects() {
@@ -247,7 +247,7 @@ fn with_distinct_names(stacks: &[&Content]) -> Vec<Effect> {
 }
 
 /// Groups the effects that share a clause, the most noticeable first.
-fn groups(effects: &[Effect]) -> Vec<(Event, Vec<&Effect>)> {
+fn groups(effects: &[ObjectEvent]) -> Vec<(Event, Vec<&ObjectEvent>)> {
     let mut effects = Vec::from_iter(effects);
     // Networks, secrets and configs are named only if no service changes.
     if effects.iter().any(|it| it.event != Event::OfObject) {
@@ -258,7 +258,7 @@ fn groups(effects: &[Effect]) -> Vec<(Event, Vec<&Effect>)> {
         (Reverse(noticed_loss), effect.event, Reverse(effect.loss()))
     });
 
-    let mut groups: IndexMap<_, Vec<&Effect>> = IndexMap::new();
+    let mut groups: IndexMap<_, Vec<&ObjectEvent>> = IndexMap::new();
     for effect in effects {
         let wording = effect.loss().map(|(audience, kind)| (audience == Audience::AllRoutes, kind));
         groups.entry((effect.event, wording)).or_default().push(effect);
@@ -274,7 +274,7 @@ fn groups(effects: &[Effect]) -> Vec<(Event, Vec<&Effect>)> {
 }
 
 /// Describes what the deploys of some stacks will do. Returns no clause if they change nothing.
-pub(super) fn clauses(stacks: &[&Content]) -> Vec<String> {
+pub(super) fn clauses(stacks: &[&StackDiffContent]) -> Vec<String> {
     let mut stated: IndexMap<StackEvent, Vec<&str>> = IndexMap::new();
     for stack in stacks {
         if let Some(event) = stack.event {
@@ -301,7 +301,7 @@ pub(super) fn clauses(stacks: &[&Content]) -> Vec<String> {
 }
 
 /// Whether the clause about some effects would not say that they change the number of tasks.
-fn omits_scaling(event: Event, effects: &[&Effect]) -> bool {
+fn omits_scaling(event: Event, effects: &[&ObjectEvent]) -> bool {
     match event {
         Event::Restarts => !are_alike(effects),
         Event::MayLeaveData | Event::MayRestart | Event::RunsAgain | Event::Updated => true,
@@ -310,12 +310,12 @@ fn omits_scaling(event: Event, effects: &[&Effect]) -> bool {
 }
 
 /// Whether all effects have the same numbers of tasks.
-fn are_alike(effects: &[&Effect]) -> bool {
+fn are_alike(effects: &[&ObjectEvent]) -> bool {
     effects.iter().all(|it| it.tasks == effects[0].tasks)
 }
 
 /// Names the stacks that Docker rejected before the change and accepts now, if there are any.
-pub(super) fn fixed_stacks(stacks: &[&Content]) -> Option<String> {
+pub(super) fn fixed_stacks(stacks: &[&StackDiffContent]) -> Option<String> {
     let fixed = stacks.iter().filter(|it| it.event == Some(StackEvent::Fixed));
     let labels: Vec<_> = fixed.map(|it| it.label.as_str()).collect();
     (!labels.is_empty()).then(|| StackEvent::Fixed.clause(&labels, stacks.len()))

@@ -6,10 +6,10 @@ use std::ops::Range;
 use termcolor::WriteColor;
 
 use crate::output::changes::View;
-use crate::output::changes::blocks::Block;
+use crate::output::changes::blocks::EditBlock;
 use crate::output::changes::brief::BriefRow;
 use crate::output::changes::edit::{NEW_VALUE, OLD_VALUE};
-use crate::output::changes::place::Places;
+use crate::output::changes::place::LinesByFile;
 use crate::output::escaped;
 use crate::output::signs::Sign;
 use crate::output::style::Style;
@@ -31,7 +31,7 @@ const GAP: usize = 2;
 const LEAST_UNDER_HEADING: usize = 3;
 
 /// The lines of some blocks. All text in them is escaped.
-pub(super) struct Table {
+pub(super) struct ChangeTable {
     /// The maximum number of columns.
     width: usize,
     /// The most names in the heading of a block.
@@ -82,8 +82,8 @@ impl Line {
     }
 }
 
-impl Table {
-    pub(super) fn new(blocks: &[&Block], view: View) -> Self {
+impl ChangeTable {
+    pub(super) fn new(blocks: &[&EditBlock], view: View) -> Self {
         let mut table = Self { width: view.room(), max_names: view.max_names(), lines: Vec::new() };
         let targets = blocks.iter().flat_map(|it| &it.targets).filter(|it| !it.effect.is_empty());
         let effects = table.column(
@@ -151,7 +151,7 @@ impl Table {
     }
 
     /// Adds the headings of a block, whose effects start in the column `effects`.
-    fn add_targets(&mut self, block: &Block, effects: usize) {
+    fn add_targets(&mut self, block: &EditBlock, effects: usize) {
         let mut previous = None;
         for target in &block.targets {
             // One sign shows that the headings share the edits and notes below them.
@@ -175,7 +175,7 @@ impl Table {
     }
 
     /// Adds a line for each edit of a block: the name of the field, its values and its place in the file.
-    fn add_edits(&mut self, block: &Block) {
+    fn add_edits(&mut self, block: &EditBlock) {
         let names = names(block);
         let value_column = self.column(names.iter().map(|it| it.start + columns(it.text)));
 
@@ -184,8 +184,8 @@ impl Table {
         let mut free_line_above = last_line.filter(|index| self.lines[*index].place.is_none());
         // If the heading is the name of a file, the edits only need their line numbers.
         let heading = match block.targets[0].names[..] {
-            [only] if block.targets.len() == 1 => Places::of_file(only),
-            _ => Places::default(),
+            [only] if block.targets.len() == 1 => LinesByFile::of_file(only),
+            _ => LinesByFile::default(),
         };
         let mut last_shown_places = &heading;
 
@@ -320,7 +320,7 @@ struct Name<'a> {
 }
 
 /// Returns the name of each edit of a block.
-fn names<'a>(block: &Block<'a>) -> Vec<Name<'a>> {
+fn names<'a>(block: &EditBlock<'a>) -> Vec<Name<'a>> {
     let mut names = Vec::new();
     for run in block.edits.chunk_by(|(one, _), (next, _)| one.stem() == next.stem()) {
         let (first, _) = &run[0];

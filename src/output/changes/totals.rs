@@ -2,13 +2,13 @@
 
 use swarm_plan_core::plan::diff::{Object, Outcome};
 
-use crate::output::changes::Reviewed;
-use crate::output::changes::answer::Content;
+use crate::output::changes::ReviewedComparison;
+use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::problem::ListedProblem;
 use crate::output::summary::ChangeTotals;
 
 /// Returns the outcome for each service, or none if the deploy will stop or the deployed version is unknown.
-pub(super) fn service_outcomes(reviewed: &Reviewed) -> Vec<Outcome> {
+pub(super) fn service_outcomes(reviewed: &ReviewedComparison) -> Vec<Outcome> {
     if reviewed.diff.halt.is_some() || reviewed.review.is_old_refused {
         return Vec::new();
     }
@@ -17,7 +17,7 @@ pub(super) fn service_outcomes(reviewed: &Reviewed) -> Vec<Outcome> {
 }
 
 /// Returns the sentences with the totals, or none if they would only repeat the first line.
-pub(super) fn lines(stacks: &[&Content], problems: &[ListedProblem]) -> Vec<String> {
+pub(super) fn lines(stacks: &[&StackDiffContent], problems: &[ListedProblem]) -> Vec<String> {
     let services_with = |wanted: &[Outcome]| {
         stacks.iter().flat_map(|it| &it.service_outcomes).filter(|it| wanted.contains(it)).count()
     };

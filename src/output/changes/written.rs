@@ -5,9 +5,9 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::output::changes::edit::{Edit, of_lines, top_key, with_short_masks};
-use crate::output::changes::place::Place;
-use crate::output::changes::row::Row;
+use crate::output::changes::edit::{ShownEdit, of_lines, top_key, with_short_masks};
+use crate::output::changes::place::FileLine;
+use crate::output::changes::row::ChangeRow;
 use crate::output::place;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -50,7 +50,7 @@ impl EditedSetting {
 }
 
 /// Returns the part of the first line that names the services with uninterpreted edits, if there are any.
-pub(super) fn clause<'a>(rows: impl Iterator<Item = &'a Row>) -> Option<String> {
+pub(super) fn clause<'a>(rows: impl Iterator<Item = &'a ChangeRow>) -> Option<String> {
     let settings: IndexSet<_> = rows.flat_map(|it| &it.uninterpreted).collect();
     let EditedSetting { service, key } = settings.first()?;
     if settings.len() == 1 && !key.is_empty() {
@@ -68,7 +68,7 @@ pub(super) fn rows_of_stack(
     edits: &[UnshownEdit],
     sources: &Sources,
     mask: &Mask,
-) -> Vec<Row> {
+) -> Vec<ChangeRow> {
     let mut rows = IndexMap::new();
     for UnshownEdit { file, edit, variables } in edits {
         let (name, keys) = match &edit.keys[..] {
@@ -85,7 +85,7 @@ pub(super) fn rows_of_stack(
 
         let row = rows
             .entry((name.clone(), effect))
-            .or_insert_with(|| Row::new(sign, "edited", name, effect.to_owned()));
+            .or_insert_with(|| ChangeRow::new(sign, "edited", name, effect.to_owned()));
         row.edits.push(shown(edit, keys, sources, mask));
         row.is_as_written = variables.is_empty();
         row.has_no_effect = !variables.is_empty();
@@ -101,8 +101,12 @@ pub(super) fn rows_of_stack(
 }
 
 /// Returns the row for a file that belongs to no stack. The secrets in its `edits` are masked already.
-pub(super) fn row_of_file(file: &str, edits: &[WrittenEdit], sources: &Sources) -> Option<Row> {
-    let mut row = Row::new(
+pub(super) fn row_of_file(
+    file: &str,
+    edits: &[WrittenEdit],
+    sources: &Sources,
+) -> Option<ChangeRow> {
+    let mut row = ChangeRow::new(
         Sign::Unknown,
         "edited",
         file.to_owned(),
@@ -122,20 +126,20 @@ pub(super) fn row_of_file(file: &str, edits: &[WrittenEdit], sources: &Sources) 
     (!edits.is_empty()).then_some(row)
 }
 
-fn shown(edit: &WrittenEdit, keys: &[String], sources: &Sources, mask: &Mask) -> Edit {
+fn shown(edit: &WrittenEdit, keys: &[String], sources: &Sources, mask: &Mask) -> ShownEdit {
     let values = |lines: &[WrittenLine]| -> Vec<String> {
         lines.iter().map(|it| with_short_masks(&mask.values(&it.value))).collect()
     };
     let place = edit.added.first().map(|WrittenLine { span, .. }| {
         let (line, _) = place(sources, *span, span.start());
-        Place { file: sources.get(span.source).name.clone(), line }
+        FileLine { file: sources.get(span.source).name.clone(), line }
     });
 
     // A merge key changes the mapping that it is in.
     let keys: Vec<_> =
         keys.iter().filter(|key| *key != "<<" || keys.len() == 1).map(String::as_str).collect();
     let name = mask.text(&keys.join("."));
-    Edit {
+    ShownEdit {
         section: top_key(&name).to_owned(),
         name,
         lines: of_lines(&values(&edit.removed), &values(&edit.added)),

@@ -11,11 +11,11 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::Entrances;
 use crate::models::calls::incoming;
-use crate::models::calls::{Balancing, Call, Calls, Resolution, ServiceId};
-use crate::models::reach::Proxy;
+use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
+use crate::models::reach::ProxyKind;
 use crate::models::traefik::route;
 use crate::output::{Checked, place};
-use crate::rules::advice::dependents::{Address, Caller, Dependents};
+use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 use crate::rules::shared::order::Dependencies;
 use crate::secrecy::mask::Mask;
 
@@ -100,7 +100,7 @@ impl ShownRoute {
 pub(crate) struct CallingStack<'a> {
     pub name: &'a str,
     pub stack: &'a Stack,
-    pub calls: &'a Calls,
+    pub calls: &'a ServiceCalls,
     pub sources: &'a Sources,
     /// Returns the name under which the report shows a file.
     pub file_name: &'a dyn Fn(&str) -> String,
@@ -115,7 +115,7 @@ impl Connections {
         let mut calls: Vec<ShownCall> =
             own.calls.connections().map(|it| ShownCall::of(it, Some(own.line(it)))).collect();
         let incoming = own.stack.services.iter().flat_map(|it| incoming::to_service(own.stack, it));
-        let incoming: Vec<Call> = incoming
+        let incoming: Vec<ServiceCall> = incoming
             .filter(|call| {
                 !has_own_table(&call.caller.stack) && targets(call).any(|it| it.stack == own.name)
             })
@@ -177,7 +177,7 @@ impl Connections {
                     .routes
                     .entry(service)
                     .or_default()
-                    .push(Address { text: route.address(), service: &route.service });
+                    .push(PublicRoute { text: route.address(), service: &route.service });
             }
         }
         index
@@ -185,7 +185,7 @@ impl Connections {
 }
 
 impl CallingStack<'_> {
-    fn line(&self, call: &Call) -> Line {
+    fn line(&self, call: &ServiceCall) -> Line {
         if let Some(part) = &call.file {
             return Line { file: (self.file_name)(&part.path), line: part.line };
         }
@@ -198,7 +198,7 @@ impl CallingStack<'_> {
 
 /// A reverse proxy that takes its routes from the labels of services.
 struct Router {
-    proxy: Proxy,
+    proxy: ProxyKind,
     routes_to: fn(&[InStack], &CallingStack) -> Vec<ShownRoute>,
 }
 
@@ -237,8 +237,8 @@ fn caddy_routes(services: &[InStack], _: &CallingStack) -> Vec<ShownRoute> {
 }
 
 const PROXIES: [Router; 2] = [
-    Router { proxy: Proxy::Traefik, routes_to: traefik_routes },
-    Router { proxy: Proxy::Caddy, routes_to: caddy_routes },
+    Router { proxy: ProxyKind::Traefik, routes_to: traefik_routes },
+    Router { proxy: ProxyKind::Caddy, routes_to: caddy_routes },
 ];
 
 impl Router {
@@ -281,17 +281,17 @@ impl Router {
 }
 
 /// Returns the services that answer to the host of a call.
-fn targets(call: &Call) -> impl Iterator<Item = &ServiceId> {
+fn targets(call: &ServiceCall) -> impl Iterator<Item = &ServiceId> {
     call.target().into_iter().flat_map(|it| [&it.service].into_iter().chain(&it.others))
 }
 
 impl ShownCall {
     /// Whether no service can answer to the host.
     pub(in crate::output) fn is_missing(&self) -> bool {
-        self.resolution == Resolution::Missing.name()
+        self.resolution == HostResolution::Missing.name()
     }
 
-    fn of(call: &Call, place: Option<Line>) -> Self {
+    fn of(call: &ServiceCall, place: Option<Line>) -> Self {
         Self {
             caller: call.caller.full_name(),
             host: call.host.clone(),

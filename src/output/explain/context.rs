@@ -18,13 +18,13 @@ static PREFIX: LazyLock<Option<Regex>> = LazyLock::new(|| {
 });
 
 /// The text to explain, with each run of whitespace replaced by one space.
-pub(super) struct Input {
+pub(super) struct NormalizedInput {
     pub(super) text: String,
     /// The offsets in `text` at which the original lines start.
     starts: Vec<usize>,
 }
 
-impl Input {
+impl NormalizedInput {
     pub(super) fn new(original: &str) -> Self {
         let mut text = String::new();
         let mut starts = Vec::new();
@@ -83,7 +83,12 @@ impl Context {
     }
 
     /// Returns whether the match at `range` meets the conditions.
-    pub(super) fn fits(&self, input: &Input, range: &Range<usize>, words: &Captures) -> bool {
+    pub(super) fn fits(
+        &self,
+        input: &NormalizedInput,
+        range: &Range<usize>,
+        words: &Captures,
+    ) -> bool {
         let lines = input.lines(range);
         let before = &input.text[lines.start..range.start];
         let is_whole = (!self.begins && self.with.is_empty())

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use crate::deployers::command::SwarmSelection;
 use crate::output::explain::context::is_start;
-use crate::output::explain::pattern::{self, Captures, Pattern, placeholders};
-use crate::output::explain::{ENTRIES, Entry, Match};
+use crate::output::explain::pattern::{self, Captures, MessagePattern, placeholders};
+use crate::output::explain::{ENTRIES, Entry, ExplanationMatch};
 
 /// The number of lines that are searched.
 const MAX_LINES: usize = 50;
@@ -14,7 +14,7 @@ const MAX_LINES: usize = 50;
 const MIN_WORDS: usize = 7;
 
 /// Explains the first line that starts in the middle of a message that `check` predicts.
-pub(super) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
+pub(super) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
     let mut lines =
         text.lines().take(MAX_LINES).map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
     lines
@@ -28,15 +28,15 @@ fn entries() -> impl Iterator<Item = &'static Entry> {
 }
 
 /// Returns the entry whose template has most of the words of the line, and of these the shortest.
-fn by_template(swarm: &SwarmSelection, line: &str) -> Option<Match> {
+fn by_template(swarm: &SwarmSelection, line: &str) -> Option<ExplanationMatch> {
     let found = entries().filter_map(|entry| {
-        Pattern::ends(&entry.says).find_map(|(end, letters)| {
+        MessagePattern::ends(&entry.says).find_map(|(end, letters)| {
             // Compiling an expression for each end would be slow.
             if !line.contains(end.split('{').next()?) {
                 return None;
             }
 
-            let pattern = Pattern::new(end);
+            let pattern = MessagePattern::new(end);
             let (range, words) =
                 pattern.find(line).into_iter().find(|(range, _)| is_start(&line[..range.start]))?;
             let rank = (Reverse(letters), pattern::letters(&entry.says));
@@ -47,7 +47,7 @@ fn by_template(swarm: &SwarmSelection, line: &str) -> Option<Match> {
 }
 
 /// Returns the only entry with an example that ends like the line. Many templates omit the end.
-fn by_example(swarm: &SwarmSelection, line: &str) -> Option<Match> {
+fn by_example(swarm: &SwarmSelection, line: &str) -> Option<ExplanationMatch> {
     let end = line.trim_start_matches(['.', '…', ' ']);
     if end.split(' ').count() < MIN_WORDS {
         return None;
@@ -59,7 +59,12 @@ fn by_example(swarm: &SwarmSelection, line: &str) -> Option<Match> {
 }
 
 /// Explains a part of a message. A value that was cut off is written like `SERVICE`.
-fn explain(swarm: &SwarmSelection, entry: &'static Entry, text: &str, words: &Captures) -> Match {
+fn explain(
+    swarm: &SwarmSelection,
+    entry: &'static Entry,
+    text: &str,
+    words: &Captures,
+) -> ExplanationMatch {
     let stand_ins: Vec<_> = placeholders(&entry.says).map(|it| (it, it.to_uppercase())).collect();
     let all =
         words.iter().copied().chain(stand_ins.iter().map(|(name, value)| (*name, value.as_str())));

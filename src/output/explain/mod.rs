@@ -13,9 +13,9 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::explain::context::{Context, Input};
-use crate::output::explain::pattern::{Captures, Pattern};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::explain::context::{Context, NormalizedInput};
+use crate::output::explain::pattern::{Captures, MessagePattern};
 
 /// The tables of known messages, with more specific messages first.
 const FILES: [&str; 10] = [
@@ -73,7 +73,7 @@ pub struct Entry {
     /// Examples of the message, exactly as Docker prints it.
     pub examples: Vec<String>,
     #[serde(skip)]
-    patterns: Vec<Pattern>,
+    patterns: Vec<MessagePattern>,
 }
 
 /// The explanation of one error message found in the input.
@@ -101,14 +101,15 @@ pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
         entries.extend(toml::from_str::<Table>(text).map(|it| it.error).unwrap_or_default());
     }
     for it in &mut entries {
-        it.patterns = [&it.says].into_iter().chain(&it.also).map(|it| Pattern::new(it)).collect();
+        it.patterns =
+            [&it.says].into_iter().chain(&it.also).map(|it| MessagePattern::new(it)).collect();
     }
     entries
 });
 
 /// An explanation, and the details that [`Explanation`] has no field for.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Match {
+pub(crate) struct ExplanationMatch {
     pub(crate) explanation: Explanation,
     /// The possible causes. Empty if the message has only one.
     pub(crate) causes: Vec<String>,
@@ -120,7 +121,7 @@ pub(crate) struct Match {
     pub(crate) points_to_log: bool,
 }
 
-impl Match {
+impl ExplanationMatch {
     /// Gives an unset variable as the cause of an empty value, unless the explanation has that already.
     fn suspect_variable(&mut self) {
         let Explanation { means, why, todo, .. } = &mut self.explanation;
@@ -150,12 +151,17 @@ struct Located {
     range: Range<usize>,
     /// The byte of the input by which it is sorted.
     position: usize,
-    explained: Match,
+    explained: ExplanationMatch,
 }
 
 impl Entry {
     /// Adds its messages in the input to those that earlier entries have `found`.
-    fn locate(&'static self, swarm: &SwarmSelection, input: &Input, found: &mut Vec<Located>) {
+    fn locate(
+        &'static self,
+        swarm: &SwarmSelection,
+        input: &NormalizedInput,
+        found: &mut Vec<Located>,
+    ) {
         let first_own = found.len();
         for (range, words) in self.patterns.iter().flat_map(|it| it.find(&input.text)) {
             let lines = input.lines(&range);
@@ -186,7 +192,7 @@ impl Entry {
         text: &str,
         range: &Range<usize>,
         words: &Captures,
-    ) -> Match {
+    ) -> ExplanationMatch {
         // A pattern with `node` also matches `nodes`.
         let is_plural = text[range.clone()].ends_with(char::is_alphabetic)
             && text[range.end..].starts_with('s');
@@ -201,7 +207,12 @@ impl Entry {
     }
 
     /// Fills the texts of this entry with the `words` that its pattern has captured in the message `text`.
-    fn explain(&'static self, swarm: &SwarmSelection, text: &str, words: &Captures) -> Match {
+    fn explain(
+        &'static self,
+        swarm: &SwarmSelection,
+        text: &str,
+        words: &Captures,
+    ) -> ExplanationMatch {
         let fill = |text: &String| pattern::fill(text, words);
         let causes: Vec<_> = self.causes.iter().map(fill).collect();
         let why = if causes.is_empty() {
@@ -210,7 +221,8 @@ impl Entry {
             format!("There are several possible causes. {}", causes.join(" "))
         };
 
-        let mut remedy = self.todo.replace("{docker}", &Command::client(swarm).to_string());
+        let mut remedy =
+            self.todo.replace("{docker}", &SuggestedCommand::client(swarm).to_string());
         remedy.extend(self.cost.iter().flat_map(|it| [" ", it]));
         let explanation = Explanation {
             text: pattern::unquoted(text).to_owned(),
@@ -221,7 +233,7 @@ impl Entry {
         };
 
         let condition = self.only.as_deref();
-        Match {
+        ExplanationMatch {
             explanation,
             causes,
             other_rules: &self.other_rules,
@@ -238,13 +250,13 @@ pub fn explain(text: &str) -> Vec<Explanation> {
 }
 
 /// Like [`explain`], with all details, and with commands that reach `swarm`.
-pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
+pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
     let found = whole_messages(swarm, text);
     if found.is_empty() { ending::matches(swarm, text) } else { found }
 }
 
-fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
-    let input = Input::new(text);
+fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
+    let input = NormalizedInput::new(text);
     let mut found: Vec<Located> = Vec::new();
     for entry in ENTRIES.iter() {
         entry.locate(swarm, &input, &mut found);

@@ -27,7 +27,7 @@ const MIN_END_LETTERS: usize = 15;
 
 /// A message template compiled to a regular expression.
 #[derive(Debug, Default)]
-pub(super) struct Pattern {
+pub(super) struct MessagePattern {
     regex: Option<Regex>,
     names: Vec<String>,
 }
@@ -54,7 +54,7 @@ fn capture_group(before: &str, name: &str, after: &str) -> &'static str {
     }
 }
 
-impl Pattern {
+impl MessagePattern {
     /// Compiles a template into a regular expression with a capture group for each placeholder.
     pub(super) fn new(text: &str) -> Self {
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -173,11 +173,11 @@ fn placeholder(text: &str) -> Option<(&str, &str, &str)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Pattern, fill};
+    use super::{MessagePattern, fill};
 
     #[test]
     fn placeholders_match_one_or_several_words() {
-        let pattern = Pattern::new("port '{port}' of {what}");
+        let pattern = MessagePattern::new("port '{port}' of {what}");
         let text = "port '80' of a b, and port '81' of c";
         let found = pattern.find(text);
         assert_eq!(found.len(), 1);
@@ -187,7 +187,7 @@ mod tests {
 
     #[test]
     fn strips_an_unbalanced_closing_quote() {
-        let pattern = Pattern::new("no image: {image}");
+        let pattern = MessagePattern::new("no image: {image}");
         let found = pattern.find("\"no image: a:1\"");
         assert_eq!(fill("{image}", &found[0].1), "a:1");
         let found = pattern.find("no image: \"a:1\"");
@@ -196,13 +196,13 @@ mod tests {
 
     #[test]
     fn ignores_the_case_of_the_first_letter() {
-        let pattern = Pattern::new("this node");
+        let pattern = MessagePattern::new("this node");
         assert_eq!(pattern.find("This node, this node, THIS node").len(), 2);
     }
 
     #[test]
     fn single_word_placeholder_does_not_match_spaces() {
-        let pattern = Pattern::new("no {kind} \"{name}\"");
+        let pattern = MessagePattern::new("no {kind} \"{name}\"");
         assert_eq!(pattern.find("x no a b no net \"n\"")[0].1, [("kind", "net"), ("name", "n")]);
     }
 }

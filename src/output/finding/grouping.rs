@@ -10,7 +10,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::finding::{FindingBlock, TextPattern};
 use crate::output::text::shortened;
-use crate::output::{Checked, Mark, place};
+use crate::output::{Checked, FindingMetadata, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity};
 
@@ -94,7 +94,7 @@ pub(crate) fn fold_by<T, K: Hash + Eq + Clone>(
 /// finding, and those of the rest. `marks` can be empty.
 pub(in crate::output) fn repetitions(
     findings: &[Diagnostic],
-    marks: &[Mark],
+    marks: &[FindingMetadata],
 ) -> Vec<(usize, Vec<usize>)> {
     group(findings.iter().enumerate().map(|(index, finding)| {
         let mark = marks.get(index);

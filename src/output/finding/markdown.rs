@@ -2,13 +2,13 @@
 
 use crate::output::Sign;
 use crate::output::finding::{FindingBlock, RemarkLine};
-use crate::output::links::Links;
+use crate::output::links::WebLinks;
 use crate::output::markdown::{code, plain, with_code};
 use crate::rules::framework::diagnostic::Severity;
 
 impl FindingBlock {
     /// Returns the finding as a list item.
-    pub(in crate::output) fn markdown_item(&self, links: Links) -> String {
+    pub(in crate::output) fn markdown_item(&self, links: WebLinks) -> String {
         let status = if self.severity == Severity::Error { Sign::Fails } else { Sign::Risk };
         let mut parts = vec![format!("- {} {}", status.emoji(), with_code(&self.message))];
         parts.extend(self.markdown_details(links));
@@ -16,7 +16,7 @@ impl FindingBlock {
     }
 
     /// Returns the lines below the message.
-    pub(in crate::output) fn markdown_details(&self, links: Links) -> Vec<String> {
+    pub(in crate::output) fn markdown_details(&self, links: WebLinks) -> Vec<String> {
         let locations =
             self.list_locations(|it| links.to(&it.path, it.line, code(&it.to_string())));
         let rule = self.rule.map(code).unwrap_or_default();

@@ -13,7 +13,7 @@ use swarm_plan_core::source::{SourceId, Span};
 use termcolor::{Buffer, WriteColor};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-use crate::output::excerpt::{self, Line};
+use crate::output::excerpt::{self, ExcerptLine};
 use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
 use crate::output::text::{prose_width, wrapped};
@@ -85,7 +85,7 @@ impl<'a> Snippet<'a> {
     }
 
     /// Returns the source lines of the spans by file, beginning with the file of the first span.
-    fn excerpts(&self) -> Vec<(SourceId, Vec<Line>)> {
+    fn excerpts(&self) -> Vec<(SourceId, Vec<ExcerptLine>)> {
         let Self { stack, spans, .. } = self;
         let mut by_file: BTreeMap<(bool, SourceId), Vec<usize>> = BTreeMap::new();
         for (at, span) in spans.iter().enumerate() {
@@ -107,11 +107,11 @@ impl<'a> Snippet<'a> {
     /// Renders a source line with the underlines of `labels`.
     fn draw(
         &self,
-        line: &Line,
+        line: &ExcerptLine,
         labels: &[(LabelStyle, Range<usize>, &str)],
         out: &dyn WriteColor,
     ) -> io::Result<String> {
-        let Line { number, text, .. } = line;
+        let ExcerptLine { number, text, .. } = line;
         let severity = codespan::Severity::Error;
         self.render(out, |renderer| {
             renderer.render_snippet_source(
@@ -127,7 +127,7 @@ impl<'a> Snippet<'a> {
     }
 
     /// Writes a source line, and below it one row for each underlined span.
-    fn line(&self, line: &Line, out: &mut dyn WriteColor) -> io::Result<()> {
+    fn line(&self, line: &ExcerptLine, out: &mut dyn WriteColor) -> io::Result<()> {
         let FindingFrame { margin, width } = self.frame;
         let gutter = margin + " | ".len();
 

@@ -1,12 +1,12 @@
 //! Converts a finding of `check` to the layout that all commands share.
 
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
-use crate::output::mark::Ranked;
+use crate::output::mark::RankedFinding;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::finding::{Finding, NoteRole};
 use crate::rules::framework::rule::Stops;
 
-impl Ranked<'_> {
+impl RankedFinding<'_> {
     /// Returns the finding with all of its notes.
     pub(super) fn full_block(&self) -> FindingBlock {
         let finding = self.finding;

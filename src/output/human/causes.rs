@@ -12,12 +12,12 @@ use termcolor::WriteColor;
 use crate::output::CheckExtras;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold, repetitions};
 use crate::output::human::{count, files};
-use crate::output::mark::{Ranked, ranked};
+use crate::output::mark::{RankedFinding, ranked};
 use crate::output::style::Style;
 use crate::output::{CheckView, Checked, escaped, text};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::Harm;
+use crate::rules::framework::rule::Impact;
 
 /// A report is summarized if more than `STACKS` stacks have findings, or if it has more than
 /// `FINDINGS` findings.
@@ -70,11 +70,11 @@ pub(super) fn write(
     extras: Option<CheckExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let quoted = Quoted::of(report);
+    let quoted = QuotableFindings::of(report);
     let mut all = ranked(report, extras);
     all.retain(|it| it.finding.severity >= report.least || report.show.info);
 
-    let mut sections: IndexMap<&str, Vec<Ranked>> = IndexMap::new();
+    let mut sections: IndexMap<&str, Vec<RankedFinding>> = IndexMap::new();
     for it in all {
         sections.entry(heading(it)).or_default().push(it);
     }
@@ -90,8 +90,8 @@ pub(super) fn write(
 /// Writes the messages of the findings under one heading that can be quoted, and counts the others by rule.
 fn section(
     report: CheckView,
-    quoted: Quoted,
-    found: Vec<Ranked>,
+    quoted: QuotableFindings,
+    found: Vec<RankedFinding>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let (quotable, mut counted): (Vec<_>, Vec<_>) =
@@ -124,7 +124,7 @@ fn section(
 
 /// The findings whose messages a report can show. Their secrets must be located first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Quoted {
+pub(crate) enum QuotableFindings {
     All,
     /// Those of at least this severity.
     From(Severity),
@@ -132,7 +132,7 @@ pub(crate) enum Quoted {
     Failures,
 }
 
-impl Quoted {
+impl QuotableFindings {
     /// Decides for the report in a terminal.
     pub(in crate::output) fn of(report: CheckView) -> Self {
         let all = report.stacks.iter().flat_map(|it| it.diagnostics);
@@ -146,29 +146,29 @@ impl Quoted {
     }
 
     /// Whether the report might print the message or the help of such a finding.
-    pub(crate) fn needs_masking(self, harm: Harm, severity: Severity) -> bool {
+    pub(crate) fn needs_masking(self, harm: Impact, severity: Severity) -> bool {
         severity == Severity::Error || self.includes(harm, severity)
     }
 
     /// Whether such a finding is among them.
-    fn includes(self, harm: Harm, severity: Severity) -> bool {
+    fn includes(self, harm: Impact, severity: Severity) -> bool {
         match self {
             Self::All => true,
             Self::From(least) => severity >= least,
-            Self::Failures => harm >= Harm::Failure && severity >= Severity::Warning,
+            Self::Failures => harm >= Impact::Failure && severity >= Severity::Warning,
         }
     }
 }
 
-fn heading(it: Ranked) -> &'static str {
+fn heading(it: RankedFinding) -> &'static str {
     match (it.finding.severity, it.harm) {
         (Severity::Hint, _) => "HINTS",
         (Severity::Info, _) => "INFO",
-        (_, Harm::Refusal) => "STOPS THE DEPLOY",
-        (_, Harm::Failure) => "OUTAGES AND DATA LOSS",
-        (_, Harm::Exposure) => "SECURITY",
-        (Severity::Error, Harm::Other) => "OTHER ERRORS",
-        (Severity::Warning, Harm::Other) => "OTHER WARNINGS",
+        (_, Impact::Refusal) => "STOPS THE DEPLOY",
+        (_, Impact::Failure) => "OUTAGES AND DATA LOSS",
+        (_, Impact::Exposure) => "SECURITY",
+        (Severity::Error, Impact::Other) => "OTHER ERRORS",
+        (Severity::Warning, Impact::Other) => "OTHER WARNINGS",
     }
 }
 
@@ -190,7 +190,11 @@ pub(in crate::output) fn of(
 }
 
 /// Writes an entry for each rule of the findings, the worst first.
-fn causes(report: CheckView, findings: &[Ranked], out: &mut dyn WriteColor) -> io::Result<()> {
+fn causes(
+    report: CheckView,
+    findings: &[RankedFinding],
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let causes = by_rule(findings);
     // List every rule with errors, because each error fails the command.
     let with_errors =
@@ -247,9 +251,9 @@ pub(in crate::output) fn names(report: CheckView, extras: Option<CheckExtras>) -
 type InStack<'a> = (usize, &'a Diagnostic);
 
 /// Groups findings by their rule. The most severe group comes first, and of equally severe ones the largest.
-fn by_rule<'a>(findings: &[Ranked<'a>]) -> Vec<(&'static str, Vec<InStack<'a>>)> {
+fn by_rule<'a>(findings: &[RankedFinding<'a>]) -> Vec<(&'static str, Vec<InStack<'a>>)> {
     let mut groups: BTreeMap<_, Vec<InStack>> = BTreeMap::new();
-    for &Ranked { finding, stack_index, .. } in findings {
+    for &RankedFinding { finding, stack_index, .. } in findings {
         groups.entry(finding.rule).or_default().push((stack_index, finding));
     }
 

@@ -3,7 +3,7 @@
 mod block;
 mod causes;
 
-pub(crate) use causes::Quoted;
+pub(crate) use causes::QuotableFindings;
 pub(super) use causes::{names, of as causes};
 
 use std::cmp::Reverse;
@@ -16,7 +16,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::finding::{
     FindingBlock, Snippet, drop_repeated_notes, other_occurrences, repetitions,
 };
-use crate::output::mark::{Ranked, ranked};
+use crate::output::mark::{RankedFinding, ranked};
 use crate::output::summary::{CheckSummary, is_listed};
 use crate::output::text::MAX_PROSE_WIDTH;
 use crate::output::{CheckExtras, CheckView, not_checked};
@@ -42,7 +42,9 @@ pub(super) fn write(
     let has_several = report.stacks.len() > 1;
     // `--show all` includes `--show stacks`, but a table with one row would only repeat the verdict.
     let wants_table = report.show.stacks && (has_several || !report.whole);
-    if wants_table || is_shortened && has_several && Quoted::of(report) == Quoted::Failures {
+    if wants_table
+        || is_shortened && has_several && QuotableFindings::of(report) == QuotableFindings::Failures
+    {
         causes::stacks(report, &names(report, extras), out)?;
     }
 
@@ -63,7 +65,7 @@ pub(super) fn write(
 pub(super) fn by_severity<'a>(
     report: CheckView<'a>,
     extras: Option<CheckExtras<'a>>,
-) -> Vec<Ranked<'a>> {
+) -> Vec<RankedFinding<'a>> {
     let mut all = ranked(report, extras);
     all.sort_by_key(|it| {
         let severity = it.finding.severity;
@@ -74,21 +76,21 @@ pub(super) fn by_severity<'a>(
 
 /// A finding, and the others in its file that repeat the problem.
 struct FindingGroup<'a> {
-    first: Ranked<'a>,
-    others: Vec<Ranked<'a>>,
+    first: RankedFinding<'a>,
+    others: Vec<RankedFinding<'a>>,
 }
 
 impl<'a> FindingGroup<'a> {
     /// Returns the block of the group, and the snippet if it is printed in full.
     fn layout(&self, report: CheckView<'a>) -> (FindingBlock, Option<Snippet<'a>>) {
-        let Ranked { stack, finding, .. } = self.first;
+        let RankedFinding { stack, finding, .. } = self.first;
         let is_compact = finding.severity < report.least;
         let mut block =
             if is_compact { self.first.compact_block() } else { self.first.full_block() };
 
         // Each intentional change needs its own ignore comment, and often its own command.
         if !block.ignore_comments.is_empty() {
-            block.absorb(self.others.iter().map(Ranked::compact_block));
+            block.absorb(self.others.iter().map(RankedFinding::compact_block));
         }
 
         if self.first.is_line_deleted() {

@@ -7,8 +7,8 @@ use swarm_plan_core::plan::diff::Outcome;
 use swarm_plan_core::plural::{NAMED, count};
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::{Gap, Kind, NotChecked};
-use crate::output::changes::{Reviewed, View};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::output::changes::{ReviewedComparison, View};
 use crate::output::markdown::with_code;
 use crate::output::not_checked;
 use crate::output::not_checked::topic::{Coverage, topics};
@@ -33,24 +33,28 @@ pub(in crate::output) struct Gaps {
 }
 
 /// The kinds of inputs that have to exist before the deploy.
-const REQUIRED: [Kind; 4] =
-    [Kind::Variables, Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs];
+const REQUIRED: [GapKind; 4] = [
+    GapKind::Variables,
+    GapKind::ExternalNetworks,
+    GapKind::ExternalSecrets,
+    GapKind::ExternalConfigs,
+];
 
 /// Whether the effect of a changed file is not known. It may set any variable, or be any secret or config.
 pub(in crate::output) fn has_changed_file(gaps: &NotChecked) -> bool {
-    gaps.iter().any(|(kind, _)| kind == Kind::ChangedFiles)
+    gaps.iter().any(|(kind, _)| kind == GapKind::ChangedFiles)
 }
 
 /// Returns the names of the values from outside Git that a comparison takes to be the same.
 pub(in crate::output) fn assumed_values(gaps: &NotChecked) -> Vec<String> {
-    let values = gaps.iter().filter(|(kind, _)| *kind == Kind::EarlierValues);
+    let values = gaps.iter().filter(|(kind, _)| *kind == GapKind::EarlierValues);
     values.flat_map(|(_, gaps)| gaps).map(|it| it.name.clone()).collect()
 }
 
 /// Returns the images that a change brings, if they were not looked up.
-fn unchecked_new_images(reviewed: &Reviewed) -> BTreeSet<String> {
+fn unchecked_new_images(reviewed: &ReviewedComparison) -> BTreeSet<String> {
     let review = reviewed.review;
-    let are_unchecked = review.not_checked.iter().any(|(kind, _)| kind == Kind::Images);
+    let are_unchecked = review.not_checked.iter().any(|(kind, _)| kind == GapKind::Images);
     if review.is_old_refused || !are_unchecked {
         return BTreeSet::new();
     }
@@ -64,7 +68,11 @@ fn unchecked_new_images(reviewed: &Reviewed) -> BTreeSet<String> {
 
 impl Gaps {
     /// Sorts the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
-    pub(in crate::output) fn of(reviewed: &Reviewed, moves_tasks: bool, mask: &Mask) -> Self {
+    pub(in crate::output) fn of(
+        reviewed: &ReviewedComparison,
+        moves_tasks: bool,
+        mask: &Mask,
+    ) -> Self {
         let review = reviewed.review;
         let mut gaps = Self {
             all: review.not_checked.clone(),
@@ -79,10 +87,10 @@ impl Gaps {
                 || review.old_gaps.as_ref().is_some_and(|old| old.has(kind, gap));
             let is_relevant = match kind {
                 // Such a variable can restart a service without an edit.
-                Kind::EarlierValues => review.image_variables.contains(&gap.name),
-                Kind::Placement => moves_tasks || !is_old,
+                GapKind::EarlierValues => review.image_variables.contains(&gap.name),
+                GapKind::Placement => moves_tasks || !is_old,
                 // A skipped file is only listed if the change edits it.
-                Kind::ImageLookups | Kind::SkippedFiles => true,
+                GapKind::ImageLookups | GapKind::SkippedFiles => true,
                 // A rotated secret keeps its key, and gets another name.
                 _ => !is_old || external.is_some_and(|it| it.is_newly_used),
             };
@@ -104,10 +112,10 @@ impl Gaps {
     /// Keeps the line from repeating the values that "no changes" has named.
     pub(in crate::output) fn leave_values_to_headline(&mut self) {
         let mut named = NotChecked::default();
-        named.add(Kind::Variables, assumed_values(&self.all));
+        named.add(GapKind::Variables, assumed_values(&self.all));
         self.relevant.subtract(&named);
-        self.relevant.remove(Kind::EarlierValues);
-        self.unchanged.remove(Kind::EarlierValues);
+        self.relevant.remove(GapKind::EarlierValues);
+        self.unchanged.remove(GapKind::EarlierValues);
     }
 
     /// Adds gaps that bear on the change, except for those that are `unchanged`.
@@ -127,7 +135,8 @@ impl Gaps {
         }
 
         let cause = "cannot compare the content, which Docker does not allow to change";
-        self.all.add(Kind::UnreadParts, names.into_iter().map(|name| Gap::new(name, cause, None)));
+        self.all
+            .add(GapKind::UnreadParts, names.into_iter().map(|name| Gap::new(name, cause, None)));
     }
 
     /// Returns a phrase for each kind of gap that bears on the change.
@@ -147,7 +156,7 @@ impl Gaps {
         // The line with the `?` has already named these files.
         let mut relevant = self.relevant.clone();
         relevant.remove_files(|file| {
-            self.all.has(Kind::ChangedFiles, &file.display().to_string().into())
+            self.all.has(GapKind::ChangedFiles, &file.display().to_string().into())
         });
         relevant.remove_usual();
 
@@ -156,7 +165,7 @@ impl Gaps {
             phrases.is_empty() && others.len() == 1 && self.unchanged_counts().is_empty();
         for topic in others {
             // A bare path would not say what is wrong with it.
-            let needs_reason = matches!(topic.kind, Kind::UnreadParts | Kind::ImageLookups);
+            let needs_reason = matches!(topic.kind, GapKind::UnreadParts | GapKind::ImageLookups);
             phrases.push(if is_alone || needs_reason {
                 topic.with_explanation()
             } else {
@@ -170,7 +179,7 @@ impl Gaps {
     fn line(&self) -> Option<String> {
         let mut topics = self.phrases();
         let may_hide_change = self.unchanged.iter().any(|(kind, _)| {
-            matches!(kind, Kind::EarlierValues | Kind::UnreadParts | Kind::PartialStack)
+            matches!(kind, GapKind::EarlierValues | GapKind::UnreadParts | GapKind::PartialStack)
         });
         if topics.is_empty() && !may_hide_change {
             return None;
@@ -192,14 +201,13 @@ impl Gaps {
     /// Counts the gaps that the change does not touch by kind, as in `2 variables`.
     fn unchanged_counts(&self) -> Vec<String> {
         // A variable is listed twice, for its value today and for its value in the last deploy.
-        let unnamed = self
-            .unchanged
-            .each()
-            .filter(|(kind, gap)| !kind.is_usual() && !self.relevant.has(Kind::EarlierValues, gap));
+        let unnamed = self.unchanged.each().filter(|(kind, gap)| {
+            !kind.is_usual() && !self.relevant.has(GapKind::EarlierValues, gap)
+        });
         let mut names: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for (kind, gap) in unnamed {
             names
-                .entry((kind == Kind::Placement, counted_noun(kind)))
+                .entry((kind == GapKind::Placement, counted_noun(kind)))
                 .or_default()
                 .insert(&gap.name);
         }
@@ -262,14 +270,16 @@ impl<'a> FromIterator<&'a Self> for Gaps {
 }
 
 /// Returns the noun under which the gaps of a kind are counted.
-fn counted_noun(kind: Kind) -> &'static str {
+fn counted_noun(kind: GapKind) -> &'static str {
     match kind {
-        Kind::ExternalNetworks => "external network",
-        Kind::ExternalSecrets => "external secret",
-        Kind::ExternalConfigs => "external config",
-        Kind::Variables | Kind::EarlierValues | Kind::Ports => "variable",
-        Kind::Placement => "service",
-        Kind::Files | Kind::PartialStack | Kind::ConfigCalls | Kind::UnreadParts => "file",
+        GapKind::ExternalNetworks => "external network",
+        GapKind::ExternalSecrets => "external secret",
+        GapKind::ExternalConfigs => "external config",
+        GapKind::Variables | GapKind::EarlierValues | GapKind::Ports => "variable",
+        GapKind::Placement => "service",
+        GapKind::Files | GapKind::PartialStack | GapKind::ConfigCalls | GapKind::UnreadParts => {
+            "file"
+        }
         _ => "other input",
     }
 }

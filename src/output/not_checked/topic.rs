@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plural::{NAMED, count, plural};
 
-use crate::analysis::not_checked::{Gap, Kind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::output::escaped;
 use crate::output::text::shortened;
 use crate::rules::shared::engines;
@@ -21,7 +21,7 @@ pub(super) enum Coverage {
 
 /// The unchecked inputs that share one entry of the section.
 pub(super) struct UncheckedTopic<'a> {
-    pub kind: Kind,
+    pub kind: GapKind,
     /// At least one, the most important first.
     gaps: Vec<&'a Gap>,
     /// The explanation that replaces the usual remedy for the kind.
@@ -33,7 +33,7 @@ pub(super) struct UncheckedTopic<'a> {
 pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<UncheckedTopic<'_>> {
     let mut groups: BTreeMap<_, Vec<&Gap>> = BTreeMap::new();
     for (kind, gap) in not_checked.each().filter(|(kind, _)| !kind.is_reported()) {
-        let is_harmless_name = kind == Kind::StackName && gap.is_minor;
+        let is_harmless_name = kind == GapKind::StackName && gap.is_minor;
         if !is_harmless_name || coverage == Coverage::AllTopics {
             groups.entry((kind, own_reason(kind, gap))).or_default().push(gap);
         }
@@ -48,38 +48,38 @@ pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<Unchec
 }
 
 /// Returns the reason for a gap, if it is more useful than the usual remedy for its kind.
-fn own_reason(kind: Kind, gap: &Gap) -> Option<String> {
+fn own_reason(kind: GapKind, gap: &Gap) -> Option<String> {
     match kind {
-        Kind::ImageLookups | Kind::UnreadParts | Kind::SkippedFiles => gap.reason(),
+        GapKind::ImageLookups | GapKind::UnreadParts | GapKind::SkippedFiles => gap.reason(),
         _ => None,
     }
 }
 
 /// Orders the kinds by what they can hide: whole files, a refused deploy, tasks that do not start, and
 /// at last details.
-fn rank(kind: Kind) -> u8 {
+fn rank(kind: GapKind) -> u8 {
     match kind {
-        Kind::UntrackedFiles
-        | Kind::RemovedFiles
-        | Kind::LostInputs
-        | Kind::SkippedFiles
-        | Kind::RefusedStacks
-        | Kind::PartialStack
-        | Kind::RunningState
-        | Kind::ChangedFiles => 0,
-        Kind::ExternalNetworks
-        | Kind::ExternalSecrets
-        | Kind::ExternalConfigs
-        | Kind::HiddenObjects
-        | Kind::PruneSwitch => 1,
-        Kind::Placement | Kind::ImageLookups | Kind::Ports | Kind::NewerEngine => 2,
-        Kind::Variables
-        | Kind::Files
-        | Kind::PullSwitch
-        | Kind::EarlierValues
-        | Kind::ConfigCalls
-        | Kind::UnreadParts => 3,
-        Kind::Images | Kind::StackName | Kind::AssumedNodes => 4,
+        GapKind::UntrackedFiles
+        | GapKind::RemovedFiles
+        | GapKind::LostInputs
+        | GapKind::SkippedFiles
+        | GapKind::RefusedStacks
+        | GapKind::PartialStack
+        | GapKind::RunningState
+        | GapKind::ChangedFiles => 0,
+        GapKind::ExternalNetworks
+        | GapKind::ExternalSecrets
+        | GapKind::ExternalConfigs
+        | GapKind::HiddenObjects
+        | GapKind::PruneSwitch => 1,
+        GapKind::Placement | GapKind::ImageLookups | GapKind::Ports | GapKind::NewerEngine => 2,
+        GapKind::Variables
+        | GapKind::Files
+        | GapKind::PullSwitch
+        | GapKind::EarlierValues
+        | GapKind::ConfigCalls
+        | GapKind::UnreadParts => 3,
+        GapKind::Images | GapKind::StackName | GapKind::AssumedNodes => 4,
     }
 }
 
@@ -122,7 +122,7 @@ impl UncheckedTopic<'_> {
     /// Says how to check the inputs, or why they could not be checked.
     pub(super) fn explanation(&self) -> String {
         if let Some(reason) = &self.reason {
-            let might_be_deployed = self.kind == Kind::SkippedFiles
+            let might_be_deployed = self.kind == GapKind::SkippedFiles
                 && self.gaps.iter().any(|it| !it.is_minor && it.remedy.is_none());
             let advice = match self.gaps.len() {
                 _ if !might_be_deployed => "",
@@ -138,14 +138,14 @@ impl UncheckedTopic<'_> {
         };
         let first = self.gaps[0];
         match (self.kind, &first.cause) {
-            (Kind::AssumedNodes, Some(nodes)) if first.is_minor => {
+            (GapKind::AssumedNodes, Some(nodes)) if first.is_minor => {
                 format!("this check assumed {nodes}; {remedy}")
             }
-            (Kind::AssumedNodes, Some(risk)) => format!("this check assumed {}", escaped(risk)),
-            (Kind::ExternalNetworks, _) if self.gaps.len() > 1 => list_names_under("networks"),
-            (Kind::ExternalSecrets, _) if self.gaps.len() > 1 => list_names_under("secrets"),
-            (Kind::ExternalConfigs, _) if self.gaps.len() > 1 => list_names_under("configs"),
-            (Kind::Variables, _) if self.coverage == Coverage::AllNames => {
+            (GapKind::AssumedNodes, Some(risk)) => format!("this check assumed {}", escaped(risk)),
+            (GapKind::ExternalNetworks, _) if self.gaps.len() > 1 => list_names_under("networks"),
+            (GapKind::ExternalSecrets, _) if self.gaps.len() > 1 => list_names_under("secrets"),
+            (GapKind::ExternalConfigs, _) if self.gaps.len() > 1 => list_names_under("configs"),
+            (GapKind::Variables, _) if self.coverage == Coverage::AllNames => {
                 format!("{remedy}, or hide this line with `given` in swarm-plan.toml")
             }
             _ => remedy.to_owned(),
@@ -156,38 +156,38 @@ impl UncheckedTopic<'_> {
     fn subject_of(&self, names: &str) -> String {
         let noun = |noun: &str| format!("{} {names}", plural(self.gaps.len(), noun));
         match self.kind {
-            Kind::ExternalNetworks => noun("external network"),
-            Kind::ExternalSecrets => noun("external secret"),
-            Kind::ExternalConfigs => noun("external config"),
-            Kind::Placement => format!("placement of {}", count(self.gaps.len(), "service")),
-            Kind::RunningState => format!("what is currently deployed in {names}"),
-            Kind::PruneSwitch => format!("whether Portainer prunes, which removes {names}"),
-            Kind::PullSwitch => {
+            GapKind::ExternalNetworks => noun("external network"),
+            GapKind::ExternalSecrets => noun("external secret"),
+            GapKind::ExternalConfigs => noun("external config"),
+            GapKind::Placement => format!("placement of {}", count(self.gaps.len(), "service")),
+            GapKind::RunningState => format!("what is currently deployed in {names}"),
+            GapKind::PruneSwitch => format!("whether Portainer prunes, which removes {names}"),
+            GapKind::PullSwitch => {
                 format!("whether Portainer pulls again, which might restart {names}")
             }
-            Kind::HiddenObjects => format!("whether Portainer hides {names}"),
-            Kind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
-            Kind::ImageLookups | Kind::Images => noun("image"),
-            Kind::PartialStack => format!("override files for {names}"),
-            Kind::Files => noun("missing file"),
-            Kind::StackName => noun("inferred stack name"),
-            Kind::SkippedFiles => noun("skipped file"),
-            Kind::Variables => noun("variable"),
-            Kind::EarlierValues => {
+            GapKind::HiddenObjects => format!("whether Portainer hides {names}"),
+            GapKind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
+            GapKind::ImageLookups | GapKind::Images => noun("image"),
+            GapKind::PartialStack => format!("override files for {names}"),
+            GapKind::Files => noun("missing file"),
+            GapKind::StackName => noun("inferred stack name"),
+            GapKind::SkippedFiles => noun("skipped file"),
+            GapKind::Variables => noun("variable"),
+            GapKind::EarlierValues => {
                 format!("the deployed {} of {names}", plural(self.gaps.len(), "value"))
             }
-            Kind::AssumedNodes => "the effect of adding nodes".to_owned(),
-            Kind::RefusedStacks => noun("rejected stack"),
-            Kind::ConfigCalls => format!("hostnames in {names}"),
-            Kind::UnreadParts => names.to_owned(),
-            Kind::ChangedFiles => noun("changed file"),
-            Kind::LostInputs => noun("lost input"),
-            Kind::UntrackedFiles => noun("untracked file"),
-            Kind::RemovedFiles => format!("the deploy of the {}", noun("removed file")),
-            Kind::NewerEngine => {
+            GapKind::AssumedNodes => "the effect of adding nodes".to_owned(),
+            GapKind::RefusedStacks => noun("rejected stack"),
+            GapKind::ConfigCalls => format!("hostnames in {names}"),
+            GapKind::UnreadParts => names.to_owned(),
+            GapKind::ChangedFiles => noun("changed file"),
+            GapKind::LostInputs => noun("lost input"),
+            GapKind::UntrackedFiles => noun("untracked file"),
+            GapKind::RemovedFiles => format!("the deploy of the {}", noun("removed file")),
+            GapKind::NewerEngine => {
                 format!("bugs and options of Docker {names} (known up to {})", engines::NEWEST)
             }
-            Kind::Ports => format!("ports that depend on {names}"),
+            GapKind::Ports => format!("ports that depend on {names}"),
         }
     }
 }

@@ -10,7 +10,7 @@ use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::value::constraint::Role;
 use termcolor::WriteColor;
 
-use crate::output::plan::page::{Cell, Page, Table};
+use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::shortened;
@@ -28,7 +28,7 @@ pub fn write_nodes(
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let page = &mut Page { out, width };
+    let page = &mut TerminalPage { out, width };
     page.verdict(Sign::Works, &format!("{name}: no problems found"))?;
     if cluster.nodes.is_empty() {
         return Ok(());
@@ -51,14 +51,14 @@ pub fn write_nodes(
     remarks.iter().try_for_each(|it| page.line(0, it))
 }
 
-fn table(cluster: &Cluster) -> Table {
+fn table(cluster: &Cluster) -> ColumnTable {
     let has_zones = cluster.nodes.iter().any(|it| it.zone.is_some());
     let mut heads = vec!["NODE", "ROLE", "AVAILABILITY"];
     heads.extend(has_zones.then_some("ZONE"));
     let cpus_at = heads.len();
     heads.extend(["CPUS", "MEMORY", "LABELS"]);
 
-    let mut table = Table::new(&heads, &[cpus_at]);
+    let mut table = ColumnTable::new(&heads, &[cpus_at]);
     for node in cluster.nodes.iter().take(MOST) {
         let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
         let mut cells = vec![node.name.value.clone(), role.to_owned(), availability(node)];
@@ -68,7 +68,7 @@ fn table(cluster: &Cluster) -> Table {
         cells.push(node.memory_bytes.as_ref().map(|it| memory(it.value)).unwrap_or_default());
         let labels = node.labels.iter().map(|(name, value)| label(name, value));
         cells.push(shortened(&labels.collect::<Vec<_>>(), LABELS, "and"));
-        table.rows.push(cells.into_iter().map(Cell::from).collect());
+        table.rows.push(cells.into_iter().map(TableCell::from).collect());
     }
     table
 }

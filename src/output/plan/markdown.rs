@@ -9,9 +9,9 @@ use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::escaped;
 use crate::output::finding::FindingBlock;
-use crate::output::links::Links;
+use crate::output::links::WebLinks;
 use crate::output::markdown::plain;
-use crate::output::plan::page::Table;
+use crate::output::plan::page::ColumnTable;
 use crate::output::plan::words;
 use crate::output::plan::{PlanExtras, human, mermaid};
 use crate::output::signs::Sign;
@@ -35,7 +35,7 @@ pub(super) fn write(
     )?;
 
     if let Some(finding) = leading {
-        writeln!(out, "\n{}", finding.markdown_details(Links::default()).join("<br>"))?;
+        writeln!(out, "\n{}", finding.markdown_details(WebLinks::default()).join("<br>"))?;
     }
     write_findings(&[words::problems(plan, swarm, extras), findings].concat(), out)?;
     if !verdict.outlook.is_empty() {
@@ -166,7 +166,7 @@ fn write_findings(findings: &[FindingBlock], out: &mut dyn Write) -> io::Result<
     if !findings.is_empty() {
         writeln!(out)?;
     }
-    findings.iter().try_for_each(|it| write!(out, "{}", it.markdown_item(Links::default())))
+    findings.iter().try_for_each(|it| write!(out, "{}", it.markdown_item(WebLinks::default())))
 }
 
 fn updates(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
@@ -188,7 +188,7 @@ fn updates(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::
 }
 
 /// Writes a table with its headings in lower case.
-pub(in crate::output) fn table(table: &Table, out: &mut dyn Write) -> io::Result<()> {
+pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::Result<()> {
     let heads: Vec<String> = table.heads.iter().map(|it| plain(&it.to_lowercase())).collect();
     writeln!(out, "| {} |\n|{}", heads.join(" | "), "---|".repeat(heads.len()))?;
     for row in &table.rows {

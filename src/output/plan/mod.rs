@@ -18,9 +18,9 @@ pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, writ
 pub(in crate::output) use human::placement;
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
-pub(crate) use maintenance::{MaintenanceReport, Managers};
+pub(crate) use maintenance::{MaintenanceReport, ManagerFacts};
 pub(in crate::output) use markdown::{placement as markdown_placement, table as markdown_table};
-pub(in crate::output) use page::{Cell, Page, Table};
+pub(in crate::output) use page::{ColumnTable, TableCell, TerminalPage};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
 pub(in crate::output) use words::{left_out, nowhere, order_sentence, resumes};
@@ -38,7 +38,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
-use crate::output::concern::Broken;
+use crate::output::concern::DisprovedPart;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, fold};
 use crate::output::ports::ClosedPorts;
 use crate::output::signs::Sign;
@@ -160,7 +160,7 @@ pub(crate) struct PlanExtras<'a> {
     /// The kind of each external object that has to be created before the deploy.
     pub missing_objects: &'a [Object],
     pub closed_ports: Option<&'a ClosedPorts>,
-    pub sign: outcome::DeploySign,
+    pub sign: outcome::DeployStatus,
     /// Whether the problems of the plan are certain, and do not rest on a guess about nodes or stacks.
     pub is_certain: bool,
     /// The number of the nodes in words, if they are assumed.
@@ -172,7 +172,7 @@ pub(crate) struct PlanExtras<'a> {
     /// The name of each stack with its concerns, including those that it shares with others.
     pub concerns_by_stack: &'a [(&'a str, &'a [ReportedFinding])],
     /// The part of each service that an error breaks, by the service's full name.
-    pub broken: &'a BTreeMap<String, Broken>,
+    pub broken: &'a BTreeMap<String, DisprovedPart>,
     /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
     pub recovery_varies: bool,
     /// Whether the plan of another swarm follows, so that the hints about options are left to it.
@@ -186,7 +186,7 @@ pub(crate) struct PlanExtras<'a> {
 impl<'a> PlanExtras<'a> {
     /// Returns the extras of the plan inside a diff, which has the findings and the advice itself.
     fn of_diff(plan: &Plan, entrances: &'a Entrances) -> Self {
-        static EMPTY: LazyLock<(NotChecked, BTreeMap<String, Broken>, Connections)> =
+        static EMPTY: LazyLock<(NotChecked, BTreeMap<String, DisprovedPart>, Connections)> =
             LazyLock::new(Default::default);
         let (not_checked, broken, connections) = &*EMPTY;
         Self {
@@ -263,7 +263,7 @@ impl<'a> PlanExtras<'a> {
     }
 
     /// Returns what an error that the simulation does not see breaks in a service.
-    fn broken(extras: Option<Self>, service: &str) -> Option<Broken> {
+    fn broken(extras: Option<Self>, service: &str) -> Option<DisprovedPart> {
         extras?.broken.get(service).copied()
     }
 

@@ -11,7 +11,7 @@ use crate::output::text::{padded, wrap_to};
 use crate::output::{WIDTH, escaped};
 
 /// An output stream and its width in columns.
-pub(in crate::output) struct Page<'o> {
+pub(in crate::output) struct TerminalPage<'o> {
     pub(in crate::output) out: &'o mut dyn WriteColor,
     pub(in crate::output) width: usize,
 }
@@ -19,7 +19,7 @@ pub(in crate::output) struct Page<'o> {
 /// The maximum width of prose, because longer lines are hard to read.
 const PROSE: usize = 100;
 
-impl Page<'_> {
+impl TerminalPage<'_> {
     /// Returns the width to which prose is wrapped. Output without a width, such as a file, is not
     /// wrapped.
     fn prose(&self) -> usize {
@@ -43,7 +43,7 @@ impl Page<'_> {
     }
 
     /// Like `entry`, for a cell after its heading, in the color of its sign.
-    pub(super) fn field(&mut self, indent: usize, head: &str, cell: &Cell) -> io::Result<()> {
+    pub(super) fn field(&mut self, indent: usize, head: &str, cell: &TableCell) -> io::Result<()> {
         let lead = format!("{:indent$}{head}: ", "");
         let text = wrap_to(&cell.text, lead.len(), indent + 2, self.prose());
 
@@ -122,15 +122,16 @@ impl Page<'_> {
 
     /// Writes a table. If it does not fit, or the terminal is narrow, writes each row as a block of
     /// `heading: value` lines.
-    pub(in crate::output) fn table(&mut self, table: &Table) -> io::Result<()> {
+    pub(in crate::output) fn table(&mut self, table: &ColumnTable) -> io::Result<()> {
         let is_narrow = self.width < WIDTH || table.width() > self.width;
         if is_narrow { self.blocks(table) } else { self.columns(table) }
     }
 
     /// Writes a table with aligned columns, whatever its width.
-    pub(super) fn columns(&mut self, table: &Table) -> io::Result<()> {
+    pub(super) fn columns(&mut self, table: &ColumnTable) -> io::Result<()> {
         let widths = table.widths();
-        let heads: Vec<Cell> = table.heads.iter().map(|it| Cell::from(it.as_str())).collect();
+        let heads: Vec<TableCell> =
+            table.heads.iter().map(|it| TableCell::from(it.as_str())).collect();
         let heads = table.laid_out(&heads, &widths);
         let heads: String = heads.into_iter().map(|(gap, text)| gap + &text).collect();
         Style::Dim.write_line(heads.trim_end(), self.out)?;
@@ -147,7 +148,7 @@ impl Page<'_> {
         Ok(())
     }
 
-    fn blocks(&mut self, table: &Table) -> io::Result<()> {
+    fn blocks(&mut self, table: &ColumnTable) -> io::Result<()> {
         for row in &table.rows {
             let mut cells = row.iter().zip(&table.heads);
             if let Some((first, _)) = cells.next() {
@@ -162,40 +163,40 @@ impl Page<'_> {
 }
 
 /// A table with column headings.
-pub(in crate::output) struct Table {
+pub(in crate::output) struct ColumnTable {
     pub(in crate::output) heads: Vec<String>,
     /// The indexes of the right-aligned columns.
     right: Vec<usize>,
-    pub(in crate::output) rows: Vec<Vec<Cell>>,
+    pub(in crate::output) rows: Vec<Vec<TableCell>>,
 }
 
 /// A table cell, optionally in the color of a sign.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::output) struct Cell {
+pub(in crate::output) struct TableCell {
     pub(in crate::output) text: String,
     pub(in crate::output) sign: Option<Sign>,
 }
 
-impl From<&str> for Cell {
+impl From<&str> for TableCell {
     fn from(text: &str) -> Self {
         Self { text: escaped(text).into_owned(), sign: None }
     }
 }
 
-impl From<String> for Cell {
+impl From<String> for TableCell {
     fn from(text: String) -> Self {
         Self::from(text.as_str())
     }
 }
 
-impl Cell {
+impl TableCell {
     /// Creates a cell in the color of `sign`. The sign itself is not added to the text.
     pub(in crate::output) fn signed(text: &str, sign: Sign) -> Self {
         Self { sign: Some(sign), ..Self::from(text) }
     }
 }
 
-impl Table {
+impl ColumnTable {
     pub(in crate::output) fn new(heads: &[impl AsRef<str>], right: &[usize]) -> Self {
         let heads = heads.iter().map(|it| escaped(it.as_ref()).into_owned()).collect();
         Self { heads, right: right.to_vec(), rows: Vec::new() }
@@ -230,7 +231,7 @@ impl Table {
         for row in &self.rows {
             for (index, line) in wrap_to(&row[last].text, 0, 2, room).lines().enumerate() {
                 let mut cells =
-                    if index == 0 { row.clone() } else { vec![Cell::from(""); row.len()] };
+                    if index == 0 { row.clone() } else { vec![TableCell::from(""); row.len()] };
                 line.clone_into(&mut cells[last].text);
                 rows.push(cells);
             }
@@ -241,7 +242,7 @@ impl Table {
     }
 
     /// Returns the padding before each cell, and its text.
-    fn laid_out(&self, cells: &[Cell], widths: &[usize]) -> Vec<(String, String)> {
+    fn laid_out(&self, cells: &[TableCell], widths: &[usize]) -> Vec<(String, String)> {
         let mut owed = 0;
         let mut done = Vec::new();
         for (column, (cell, width)) in cells.iter().zip(widths).enumerate() {
@@ -259,15 +260,15 @@ impl Table {
 mod tests {
     use termcolor::NoColor;
 
-    use super::{Cell, Page, Table};
+    use super::{ColumnTable, TableCell, TerminalPage};
     use crate::output::signs::Sign;
 
     fn shown(width: usize) -> String {
-        let mut table = Table::new(&["SERVICE", "TASKS", "NEXT UPDATE"], &[1]);
+        let mut table = ColumnTable::new(&["SERVICE", "TASKS", "NEXT UPDATE"], &[1]);
         table.rows.push(vec!["shop_api".into(), "4".into(), "no downtime".into()]);
-        table.rows.push(vec!["db".into(), Cell::signed("10", Sign::Fails), "".into()]);
+        table.rows.push(vec!["db".into(), TableCell::signed("10", Sign::Fails), "".into()]);
         let mut out = NoColor::new(Vec::new());
-        Page { out: &mut out, width }.table(&table).expect("a list takes everything");
+        TerminalPage { out: &mut out, width }.table(&table).expect("a list takes everything");
         String::from_utf8(out.into_inner()).expect("texts stay texts")
     }
 

@@ -6,7 +6,7 @@ use std::io;
 use swarm_plan_core::ports::Matrix;
 use termcolor::WriteColor;
 
-use crate::output::plan::Page;
+use crate::output::plan::TerminalPage;
 use crate::output::ports::words::{self, ClosedPorts};
 use crate::output::ports::{PortsExtras, PortsView};
 use crate::output::signs::Sign;
@@ -21,7 +21,7 @@ pub(super) fn write(
     extras: &PortsExtras,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let page = &mut Page { out, width: view.width };
+    let page = &mut TerminalPage { out, width: view.width };
     let groups = words::groups(matrix);
     let mut table = words::table(matrix, &groups, extras);
 
@@ -57,7 +57,7 @@ pub(super) fn write(
 }
 
 /// Writes the assumed nodes, the command for firewall rules, and the option that shows the notes.
-fn footer(view: &PortsView, extras: &PortsExtras, page: &mut Page) -> io::Result<()> {
+fn footer(view: &PortsView, extras: &PortsExtras, page: &mut TerminalPage) -> io::Result<()> {
     let mut lines = Vec::from_iter(words::assumed_nodes(extras));
     if let Some(command) = &view.next
         && extras.problem.is_none()

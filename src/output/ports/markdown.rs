@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::Matrix;
 
-use crate::output::links::Links;
+use crate::output::links::WebLinks;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::markdown_table;
 use crate::output::ports::{PortsExtras, words};
@@ -24,7 +24,7 @@ pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) 
         writeln!(out, "- ⛔ {}", plain(problem))?;
     }
     for finding in extras.errors.iter().chain(&blocked) {
-        write!(out, "{}", finding.markdown_item(Links::default()))?;
+        write!(out, "{}", finding.markdown_item(WebLinks::default()))?;
     }
     if extras.problem.is_some() || !blocked.is_empty() {
         writeln!(out)?;

@@ -25,7 +25,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::finding::FindingBlock;
 use crate::output::{WIDTH, escaped, not_checked};
 
-pub(crate) use objection::Objections;
+pub(crate) use objection::PortFindings;
 pub use peers::{Clients, Peers};
 pub(crate) use words::ClosedPorts;
 
@@ -67,7 +67,7 @@ pub(crate) struct PortsExtras<'a> {
     pub problem: Option<&'a str>,
     /// The findings that explain the `problem`, if there are any.
     pub errors: &'a [FindingBlock],
-    pub objections: Objections,
+    pub objections: PortFindings,
     /// The label of each deploy, if one differs from the name of its stack.
     pub labels: Vec<&'a str>,
     /// The services whose every port is open on their node, although they publish none.
@@ -143,14 +143,14 @@ impl Firewall {
         clients: &Clients,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.write_with(matrix, &Objections::default(), peers, clients, out)
+        self.write_with(matrix, &PortFindings::default(), peers, clients, out)
     }
 
     /// Like [`Self::write`], but the rules do not open a port that is an error, and a comment says so.
     pub(crate) fn write_with(
         self,
         matrix: &Matrix,
-        objections: &Objections,
+        objections: &PortFindings,
         peers: &Peers,
         clients: &Clients,
         out: &mut dyn WriteColor,
@@ -175,7 +175,7 @@ impl Firewall {
     }
 
     /// Says what the rules do with each port that `check` objects to.
-    pub(crate) fn remarks(self, matrix: &Matrix, objections: &Objections) -> Vec<String> {
+    pub(crate) fn remarks(self, matrix: &Matrix, objections: &PortFindings) -> Vec<String> {
         let remark = |row: &Row| {
             let finding = objections.to(row)?;
             let effect = match self {

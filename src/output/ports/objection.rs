@@ -7,9 +7,9 @@ use crate::rules::framework::diagnostic::Severity;
 
 /// The findings of `check` about the published ports of a swarm.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Objections(pub Vec<ExposedPort>);
+pub(crate) struct PortFindings(pub Vec<ExposedPort>);
 
-impl Objections {
+impl PortFindings {
     /// Returns the worst finding about a row.
     pub(super) fn to(&self, row: &Row) -> Option<&ExposedPort> {
         let (Purpose::Ingress(services) | Purpose::Host(services)) = &row.purpose else {

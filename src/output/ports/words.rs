@@ -6,7 +6,7 @@ use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 
 use crate::output::finding::{FindingBlock, HelpLine};
-use crate::output::plan::{Cell, Table};
+use crate::output::plan::{ColumnTable, TableCell};
 use crate::output::ports::PortsExtras;
 use crate::output::text::{few, in_column, listed};
 use crate::rules::framework::diagnostic::Severity;
@@ -66,16 +66,16 @@ fn has_one_node(matrix: &Matrix) -> bool {
 
 /// Returns a row for each port that must be open. With one node, these are the published ones, and their source
 /// and destination go without saying.
-pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> Table {
+pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> ColumnTable {
     let is_for_later = |it: &Group| has_one_node(matrix) && it.purpose.is_inner();
     let groups = groups.iter().filter(|it| !is_for_later(it));
     let is_brief = has_one_node(matrix) && groups.clone().all(|it| !it.to.is_empty());
 
     // A brief table starts at PORT.
     let first_column = if is_brief { 2 } else { 0 };
-    let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"][first_column..], &[]);
+    let mut table = ColumnTable::new(&["FROM", "TO", "PORT", "USED FOR"][first_column..], &[]);
     let mut add = |cells: [&str; 4]| {
-        table.rows.push(cells[first_column..].iter().copied().map(Cell::from).collect());
+        table.rows.push(cells[first_column..].iter().copied().map(TableCell::from).collect());
     };
 
     for group in groups {

@@ -13,7 +13,7 @@ use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema};
 use serde_json::{Map, Value};
 
-use crate::analysis::settings::schema::SettingsFile;
+use crate::analysis::settings::schema::SettingsSchema;
 
 /// The values of `verdict` in the outputs of `plan` and `diff`.
 pub(super) const VERDICTS: [&str; 3] = ["good", "doubtful", "bad"];
@@ -123,7 +123,7 @@ fn forbid_null(field: &mut Map<String, Value>) {
 
 #[test]
 fn the_settings_schema_is_current() {
-    assert_input::<SettingsFile>("settings", "swarm-plan.toml");
+    assert_input::<SettingsSchema>("settings", "swarm-plan.toml");
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::rules::{is_doubt, join_doubts};
 
 /// The findings that a report about a change does not list.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Novelty {
+pub(crate) struct ChangeOmissions {
     /// The levels of the errors and warnings that were there before.
     pub kept: Vec<Severity>,
     /// The stacks whose deploy fails without a new finding.
@@ -44,7 +44,7 @@ fn stack_names(
     (!names.is_empty()).then(|| few(&names))
 }
 
-impl Novelty {
+impl ChangeOmissions {
     /// Describes the worst of the failures.
     fn failure(&self) -> Option<String> {
         let worst = self.failures.iter().min_by_key(|it| (!it.is_refusal, it.finding.is_none()))?;

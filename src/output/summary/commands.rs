@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plural;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::output::human::files;
 use crate::output::{Again, CheckExtras, CheckView, Checked};
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
 
@@ -33,7 +33,8 @@ pub(super) fn suggestions(
     let reads_stdin = again.paths.iter().chain(&again.options).any(|it| it == "-");
     if !reads_stdin {
         if let Some(files) = compose_project(report) {
-            let command = Command::local("swarm-plan convert").arguments(files).to_string();
+            let command =
+                SuggestedCommand::local("swarm-plan convert").arguments(files).to_string();
             offer(command, "to write a stack file for Swarm");
         }
 
@@ -109,7 +110,7 @@ fn equals_plain_check(report: CheckView, extras: CheckExtras) -> bool {
     // Naming a file that nothing deploys makes the check stricter.
     hides_nothing
         && !fixes_a_warning
-        && extras.tools.iter().all(|(_, evidence)| *evidence == Evidence::Deployed)
+        && extras.tools.iter().all(|(_, evidence)| *evidence == DeployEvidence::Deployed)
 }
 
 /// The first file of the stack with the most errors, then warnings.
@@ -155,7 +156,7 @@ impl Again {
     /// Returns the user's command with `more` options, quoted for a shell.
     fn with(&self, more: &[&str]) -> String {
         // The options already select the swarm.
-        let command = Command::local("swarm-plan check").words(more).words(&self.options);
+        let command = SuggestedCommand::local("swarm-plan check").words(more).words(&self.options);
         command.arguments(&self.paths).to_string()
     }
 }

@@ -4,7 +4,7 @@ mod change;
 mod commands;
 mod counts;
 
-pub(crate) use change::{Novelty, OldFailure};
+pub(crate) use change::{ChangeOmissions, OldFailure};
 pub(super) use counts::{ChangeTotals, existing_findings, finding_counts};
 
 use std::io;
@@ -46,7 +46,9 @@ impl CheckSummary {
             Some(extras @ CheckExtras { novelty: Some(novelty), .. }) => {
                 novelty.summary(report, extras)
             }
-            Some(extras) if report.stacks.is_empty() => Novelty::default().summary(report, extras),
+            Some(extras) if report.stacks.is_empty() => {
+                ChangeOmissions::default().summary(report, extras)
+            }
             _ => Self::of_all_findings(report, extras),
         }
     }

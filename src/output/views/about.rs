@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use crate::deploy::StackDeploy;
 use crate::output::About;
-use crate::repository::discovery::{Evidence, Origin};
+use crate::repository::discovery::{DeployEvidence, Origin};
 
 impl StackDeploy {
     /// The description of the stack in reports.
@@ -28,9 +28,11 @@ impl StackDeploy {
                 None => "looks like a stack".to_owned(),
             },
             Some(Origin::Deployed { path, line }) => match self.evidence {
-                Evidence::Deployed => format!("deployed by {path}:{line}"),
-                Evidence::Described => format!("described in {path}:{line}"),
-                Evidence::Resembles => format!("looks like a stack, and is named in {path}:{line}"),
+                DeployEvidence::Deployed => format!("deployed by {path}:{line}"),
+                DeployEvidence::Described => format!("described in {path}:{line}"),
+                DeployEvidence::Resembles => {
+                    format!("looks like a stack, and is named in {path}:{line}")
+                }
             },
             Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
         }

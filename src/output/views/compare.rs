@@ -4,17 +4,19 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{Judgment, PlanRequest, Prepared, Rules, Scope};
+use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparedDeploy, RulesToRun};
 use crate::change::compare::{judge_after, judge_refused, judge_unchanged};
 use crate::change::existing_failures::{ExistingOutage, has_only_old_failures};
 use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
-use crate::deploy::refused::Refused;
-use crate::deploy::{Inputs, digests, make_names_relative};
+use crate::deploy::refused::RejectedFiles;
+use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
-use crate::output::views::order::{OrderSections, UpdateOrder};
+use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{concerns, connections, outside_inputs};
-use crate::output::{Checked, Comparison, Refusal, ReportedFinding, Review, Reviewed};
+use crate::output::{
+    Checked, Comparison, DiffReview, RejectionSummary, ReportedFinding, ReviewedComparison,
+};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -22,7 +24,7 @@ use crate::rules::framework::rule::Stops;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Options {
+pub(crate) struct ComparisonOptions {
     /// `None` if no task is to be placed.
     pub simulation: Option<PlanRequest>,
     pub order: OrderSections,
@@ -39,12 +41,12 @@ pub(crate) struct Options {
 ///
 /// If Docker refuses the new stack files.
 pub(crate) fn compare<T>(
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     old: &OldState,
-    options: Options,
-    show: impl FnOnce(&Reviewed) -> T,
-) -> Result<T, Box<Refused>> {
-    let scope = Scope { simulation: options.simulation, ..Scope::default() };
+    options: ComparisonOptions,
+    show: impl FnOnce(&ReviewedComparison) -> T,
+) -> Result<T, Box<RejectedFiles>> {
+    let scope = JudgmentScope { simulation: options.simulation, ..JudgmentScope::default() };
     let least = options.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning));
 
     judge_after(inputs, None, old, scope, Some(least), |prepared, outcome, sources| {
@@ -68,18 +70,18 @@ pub(crate) fn compare<T>(
         let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
         let mut review = review(new, old, comparison, options);
         if diff.succeeds() && !inputs.in_editor {
-            review.order = UpdateOrder::of(&comparison, &review, prepared, inputs, options);
+            review.order = SafeDeployOrder::of(&comparison, &review, prepared, inputs, options);
         }
 
-        show(&Reviewed { comparison, review: &review })
+        show(&ReviewedComparison { comparison, review: &review })
     })
 }
 
 /// The judged deploy that a comparison leads to.
 #[derive(Clone, Copy)]
 struct NewSide<'a, 'p, 'j> {
-    inputs: &'a Inputs,
-    prepared: &'a Prepared<'p>,
+    inputs: &'a DeployInputs,
+    prepared: &'a PreparedDeploy<'p>,
     outcome: &'a Judgment<'j>,
     /// Its files, before their names are made relative.
     sources: &'a Sources,
@@ -88,7 +90,12 @@ struct NewSide<'a, 'p, 'j> {
 }
 
 /// Collects what is reported together with a comparison, except for the order of the updates.
-fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options) -> Review {
+fn review(
+    new: NewSide,
+    old: &OldState,
+    comparison: Comparison,
+    options: ComparisonOptions,
+) -> DiffReview {
     let NewSide { inputs, prepared, outcome, sources, hidden } = new;
     let Comparison { diff, plan, sources: named, .. } = comparison;
     let is_masked = !options.show_secrets;
@@ -111,8 +118,8 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
         ExistingOutage::default()
     };
 
-    Review {
-        order: UpdateOrder::default(),
+    DiffReview {
+        order: SafeDeployOrder::default(),
         routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
         swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
         label: Some(inputs.deploy.label()),
@@ -158,7 +165,7 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
 /// Returns the edits of a stack whose old files Docker refuses.
 fn draft_edits(
     old: &OldState,
-    new: &Prepared,
+    new: &PreparedDeploy,
     sources: &Sources,
     hidden: &Hidden,
     is_masked: bool,
@@ -181,12 +188,12 @@ fn draft_edits(
 /// Describes stack files that Docker refuses, after the revision `old`. `dockers_error` is the reason if no finding
 /// gives one.
 pub(crate) fn refusal(
-    inputs: &Inputs,
-    refused: Refused,
+    inputs: &DeployInputs,
+    refused: RejectedFiles,
     old: &OldState,
     show_secrets: bool,
-    dockers_error: impl FnOnce(Refused) -> String,
-) -> Refusal {
+    dockers_error: impl FnOnce(RejectedFiles) -> String,
+) -> RejectionSummary {
     let effect = old.effect.clone().unwrap_or_default();
     let mut outcome = Judgment::default();
     outcome.report.findings = effect.findings;
@@ -194,7 +201,7 @@ pub(crate) fn refusal(
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
     let mut named = refused.sources.clone();
     make_names_relative(&mut named);
-    let edits = judge_refused(inputs, old, Rules::Verdict, |prepared, findings| {
+    let edits = judge_refused(inputs, old, RulesToRun::Verdict, |prepared, findings| {
         outcome.report.findings.extend(findings);
         draft_edits(old, prepared, &named, &hidden, !show_secrets)
     });
@@ -207,7 +214,7 @@ pub(crate) fn refusal(
     findings
         .retain(|finding| finding.is_new() && !service.is_some_and(|it| is_lack_of(it, finding)));
 
-    Refusal {
+    RejectionSummary {
         dockers_error: first.is_none().then(|| dockers_error(refused)),
         findings: first.into_iter().chain(findings).collect(),
         is_untouched: !effect.is_touched,
@@ -230,7 +237,7 @@ fn is_lack_of(service: &str, finding: &ReportedFinding) -> bool {
 }
 
 /// The options for showing a stack that a change does not touch.
-pub(crate) struct Unchanged<'a> {
+pub(crate) struct UnchangedStackOptions<'a> {
     /// The name of the old state.
     pub old_name: &'a str,
     /// The stack and its sources, if it has been loaded.
@@ -248,10 +255,10 @@ pub(crate) struct Unchanged<'a> {
 ///
 /// Returns `None` if it has a problem that only [`compare`] can describe.
 pub(crate) fn unchanged<T>(
-    inputs: &Inputs,
-    Unchanged { old_name, parsed, reported, with_calls, is_brief }: Unchanged,
-    options: Options,
-    show: impl FnOnce(&Reviewed) -> T,
+    inputs: &DeployInputs,
+    UnchangedStackOptions { old_name, parsed, reported, with_calls, is_brief }: UnchangedStackOptions,
+    options: ComparisonOptions,
+    show: impl FnOnce(&ReviewedComparison) -> T,
 ) -> Option<T> {
     judge_unchanged(
         inputs,
@@ -275,20 +282,20 @@ pub(crate) fn unchanged<T>(
             let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
             let label = Some(inputs.deploy.label());
             let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
-            let mut review = Review {
+            let mut review = DiffReview {
                 label,
                 concerns,
                 swarm,
                 is_untouched: true,
                 has_only_old_failures: true,
-                ..Review::default()
+                ..DiffReview::default()
             };
 
             if with_calls {
                 review.connections =
                     connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
             }
-            Some(show(&Reviewed { comparison, review: &review }))
+            Some(show(&ReviewedComparison { comparison, review: &review }))
         },
     )
 }

@@ -4,9 +4,9 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
-use crate::analysis::outcome::{Concern, DeploySign, doubted_service};
-use crate::deploy::chosen::Rejected;
-use crate::deploy::{Inputs, make_names_relative};
+use crate::analysis::outcome::{DeployStatus, StatusFinding, doubted_service};
+use crate::deploy::chosen::RejectedStack;
+use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::FindingLocation;
 use crate::output::{self, Checked, ReportedFinding, without_secrets};
 use crate::rules;
@@ -19,14 +19,14 @@ pub(super) fn describe(
     outcome: &Judgment,
     sources: &Sources,
     hidden: Option<&Hidden>,
-    inputs: &Inputs,
+    inputs: &DeployInputs,
 ) -> Vec<ReportedFinding> {
     shown(&outcome.concerns(), sources, hidden, !inputs.in_editor)
 }
 
 /// Describes the errors of a stack that Docker refuses, the worst first.
-pub(crate) fn of_rejected(rejected: &Rejected, show_secrets: bool) -> Vec<ReportedFinding> {
-    let Rejected { inputs, refused, errors } = rejected;
+pub(crate) fn of_rejected(rejected: &RejectedStack, show_secrets: bool) -> Vec<ReportedFinding> {
+    let RejectedStack { inputs, refused, errors } = rejected;
     let hidden = (!show_secrets).then(|| inputs.secrets(&refused.sources, &refused.stack));
 
     let mut outcome = Judgment::default();
@@ -77,7 +77,7 @@ pub(in crate::output) fn of_findings(
 
 /// Describes concerns. If it `is_relative`, their paths start at the working directory.
 pub(super) fn shown(
-    concerns: &[Concern],
+    concerns: &[StatusFinding],
     sources: &Sources,
     hidden: Option<&Hidden>,
     is_relative: bool,
@@ -105,7 +105,11 @@ pub(super) fn shown(
 }
 
 /// Describes a concern with the texts of its `masked` diagnostic.
-fn describe_one(concern: &Concern, mut masked: Diagnostic, sources: &Sources) -> ReportedFinding {
+fn describe_one(
+    concern: &StatusFinding,
+    mut masked: Diagnostic,
+    sources: &Sources,
+) -> ReportedFinding {
     let original = concern.finding;
     let mut finding = original.clone();
     finding.docker_notes.clear();
@@ -124,7 +128,7 @@ fn describe_one(concern: &Concern, mut masked: Diagnostic, sources: &Sources) ->
         path,
         line,
         column,
-        breaks: concern.sign == DeploySign::Fails,
+        breaks: concern.sign == DeployStatus::Fails,
         copies: original.copies(sources),
         doubted_service: doubted_service(original).map(str::to_owned),
         accepted_by: original.intentional_name(),

@@ -5,9 +5,9 @@ use std::path::Path;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 
-use crate::analysis::Prepared;
+use crate::analysis::PreparedDeploy;
 use crate::analysis::requests::Entrances;
-use crate::deploy::Inputs;
+use crate::deploy::DeployInputs;
 use crate::deploy::relative;
 use crate::output::{CallingStack, Checked, Connections};
 use crate::repository::disk;
@@ -15,10 +15,10 @@ use crate::repository::disk;
 /// Returns the calls and routes of a deploy, with the `hidden` secrets masked. Those of the stacks in
 /// `others` are left out, because the report has their own tables.
 pub(super) fn describe(
-    prepared: &Prepared,
+    prepared: &PreparedDeploy,
     sources: &Sources,
     hidden: Option<&Hidden>,
-    inputs: &Inputs,
+    inputs: &DeployInputs,
     others: &[String],
 ) -> Connections {
     let file_name = |name: &str| match Path::new(name) {

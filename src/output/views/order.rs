@@ -6,13 +6,13 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::Prepared;
-use crate::deploy::Inputs;
+use crate::analysis::PreparedDeploy;
+use crate::deploy::DeployInputs;
 use crate::output::plan::{UpdateChart, order_sentence};
-use crate::output::views::compare::Options;
+use crate::output::views::compare::ComparisonOptions;
 use crate::output::views::step_hazards::{hazard, is_down};
 use crate::output::views::steps;
-use crate::output::{Comparison, Review};
+use crate::output::{Comparison, DiffReview};
 use crate::rules::shared::order::Dependencies;
 
 /// The sections that the user asks for.
@@ -26,12 +26,12 @@ pub(crate) struct OrderSections {
 
 /// Sentences, followed by lines that keep their layout.
 #[derive(Clone, Debug)]
-pub(crate) struct Listing {
+pub(crate) struct CaptionedLines {
     pub text: String,
     pub lines: Vec<String>,
 }
 
-impl From<String> for Listing {
+impl From<String> for CaptionedLines {
     fn from(text: String) -> Self {
         Self { text, lines: Vec::new() }
     }
@@ -39,23 +39,23 @@ impl From<String> for Listing {
 
 /// A safe order for the services that a deploy changes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct UpdateOrder {
+pub(crate) struct SafeDeployOrder {
     /// The names of the services in each step. Empty if one step is enough.
     pub steps: Vec<Vec<String>>,
     /// The updates on one time axis, drawn with characters.
     pub timeline: Option<UpdateChart>,
     /// The content of the other sections.
-    pub listings: Vec<Listing>,
+    pub listings: Vec<CaptionedLines>,
 }
 
-impl UpdateOrder {
+impl SafeDeployOrder {
     /// Finds a safe order for the updates, and renders the timeline and the steps if the `options` ask for them.
     pub(super) fn of(
         comparison: &Comparison,
-        review: &Review,
-        prepared: &Prepared,
-        inputs: &Inputs,
-        options: Options,
+        review: &DiffReview,
+        prepared: &PreparedDeploy,
+        inputs: &DeployInputs,
+        options: ComparisonOptions,
     ) -> Self {
         let diff = comparison.diff;
         let dependencies = &review.connections.dependencies;
@@ -101,7 +101,7 @@ impl UpdateOrder {
 }
 
 /// Returns the names of the services that the deploy creates or may change.
-fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &Inputs) -> BTreeSet<&'a str> {
+fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &DeployInputs) -> BTreeSet<&'a str> {
     // Only a swarm shows which values the last deploy had.
     let may_differ = if diff.running.is_whole {
         BTreeSet::new()
@@ -136,9 +136,9 @@ fn order_constraints(diff: &Diff, mut dependencies: Dependencies) -> Dependencie
 /// Draws the updates on the known nodes, or else on assumed ones.
 fn timeline(
     comparison: &Comparison,
-    review: &Review,
-    prepared: &Prepared,
-    options: Options,
+    review: &DiffReview,
+    prepared: &PreparedDeploy,
+    options: ComparisonOptions,
 ) -> Option<UpdateChart> {
     // The simulation assumes that the new tasks work.
     let failing: BTreeSet<_> = review.failing_services().collect();

@@ -7,8 +7,8 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::analysis::Prepared;
-use crate::analysis::not_checked::Kind;
+use crate::analysis::PreparedDeploy;
+use crate::analysis::not_checked::GapKind;
 
 /// A network, secret or config that the stack file declares.
 #[derive(Clone, Debug)]
@@ -23,7 +23,7 @@ pub(crate) struct ExternalObject {
 pub(super) fn external_objects(
     stack: &Stack,
     diff: &Diff,
-) -> BTreeMap<(Kind, String), ExternalObject> {
+) -> BTreeMap<(GapKind, String), ExternalObject> {
     let used_before: BTreeSet<_> =
         diff.running.services.values().flat_map(|it| used_names(&it.spec)).collect();
     let used_after: BTreeSet<_> = diff.specs.services.values().flat_map(used_names).collect();
@@ -31,9 +31,11 @@ pub(super) fn external_objects(
     let knows_past = !diff.running.services.is_empty();
 
     let networks =
-        stack.networks.iter().map(|it| (Kind::ExternalNetworks, &it.name, &it.value.name));
-    let secrets = stack.secrets.iter().map(|it| (Kind::ExternalSecrets, &it.name, &it.value.name));
-    let configs = stack.configs.iter().map(|it| (Kind::ExternalConfigs, &it.name, &it.value.name));
+        stack.networks.iter().map(|it| (GapKind::ExternalNetworks, &it.name, &it.value.name));
+    let secrets =
+        stack.secrets.iter().map(|it| (GapKind::ExternalSecrets, &it.name, &it.value.name));
+    let configs =
+        stack.configs.iter().map(|it| (GapKind::ExternalConfigs, &it.name, &it.value.name));
 
     let mut objects = BTreeMap::new();
     for (kind, key, name) in networks.chain(secrets).chain(configs) {
@@ -68,7 +70,7 @@ pub(super) fn image_variables(stack: &Stack, sources: &Sources) -> BTreeSet<Stri
 }
 
 /// Returns the variables whose default applies, by the location of each use.
-pub(super) fn defaults_in_use(prepared: &Prepared) -> BTreeMap<Span, String> {
+pub(super) fn defaults_in_use(prepared: &PreparedDeploy) -> BTreeMap<Span, String> {
     let environment = prepared.context.request.environment;
     let defaulted = prepared
         .stack

@@ -4,18 +4,18 @@ use std::io::{self, Write};
 
 use swarm_plan_core::plan::Plan;
 
-use crate::deploy::chosen::Deploys;
+use crate::deploy::chosen::SwarmDeploys;
 use crate::deployers::command::SwarmSelection;
 use crate::output::PlanExtras;
 use crate::output::plan::{SwarmPage, write_pages};
 
 /// The name of each swarm, with its part of the page. A swarm has none if Docker refuses all of its stacks.
-pub(crate) struct Pages(Vec<(String, Option<SwarmPage>)>);
+pub(crate) struct SwarmPages(Vec<(String, Option<SwarmPage>)>);
 
-impl Pages {
+impl SwarmPages {
     /// Names each swarm after its chosen stacks.
-    pub(crate) fn new(swarms: &[Deploys]) -> Self {
-        Self(Deploys::titles(swarms).into_iter().map(|it| (it, None)).collect())
+    pub(crate) fn new(swarms: &[SwarmDeploys]) -> Self {
+        Self(SwarmDeploys::titles(swarms).into_iter().map(|it| (it, None)).collect())
     }
 
     /// Sets the plan of the swarm with this index.

@@ -7,24 +7,24 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::ports::{self, Purpose};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
-use swarm_plan_core::swarm::unknown::Unknowns;
+use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::DeploySign;
-use crate::analysis::swarm::{Member, Swarm};
-use crate::deploy::chosen::{Deploys, JudgedStack, Rejected, missing_object};
-use crate::deploy::{Error, StackDeploy};
-use crate::output::concern::Broken;
+use crate::analysis::outcome::DeployStatus;
+use crate::analysis::swarm::{SwarmMember, SwarmModel};
+use crate::deploy::chosen::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
+use crate::deploy::{InputError, StackDeploy};
+use crate::output::concern::DisprovedPart;
 use crate::output::few;
 use crate::output::ports::ClosedPorts;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::copies::first_holders;
-use crate::rules::framework::finding::Origin;
+use crate::rules::framework::finding::FindingOrigin;
 
-impl Deploys {
+impl SwarmDeploys {
     /// Returns the labels of the chosen stacks of each swarm. A stack that shares its name also gets its last
     /// file, if no other stack has that.
     pub(crate) fn titles(swarms: &[Self]) -> Vec<String> {
@@ -46,40 +46,40 @@ impl Deploys {
 /// A chosen stack that Docker accepts.
 #[derive(Debug)]
 pub(crate) struct Accepted {
-    member: Arc<Member>,
+    member: Arc<SwarmMember>,
     label: String,
     /// Its index in the swarm.
     pub index: usize,
     /// The verdict from its findings and changes, before its tasks are placed.
-    pub sign: DeploySign,
+    pub sign: DeployStatus,
     concerns: Vec<ReportedFinding>,
     not_checked: NotChecked,
 }
 
 /// A swarm, and the judgments of its chosen stacks.
 #[derive(Debug)]
-pub(crate) struct Planned {
-    pub swarm: Arc<Swarm>,
+pub(crate) struct PlannedSwarm {
+    pub swarm: Arc<SwarmModel>,
     pub accepted: Vec<Accepted>,
-    pub rejected: Vec<Rejected>,
+    pub rejected: Vec<RejectedStack>,
     pub connections: Connections,
     /// The kind of each external object that the accepted stacks need, and that does not exist yet.
     pub missing_objects: Vec<Object>,
 }
 
-impl Planned {
+impl PlannedSwarm {
     /// Has the deploys judged on the nodes of `cluster`, and describes each judgment. `inspect` gets each too.
     ///
     /// # Errors
     ///
-    /// As [`Deploys::judge`].
+    /// As [`SwarmDeploys::judge`].
     pub(crate) fn new(
-        deploys: Deploys,
+        deploys: SwarmDeploys,
         cluster: Cluster,
         are_assumed: bool,
         show_secrets: bool,
         mut inspect: impl FnMut(&JudgedStack),
-    ) -> Result<Self, Error> {
+    ) -> Result<Self, InputError> {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
         let mut accepted = Vec::new();
         let mut connections = Connections::default();
@@ -125,7 +125,7 @@ impl Planned {
         let all: Vec<_> =
             all.flat_map(|(at, it)| it.concerns.iter().map(move |it| (at, it))).collect();
         let holders = first_holders(
-            all.iter().map(|(at, it)| (*at, &it.copies, it.origin == Origin::OtherSide)),
+            all.iter().map(|(at, it)| (*at, &it.copies, it.origin == FindingOrigin::OtherSide)),
         );
         let first = all.iter().zip(holders).enumerate().filter(|(at, (_, holder))| at == holder);
         first.map(|(_, (&(_, concern), _))| concern.clone()).collect()
@@ -137,7 +137,7 @@ impl Planned {
     }
 
     /// Returns what the errors break, by the name of the service in the swarm.
-    pub(crate) fn broken(&self) -> BTreeMap<String, Broken> {
+    pub(crate) fn broken(&self) -> BTreeMap<String, DisprovedPart> {
         let mut found = BTreeMap::new();
         for Accepted { member, concerns, .. } in &self.accepted {
             // The plan shows what will run once the missing objects exist.
@@ -162,7 +162,8 @@ impl Planned {
         let members = self.accepted.iter().map(|it| &it.member);
         let facts =
             members.flat_map(|member| member.specs.services.values().map(|it| member.facts.of(it)));
-        let names = facts.filter_map(|it| it.as_written()).flat_map(Unknowns::names_of_placement);
+        let names =
+            facts.filter_map(|it| it.as_written()).flat_map(ServiceUnknowns::names_of_placement);
         names.collect::<BTreeSet<_>>().into_iter().collect()
     }
 

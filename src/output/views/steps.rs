@@ -7,15 +7,15 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::deploy::{Inputs, StackDeploy, is_stdin};
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::deployers::{Flags, Tool};
+use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deployers::{DeployFlags, Tool};
 use crate::output::few;
-use crate::output::views::order::Listing;
+use crate::output::views::order::CaptionedLines;
 use crate::output::views::step_hazards::share_storage;
 use crate::repository::discovery::Origin;
 use crate::repository::disk::is_handed_over;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::shared::order::Dependencies;
 
 /// Stands for a guessed name, under which a deploy could create a second stack. A shell stops if it is unset.
@@ -42,8 +42,8 @@ pub(super) fn describe(
     diff: &Diff,
     dependencies: &Dependencies,
     stack: &Stack,
-    inputs: &Inputs,
-) -> Vec<Listing> {
+    inputs: &DeployInputs,
+) -> Vec<CaptionedLines> {
     let keys: FxHashMap<&str, &str> =
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
     let updates = steps
@@ -62,7 +62,7 @@ pub(super) fn describe(
         Some(reason) => in_words(&steps, deploy, &reason),
     };
     let caveats = costs_of_removal(diff).into_iter().chain(caveat(diff, dependencies));
-    [listing].into_iter().chain(caveats.map(Listing::from)).collect()
+    [listing].into_iter().chain(caveats.map(CaptionedLines::from)).collect()
 }
 
 /// Returns a sentence for each pruned service whose removal costs a route or data.
@@ -71,7 +71,7 @@ fn costs_of_removal(diff: &Diff) -> Vec<String> {
 
     let mut sentences = Vec::new();
     for service in pruned.filter_map(|it| diff.running.services.get(&it.name)) {
-        let action = Action::Remove(&service.spec, diff.specs);
+        let action = SuggestedAction::Remove(&service.spec, diff.specs);
         if !action.losses().is_empty() {
             sentences
                 .push(action.advise(format!("The first step removes {}", service.spec.name)) + ".");
@@ -101,14 +101,14 @@ fn seconds_to_stop(spec: &ServiceSpec) -> i64 {
     nanoseconds.map_or(STOP_GRACE_PERIOD, |it| it.max(0) / 1_000_000_000) + STOP_MARGIN
 }
 
-fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> Listing {
+fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> CaptionedLines {
     let lines = steps.iter().zip(1..).map(|(step, number)| match step {
         Step::Remove { names, .. } => format!("{number}. the removal of {}", names.join(", ")),
         Step::Deploy(keys) => format!("{number}. {}", keys.join(", ")),
     });
 
     let label = deploy.label();
-    Listing {
+    CaptionedLines {
         text: format!(
             "There are no commands for {label}, because {reason}. `swarm-plan config --only SERVICES` prints the \
              stack file for one step. Deploy its changes in this order, and wait for each step:"
@@ -118,7 +118,7 @@ fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> Listing {
 }
 
 /// Returns the steps as one shell command, joined by `&&`, and the sentence that introduces it.
-fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> Listing {
+fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
     // The commands have the variable `STACK` in place of a guessed name.
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
@@ -149,14 +149,14 @@ fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
     let set = if is_guessed { "set STACK to its name, then " } else { "" };
     let label = deploy.label();
 
-    Listing {
+    CaptionedLines {
         text: format!("To deploy {label} in {}, {set}{export}run:", count(steps.len(), "step")),
         lines,
     }
 }
 
 /// Returns the steps as a shell function, for the script that sets the variables of the stack.
-fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> Listing {
+fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
 
@@ -168,14 +168,14 @@ fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
                 calls.extend(wait.map(|seconds| format!("sleep {seconds}")));
             }
             Step::Deploy(keys) => {
-                calls.push(Command::local("step").words([keys.join(",")]).to_string());
+                calls.push(SuggestedCommand::local("step").words([keys.join(",")]).to_string());
             }
         }
     }
 
     let script = deploy.script().unwrap_or("your deploy script");
     let set = if is_guessed { "set STACK to its name, and " } else { "" };
-    Listing {
+    CaptionedLines {
         text: format!(
             "To deploy {} in {}, {set}use this once in place of `docker stack deploy`. It needs the \
              variables that {script} sets, so run it in the same shell:",
@@ -193,10 +193,14 @@ fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
 }
 
 /// Returns the command that removes services. The variable `STACK` replaces the name of a `guessed_stack`.
-fn remove_part(deploy: &StackDeploy, names: &[&str], guessed_stack: Option<&str>) -> Command {
+fn remove_part(
+    deploy: &StackDeploy,
+    names: &[&str],
+    guessed_stack: Option<&str>,
+) -> SuggestedCommand {
     let swarm = deploy.swarm().cloned().unwrap_or_default();
 
-    let mut command = Command::docker(&swarm, "service rm");
+    let mut command = SuggestedCommand::docker(&swarm, "service rm");
     for name in names {
         command = match guessed_stack.and_then(|it| name.strip_prefix(it)) {
             Some(rest) => command.text(SOME_STACK).suffix(rest),
@@ -255,8 +259,8 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
 }
 
 /// Returns the start of the command that prints the services of one step.
-fn print_stack(deploy: &StackDeploy) -> Command {
-    Command::swarm_plan(SwarmSelection::DEFAULT, "config")
+fn print_stack(deploy: &StackDeploy) -> SuggestedCommand {
+    SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
         .stack_files(&deploy.files)
         .env_files(&deploy.env_files)
 }
@@ -264,12 +268,13 @@ fn print_stack(deploy: &StackDeploy) -> Command {
 /// Returns the command that deploys its input, and waits for it. With `--prune`, it would remove all other services.
 fn deploy_part(deploy: &StackDeploy, name: Option<&str>) -> String {
     let swarm = deploy.swarm().cloned().unwrap_or_default();
-    let docker = Command::deploy(&swarm, Flags { prune: None, ..deploy.flags() }).text("-c -");
+    let docker = SuggestedCommand::deploy(&swarm, DeployFlags { prune: None, ..deploy.flags() })
+        .text("-c -");
     let docker = match name {
         Some(name) => docker.argument(name),
         None => docker.text(SOME_STACK),
     };
-    format!("{} -- {docker}", Command::swarm_plan(SwarmSelection::DEFAULT, "watch"))
+    format!("{} -- {docker}", SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch"))
 }
 
 /// Returns a sentence about the members of a cluster whose steps can end too early.

@@ -7,12 +7,12 @@ use swarm_plan_core::cluster::running::{Running, RunningService, RunningTask, Ve
 use swarm_plan_core::plan::undo::{UndoMethod, UndoObstacle, UndoTarget};
 use swarm_plan_core::plural::{count, few};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
-use swarm_plan_core::watch::{Details, Progress, State};
+use swarm_plan_core::watch::{Progress, ProgressDetails, State};
 
-use crate::deployers::command::Command;
-use crate::output::diagnosis::Evidence;
+use crate::deployers::command::SuggestedCommand;
+use crate::output::diagnosis::WatchEvidence;
 use crate::output::watch_release::{SHORT_DIGEST, without_digest};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 
 const PREVIOUS_FAILED: &str = "its previous version has failed too";
 
@@ -28,14 +28,14 @@ pub(crate) struct SwarmState {
 /// The way back for one service.
 pub(super) enum Undo {
     Run {
-        command: Command,
+        command: SuggestedCommand,
         effect: String,
     },
     /// No command would repair it. Holds the reason as sentences.
     Withheld(String),
 }
 
-impl Evidence {
+impl WatchEvidence {
     /// Returns how to undo the deploy of a service, or `None` unless its own new version has failed.
     pub(super) fn undo(&self, progress: &Progress) -> Option<Undo> {
         let name = &progress.service;
@@ -87,7 +87,7 @@ impl Evidence {
     }
 
     /// Returns the safest command that restores the target, or why there is none.
-    fn restore(&self, target: &UndoTarget, progress: &Progress, details: &Details) -> Undo {
+    fn restore(&self, target: &UndoTarget, progress: &Progress, details: &ProgressDetails) -> Undo {
         let service = target.service;
         let previous =
             service.previous.as_ref().map(|it| service.versions().state(&it.task_template));
@@ -108,7 +108,7 @@ impl Evidence {
     }
 
     /// Whether this deploy wrote to a service. One that fails long after its last update has nothing to undo.
-    fn is_deployed(&self, progress: &Progress, details: &Details) -> bool {
+    fn is_deployed(&self, progress: &Progress, details: &ProgressDetails) -> bool {
         let release = &self.release;
         if release.was_run {
             return !release.untouched.contains(&progress.service)
@@ -136,7 +136,8 @@ impl Evidence {
         }
 
         Undo::Run {
-            command: Command::docker(&self.swarm, "service update --detach").argument(name),
+            command: SuggestedCommand::docker(&self.swarm, "service update --detach")
+                .argument(name),
             effect: "resumes the rollback".to_owned(),
         }
     }
@@ -150,7 +151,7 @@ impl Evidence {
         let label =
             label.filter(|_| target.is_previous).map_or(without_digest(image), String::as_str);
 
-        let command = Command::docker(&self.swarm, "service update")
+        let command = SuggestedCommand::docker(&self.swarm, "service update")
             .option("--image", image)
             .option("--label-add", &format!("{IMAGE_LABEL}={label}"))
             // Adding a digest would replace the tasks that still run this image.
@@ -169,11 +170,16 @@ impl Evidence {
         Undo::Run { command, effect: effects.join("; ") }
     }
 
-    fn roll_back(&self, target: &UndoTarget, progress: &Progress, details: &Details) -> Undo {
-        let command =
-            Command::docker(&self.swarm, "service rollback --detach").argument(&progress.service);
+    fn roll_back(
+        &self,
+        target: &UndoTarget,
+        progress: &Progress,
+        details: &ProgressDetails,
+    ) -> Undo {
+        let command = SuggestedCommand::docker(&self.swarm, "service rollback --detach")
+            .argument(&progress.service);
         let effect = format!("{}; run it only once", restored(target));
-        Undo::Run { command, effect: Action::RollBack(progress, details).advise(effect) }
+        Undo::Run { command, effect: SuggestedAction::RollBack(progress, details).advise(effect) }
     }
 }
 
@@ -203,7 +209,7 @@ fn restored(target: &UndoTarget) -> String {
 }
 
 /// Whether the new version of a service is the reason why its deploy has not converged.
-fn has_failed(progress: &Progress, details: &Details, service: &RunningService) -> bool {
+fn has_failed(progress: &Progress, details: &ProgressDetails, service: &RunningService) -> bool {
     let versions = service.versions();
     match progress.state {
         State::Pending => {

@@ -3,12 +3,12 @@
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::remote::engine::error::{Error, Kind, quoted};
-use crate::remote::engine::http::Http;
-use crate::remote::engine::keep::{Keep, pruned};
+use crate::remote::engine::error::{EngineErrorKind, Error, quoted};
+use crate::remote::engine::http::EngineHttpClient;
+use crate::remote::engine::keep::{JsonSelection, pruned};
 
 /// An HTTP response.
-pub(super) struct Answer {
+pub(super) struct EngineResponse {
     pub(super) status: u16,
     /// The header `Api-Version`: the newest version that the Engine supports.
     pub(super) api_version: Option<String>,
@@ -16,28 +16,43 @@ pub(super) struct Answer {
 }
 
 /// The meaning of an unsuccessful response.
-pub(super) enum Refused {
+pub(super) enum UnsuccessfulResponse {
     /// Access was denied with this HTTP status.
     Forbidden(u16),
     Error(Error),
 }
 
-impl Answer {
-    pub(super) fn json<T: DeserializeOwned>(&self, path: &str, http: &Http) -> Result<T, Error> {
-        serde_json::from_slice(&self.body).map_err(|_| http.error(Kind::Foreign(path.to_owned())))
+impl EngineResponse {
+    pub(super) fn json<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        http: &EngineHttpClient,
+    ) -> Result<T, Error> {
+        serde_json::from_slice(&self.body)
+            .map_err(|_| http.error(EngineErrorKind::Foreign(path.to_owned())))
     }
 
     /// Parses the body as an object, with only the fields in `keep`.
-    pub(super) fn pruned(&self, path: &str, keep: &Keep, http: &Http) -> Result<Value, Error> {
-        let foreign = || http.error(Kind::Foreign(path.to_owned()));
+    pub(super) fn pruned(
+        &self,
+        path: &str,
+        keep: &JsonSelection,
+        http: &EngineHttpClient,
+    ) -> Result<Value, Error> {
+        let foreign = || http.error(EngineErrorKind::Foreign(path.to_owned()));
         let it = pruned(&self.body, keep).map_err(|_| foreign())?;
         if it.is_object() { Ok(it) } else { Err(foreign()) }
     }
 
     /// Parses the body as a list of Docker objects, with only the fields in `keep`. Fails unless
     /// each has an ID and a name, a spec or a service ID.
-    pub(super) fn list(&self, path: &str, keep: &Keep, http: &Http) -> Result<Vec<Value>, Error> {
-        let foreign = || http.error(Kind::Foreign(path.to_owned()));
+    pub(super) fn list(
+        &self,
+        path: &str,
+        keep: &JsonSelection,
+        http: &EngineHttpClient,
+    ) -> Result<Vec<Value>, Error> {
+        let foreign = || http.error(EngineErrorKind::Foreign(path.to_owned()));
 
         match pruned(&self.body, keep).map_err(|_| foreign())? {
             // Go serializes a nil slice as `null`.
@@ -55,24 +70,26 @@ impl Answer {
     }
 
     /// Interprets a response whose status is not 200.
-    pub(super) fn refused(&self, path: &str, http: &Http) -> Refused {
+    pub(super) fn refused(&self, path: &str, http: &EngineHttpClient) -> UnsuccessfulResponse {
         let message = self.message();
         let status = self.status;
         let contains = |words: &str| message.contains(words);
         let kind = match status {
-            _ if contains("HTTP request to an HTTPS server") => Kind::Tls,
-            _ if contains("not a swarm manager") && contains("Worker") => Kind::NoManager,
-            _ if contains("not a swarm manager") => Kind::NoSwarm,
-            _ if contains("needs to be unlocked") => Kind::Locked,
-            _ if contains("does not have a leader") => Kind::NoQuorum,
-            401 | 403 | 405 | 407 => return Refused::Forbidden(status),
-            _ => Kind::Status {
+            _ if contains("HTTP request to an HTTPS server") => EngineErrorKind::Tls,
+            _ if contains("not a swarm manager") && contains("Worker") => {
+                EngineErrorKind::NoManager
+            }
+            _ if contains("not a swarm manager") => EngineErrorKind::NoSwarm,
+            _ if contains("needs to be unlocked") => EngineErrorKind::Locked,
+            _ if contains("does not have a leader") => EngineErrorKind::NoQuorum,
+            401 | 403 | 405 | 407 => return UnsuccessfulResponse::Forbidden(status),
+            _ => EngineErrorKind::Status {
                 path: path.to_owned(),
                 status,
                 message: quoted(&http.mask(&message)),
             },
         };
-        Refused::Error(http.error(kind))
+        UnsuccessfulResponse::Error(http.error(kind))
     }
 }
 
@@ -85,11 +102,11 @@ fn is_docker_object(value: &Value) -> bool {
     (has_text("ID") && (is_named || has_text("ServiceID"))) || (has_text("Id") && is_named)
 }
 
-impl Refused {
+impl UnsuccessfulResponse {
     /// Converts to an error, for a request whose result is required.
-    pub(super) fn error(self, path: &str, http: &Http) -> Error {
+    pub(super) fn error(self, path: &str, http: &EngineHttpClient) -> Error {
         match self {
-            Self::Forbidden(_) => http.error(Kind::Forbidden { path: path.to_owned() }),
+            Self::Forbidden(_) => http.error(EngineErrorKind::Forbidden { path: path.to_owned() }),
             Self::Error(error) => error,
         }
     }

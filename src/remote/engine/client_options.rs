@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::remote::engine::target::Transport;
+use crate::remote::engine::target::EngineTransport;
 use crate::remote::engine::{Error, Surroundings, Target};
 
 /// The connection options of a `docker` command, other than `--host` and `--context`.
@@ -30,7 +30,7 @@ impl ClientOptions {
             self.tls.iter().any(|it| it == "--tls" || it.starts_with("--tlsverify"));
 
         let mut target = Target::find(host, context, &surroundings)?;
-        if let Transport::Client(arguments) = &mut target.transport {
+        if let EngineTransport::Client(arguments) = &mut target.transport {
             arguments.extend(self.config.iter().map(|it| format!("--config={}", it.display())));
             arguments.extend(self.tls.iter().cloned());
         }

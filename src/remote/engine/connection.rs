@@ -9,9 +9,9 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::thread;
 use std::time::Duration;
 
-use crate::remote::engine::Clock;
-use crate::remote::engine::error::{Kind, quoted};
-use crate::remote::engine::target::Transport;
+use crate::remote::engine::RequestDeadline;
+use crate::remote::engine::error::{EngineErrorKind, quoted};
+use crate::remote::engine::target::EngineTransport;
 
 /// The timeout for connecting.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
@@ -35,33 +35,36 @@ pub(super) enum Connection {
 
 impl Connection {
     /// Connects within the time that the `clock` leaves, and names the cause of a failure.
-    pub(super) fn open(transport: &Transport, clock: Clock) -> Result<Self, Kind> {
+    pub(super) fn open(
+        transport: &EngineTransport,
+        clock: RequestDeadline,
+    ) -> Result<Self, EngineErrorKind> {
         let limit = CONNECT_TIMEOUT.min(clock.left().unwrap_or_default());
         let opened = match transport.clone() {
-            Transport::Client(args) => Client::start(&args).map(Self::Client),
-            Transport::Tcp(address) => {
+            EngineTransport::Client(args) => Client::start(&args).map(Self::Client),
+            EngineTransport::Tcp(address) => {
                 with_timeout(limit, move || TcpStream::connect(address)).map(Self::Tcp)
             }
             #[cfg(unix)]
-            Transport::Unix(path) => {
+            EngineTransport::Unix(path) => {
                 with_timeout(limit, move || UnixStream::connect(path)).map(Self::Unix)
             }
             #[cfg(not(unix))]
-            Transport::Unix(_) => Err(ErrorKind::Unsupported.into()),
+            EngineTransport::Unix(_) => Err(ErrorKind::Unsupported.into()),
         };
 
         opened.map_err(|error| match (error.kind(), transport) {
-            (ErrorKind::NotFound, Transport::Client(_)) => Kind::NoClient,
-            (ErrorKind::NotFound, Transport::Unix(_)) => Kind::NoSocket,
-            (ErrorKind::PermissionDenied, _) => Kind::Denied,
-            (ErrorKind::ConnectionRefused, _) => Kind::Refused,
-            (ErrorKind::TimedOut, _) => Kind::Unreachable(CONNECT_TIMEOUT.as_secs()),
-            _ => Kind::Io(error),
+            (ErrorKind::NotFound, EngineTransport::Client(_)) => EngineErrorKind::NoClient,
+            (ErrorKind::NotFound, EngineTransport::Unix(_)) => EngineErrorKind::NoSocket,
+            (ErrorKind::PermissionDenied, _) => EngineErrorKind::Denied,
+            (ErrorKind::ConnectionRefused, _) => EngineErrorKind::Refused,
+            (ErrorKind::TimedOut, _) => EngineErrorKind::Unreachable(CONNECT_TIMEOUT.as_secs()),
+            _ => EngineErrorKind::Io(error),
         })
     }
 
     /// Writes all bytes, or fails.
-    pub(super) fn write(&mut self, bytes: &[u8], clock: Clock) -> io::Result<()> {
+    pub(super) fn write(&mut self, bytes: &[u8], clock: RequestDeadline) -> io::Result<()> {
         let limit = Some(clock.left().ok_or(ErrorKind::TimedOut)?.min(IO_TIMEOUT));
         match self {
             Self::Tcp(it) => {
@@ -81,7 +84,7 @@ impl Connection {
     }
 
     /// Reads the next chunk. Returns an empty vector at the end of the stream.
-    pub(super) fn read(&mut self, clock: Clock) -> io::Result<Vec<u8>> {
+    pub(super) fn read(&mut self, clock: RequestDeadline) -> io::Result<Vec<u8>> {
         let left = clock.left().ok_or(ErrorKind::TimedOut)?;
         let limit = Some(left.min(IO_TIMEOUT));
         match self {
@@ -104,10 +107,10 @@ impl Connection {
     }
 
     /// Returns the error that the Docker CLI printed, if the connection uses it.
-    pub(super) fn cli_error(&mut self) -> Option<Kind> {
+    pub(super) fn cli_error(&mut self) -> Option<EngineErrorKind> {
         let Self::Client(it) = self else { return None };
         let words = it.cli_error.recv_timeout(Duration::from_secs(1)).ok()?;
-        if words.trim().is_empty() { None } else { Some(Kind::Client(quoted(&words))) }
+        if words.trim().is_empty() { None } else { Some(EngineErrorKind::Client(quoted(&words))) }
     }
 }
 

@@ -4,10 +4,10 @@ use serde::Deserialize;
 use swarm_plan_core::image::facts::ImagePlatform;
 use swarm_plan_core::value::digest;
 
-use crate::remote::engine::error::{Error, Kind};
-use crate::remote::engine::http::Http;
-use crate::remote::engine::target::Transport;
-use crate::remote::engine::{Clock, Engine, Target, negotiate};
+use crate::remote::engine::error::{EngineErrorKind, Error};
+use crate::remote::engine::http::EngineHttpClient;
+use crate::remote::engine::target::EngineTransport;
+use crate::remote::engine::{EngineClient, RequestDeadline, Target, negotiate};
 
 /// Messages with which a registry states that an image does not exist.
 const MISSING: &[&str] = &["manifest unknown", "name unknown", "manifest_unknown", "name_unknown"];
@@ -32,7 +32,7 @@ const DENIED: &[&str] = &[
 ];
 
 /// The manager's answer for one image.
-pub(crate) enum Resolution {
+pub(crate) enum ImageResolution {
     Found {
         digest: String,
         platforms: Vec<ImagePlatform>,
@@ -61,21 +61,21 @@ struct Descriptor {
 }
 
 /// A connection to a manager for looking up images.
-pub(crate) struct Resolver<'a> {
-    engine: Engine<'a>,
+pub(crate) struct ImageResolver<'a> {
+    engine: EngineClient<'a>,
 }
 
-impl<'a> Resolver<'a> {
+impl<'a> ImageResolver<'a> {
     /// Returns how many connections to open at the same time. Each one over SSH is a login.
     pub(crate) fn max_connections(target: &Target) -> usize {
-        if matches!(target.transport, Transport::Client(_)) { 4 } else { 16 }
+        if matches!(target.transport, EngineTransport::Client(_)) { 4 } else { 16 }
     }
 
     /// Connects to the manager.
     pub(crate) fn open(target: &'a Target) -> Result<Self, Error> {
-        let mut http = Http::new(target, Clock::start());
+        let mut http = EngineHttpClient::new(target, RequestDeadline::start());
         let version = negotiate(&mut http)?;
-        Ok(Self { engine: Engine { http, version, unknown: Vec::new() } })
+        Ok(Self { engine: EngineClient { http, version, unknown: Vec::new() } })
     }
 
     /// Looks up a valid image reference. `login` is the value of the header `X-Registry-Auth`.
@@ -83,38 +83,41 @@ impl<'a> Resolver<'a> {
         &mut self,
         image: &str,
         login: Option<&str>,
-    ) -> Result<Resolution, Error> {
-        let Engine { http, version, .. } = &mut self.engine;
-        http.renew(Clock::start());
+    ) -> Result<ImageResolution, Error> {
+        let EngineClient { http, version, .. } = &mut self.engine;
+        http.renew(RequestDeadline::start());
         let header = login.map(|it| format!("X-Registry-Auth: {it}\r\n")).unwrap_or_default();
         let path = format!("/v{version}/distribution/{image}/json");
         let answer = match http.get_with(&path, &header) {
-            Err(error) if matches!(error.kind, Kind::Slow { .. }) => return Ok(Resolution::Slow),
+            Err(error) if matches!(error.kind, EngineErrorKind::Slow { .. }) => {
+                return Ok(ImageResolution::Slow);
+            }
             answer => answer?,
         };
 
         if answer.status == 200 {
             let Inspected { descriptor, platforms } = answer.json(&path, http)?;
-            digest::verify(&descriptor.digest).map_err(|_| http.error(Kind::Foreign(path)))?;
+            digest::verify(&descriptor.digest)
+                .map_err(|_| http.error(EngineErrorKind::Foreign(path)))?;
             let platforms = platforms.unwrap_or_default();
-            return Ok(Resolution::Found { digest: descriptor.digest, platforms });
+            return Ok(ImageResolution::Found { digest: descriptor.digest, platforms });
         }
 
         let message = answer.message().to_lowercase();
         let contains_any = |phrases: &[&str]| phrases.iter().any(|it| message.contains(it));
         Ok(match answer.status {
-            _ if contains_any(DENIED) => Resolution::Denied,
-            404 if contains_any(MISSING) => Resolution::Missing,
+            _ if contains_any(DENIED) => ImageResolution::Denied,
+            404 if contains_any(MISSING) => ImageResolution::Missing,
             404 | 500 if contains_any(MISSING_IN_HARBOR) && message.contains("not found") => {
-                Resolution::Missing
+                ImageResolution::Missing
             }
-            status => Resolution::Failed(status),
+            status => ImageResolution::Failed(status),
         })
     }
 
     /// Returns whether the manager has the image in its own store, so that it needs no pull there.
     pub(crate) fn has_locally(&mut self, image: &str) -> bool {
-        self.engine.http.renew(Clock::start());
+        self.engine.http.renew(RequestDeadline::start());
         self.engine.get(&format!("/images/{image}/json")).is_ok_and(|it| it.status == 200)
     }
 }

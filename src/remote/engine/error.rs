@@ -11,12 +11,12 @@ use thiserror::Error;
 pub struct Error {
     /// The address, context or file that cannot be used.
     place: String,
-    pub(super) kind: Kind,
+    pub(super) kind: EngineErrorKind,
 }
 
 /// The cause of an error. Paths are those of the Engine API.
 #[derive(Debug, Error)]
-pub(super) enum Kind {
+pub(super) enum EngineErrorKind {
     #[error("no such socket; start Docker, or choose an engine with `--host` or `--context`")]
     NoSocket,
     #[error(
@@ -99,13 +99,13 @@ fn advice_on_silence(path: &str) -> &'static str {
 }
 
 impl Error {
-    pub(super) fn at(place: &str, kind: Kind) -> Self {
+    pub(super) fn at(place: &str, kind: EngineErrorKind) -> Self {
         Self { place: place.to_owned(), kind }
     }
 
     /// Creates the error for a required API path that the Engine at `place` denies access to.
     pub fn forbids(path: &str, place: &str) -> Self {
-        Self::at(place, Kind::Forbidden { path: path.to_owned() })
+        Self::at(place, EngineErrorKind::Forbidden { path: path.to_owned() })
     }
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
-use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::error::{EngineErrorKind, Error};
 
 /// Headers that describe the connection, and that a user cannot replace.
 const RESERVED: &[&str] =
@@ -27,7 +27,7 @@ impl Headers {
             !name.is_empty() && name.chars().all(is_token) && !value.contains(['\r', '\n', '\0'])
         };
         if !headers.iter().all(is_valid) {
-            return Err(Error::at(place, Kind::Header));
+            return Err(Error::at(place, EngineErrorKind::Header));
         }
         headers.retain(|name, _| !RESERVED.iter().any(|it| it.eq_ignore_ascii_case(name)));
         Ok(Self(headers))
@@ -36,7 +36,7 @@ impl Headers {
     /// Parses `DOCKER_CUSTOM_HEADERS`: one line of CSV whose fields are `name=value`.
     pub(super) fn parse(text: &str) -> Result<Self, Error> {
         const PLACE: &str = "DOCKER_CUSTOM_HEADERS";
-        let invalid = || Error::at(PLACE, Kind::Header);
+        let invalid = || Error::at(PLACE, EngineErrorKind::Header);
 
         let mut headers = BTreeMap::new();
         for field in csv_fields(text).ok_or_else(invalid)? {

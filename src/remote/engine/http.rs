@@ -3,11 +3,11 @@
 
 use std::io::ErrorKind;
 
-use crate::remote::engine::answer::Answer;
+use crate::remote::engine::answer::EngineResponse;
 use crate::remote::engine::connection::Connection;
-use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::error::{EngineErrorKind, Error};
 use crate::remote::engine::target::Target;
-use crate::remote::engine::{Clock, TIME};
+use crate::remote::engine::{RequestDeadline, TIME};
 
 /// The maximum size of a body, in bytes.
 pub(super) const LARGEST: usize = 64 << 20;
@@ -17,24 +17,24 @@ const MAX_HEAD: usize = 64 << 10;
 const MAX_HEADERS: usize = 100;
 
 /// An HTTP client for one Engine.
-pub(super) struct Http<'a> {
+pub(super) struct EngineHttpClient<'a> {
     target: &'a Target,
-    clock: Clock,
+    clock: RequestDeadline,
     open: Option<BufferedConnection>,
 }
 
 /// The reason why a request got no usable response.
 enum RequestFailure {
     /// The connection closed before the response began. Holds the Docker CLI's error, if any.
-    Early(Option<Kind>),
+    Early(Option<EngineErrorKind>),
     Closed,
     Slow,
     TooLarge,
     Foreign,
 }
 
-impl<'a> Http<'a> {
-    pub(super) fn new(target: &'a Target, clock: Clock) -> Self {
+impl<'a> EngineHttpClient<'a> {
+    pub(super) fn new(target: &'a Target, clock: RequestDeadline) -> Self {
         Self { target, clock, open: None }
     }
 
@@ -43,11 +43,11 @@ impl<'a> Http<'a> {
     }
 
     /// Sets a new deadline for the following requests.
-    pub(super) fn renew(&mut self, clock: Clock) {
+    pub(super) fn renew(&mut self, clock: RequestDeadline) {
         self.clock = clock;
     }
 
-    pub(super) fn error(&self, kind: Kind) -> Error {
+    pub(super) fn error(&self, kind: EngineErrorKind) -> Error {
         Error::at(&self.target.to_string(), kind)
     }
 
@@ -57,12 +57,12 @@ impl<'a> Http<'a> {
     }
 
     /// Requests a path of the API.
-    pub(super) fn get(&mut self, path: &str) -> Result<Answer, Error> {
+    pub(super) fn get(&mut self, path: &str) -> Result<EngineResponse, Error> {
         self.get_with(path, "")
     }
 
     /// Like [`Self::get`], but with further header lines, each ending in CR LF.
-    pub(super) fn get_with(&mut self, path: &str, headers: &str) -> Result<Answer, Error> {
+    pub(super) fn get_with(&mut self, path: &str, headers: &str) -> Result<EngineResponse, Error> {
         let answer = self.send(path, headers);
 
         let (endpoint, _) = path.split_once('?').unwrap_or((path, ""));
@@ -73,7 +73,7 @@ impl<'a> Http<'a> {
         answer
     }
 
-    fn send(&mut self, path: &str, headers: &str) -> Result<Answer, Error> {
+    fn send(&mut self, path: &str, headers: &str) -> Result<EngineResponse, Error> {
         let Target { authority, base_path, .. } = self.target;
         let version = env!("CARGO_PKG_VERSION");
         let custom = self.target.headers.lines();
@@ -101,13 +101,13 @@ impl<'a> Http<'a> {
         let path = path.to_owned();
         self.error(match failure {
             RequestFailure::Early(Some(kind)) => kind,
-            RequestFailure::Early(None) | RequestFailure::Closed => Kind::Closed(path),
+            RequestFailure::Early(None) | RequestFailure::Closed => EngineErrorKind::Closed(path),
             RequestFailure::Slow => {
                 let left = self.clock.left().unwrap_or_default();
-                Kind::Slow { path, seconds: TIME.saturating_sub(left).as_secs().max(1) }
+                EngineErrorKind::Slow { path, seconds: TIME.saturating_sub(left).as_secs().max(1) }
             }
-            RequestFailure::TooLarge => Kind::TooLarge { path, most: LARGEST },
-            RequestFailure::Foreign => Kind::Foreign(path),
+            RequestFailure::TooLarge => EngineErrorKind::TooLarge { path, most: LARGEST },
+            RequestFailure::Foreign => EngineErrorKind::Foreign(path),
         })
     }
 
@@ -115,7 +115,7 @@ impl<'a> Http<'a> {
         &mut self,
         mut on: BufferedConnection,
         request: &str,
-    ) -> Result<Answer, RequestFailure> {
+    ) -> Result<EngineResponse, RequestFailure> {
         if let Err(error) = on.connection.write(request.as_bytes(), self.clock) {
             return Err(match error.kind() {
                 ErrorKind::TimedOut | ErrorKind::WouldBlock => RequestFailure::Slow,
@@ -134,7 +134,7 @@ impl<'a> Http<'a> {
         if head.stays_open && head.body != Body::ToTheEnd {
             self.open = Some(on);
         }
-        Ok(Answer { status: head.status, api_version: head.api_version, body })
+        Ok(EngineResponse { status: head.status, api_version: head.api_version, body })
     }
 }
 
@@ -167,7 +167,7 @@ impl BufferedConnection {
     }
 
     /// Reads more bytes into the buffer. Returns false at the end of the stream.
-    fn more(&mut self, clock: Clock) -> Result<bool, RequestFailure> {
+    fn more(&mut self, clock: RequestDeadline) -> Result<bool, RequestFailure> {
         let read = self.connection.read(clock).map_err(|error| match error.kind() {
             ErrorKind::TimedOut => RequestFailure::Slow,
             _ => RequestFailure::Closed,
@@ -181,7 +181,7 @@ impl BufferedConnection {
     }
 
     /// Reads until the buffer has a byte. Fails with [`RequestFailure::Early`] if the stream ends before.
-    fn await_response(&mut self, clock: Clock) -> Result<(), RequestFailure> {
+    fn await_response(&mut self, clock: RequestDeadline) -> Result<(), RequestFailure> {
         while self.left().is_empty() {
             match self.more(clock) {
                 Ok(true) => {}
@@ -195,7 +195,7 @@ impl BufferedConnection {
     }
 
     /// Reads the status line and the headers of the next response.
-    fn head(&mut self, clock: Clock) -> Result<Head, RequestFailure> {
+    fn head(&mut self, clock: RequestDeadline) -> Result<Head, RequestFailure> {
         loop {
             self.await_response(clock)?;
 
@@ -220,7 +220,11 @@ impl BufferedConnection {
         }
     }
 
-    fn exactly(&mut self, length: usize, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
+    fn exactly(
+        &mut self,
+        length: usize,
+        clock: RequestDeadline,
+    ) -> Result<Vec<u8>, RequestFailure> {
         if length > LARGEST {
             return Err(RequestFailure::TooLarge);
         }
@@ -235,7 +239,7 @@ impl BufferedConnection {
         &mut self,
         length: usize,
         to: &mut Vec<u8>,
-        clock: Clock,
+        clock: RequestDeadline,
     ) -> Result<(), RequestFailure> {
         let mut missing = length;
         while missing > 0 {
@@ -250,7 +254,7 @@ impl BufferedConnection {
         Ok(())
     }
 
-    fn chunks(&mut self, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
+    fn chunks(&mut self, clock: RequestDeadline) -> Result<Vec<u8>, RequestFailure> {
         let mut body = Vec::new();
         loop {
             let line = self.line(clock)?;
@@ -274,7 +278,7 @@ impl BufferedConnection {
     }
 
     /// Reads a line, without its line ending.
-    fn line(&mut self, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
+    fn line(&mut self, clock: RequestDeadline) -> Result<Vec<u8>, RequestFailure> {
         let mut seen = 0;
         loop {
             if let Some(end) = self.left()[seen..].iter().position(|it| *it == b'\n') {
@@ -294,7 +298,7 @@ impl BufferedConnection {
         }
     }
 
-    fn rest(&mut self, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
+    fn rest(&mut self, clock: RequestDeadline) -> Result<Vec<u8>, RequestFailure> {
         let mut body = Vec::new();
         loop {
             body.extend_from_slice(self.left());

@@ -8,15 +8,15 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess,
 use serde_json::{Map, Value};
 
 /// The part of a JSON value to keep.
-pub(super) enum Keep {
+pub(super) enum JsonSelection {
     All,
     /// Only these keys of an object, or of each object in a list.
-    Of(&'static [(&'static str, Keep)]),
+    Of(&'static [(&'static str, JsonSelection)]),
 }
 
-use Keep::{All, Of};
+use JsonSelection::{All, Of};
 
-pub(super) static INFO: Keep = Of(&[
+pub(super) static INFO: JsonSelection = Of(&[
     ("Name", All),
     ("ServerVersion", All),
     ("SystemTime", All),
@@ -39,7 +39,7 @@ pub(super) static INFO: Keep = Of(&[
     ),
 ]);
 
-pub(super) static NODE: Keep = Of(&[
+pub(super) static NODE: JsonSelection = Of(&[
     ("ID", All),
     ("Version", All),
     ("Spec", All),
@@ -57,7 +57,7 @@ pub(super) static NODE: Keep = Of(&[
     ("ManagerStatus", All),
 ]);
 
-pub(super) static SERVICE: Keep = Of(&[
+pub(super) static SERVICE: JsonSelection = Of(&[
     ("ID", All),
     ("Version", All),
     ("UpdatedAt", All),
@@ -69,7 +69,7 @@ pub(super) static SERVICE: Keep = Of(&[
 ]);
 
 /// A service whose deploy is followed, with the time of its last change.
-pub(super) static FOLLOWED_SERVICE: Keep = Of(&[
+pub(super) static FOLLOWED_SERVICE: JsonSelection = Of(&[
     ("ID", All),
     ("Version", All),
     ("UpdatedAt", All),
@@ -79,7 +79,7 @@ pub(super) static FOLLOWED_SERVICE: Keep = Of(&[
     ("JobStatus", All),
 ]);
 
-pub(super) static TASK: Keep = Of(&[
+pub(super) static TASK: JsonSelection = Of(&[
     ("ID", All),
     ("Spec", All),
     ("ServiceID", All),
@@ -101,7 +101,7 @@ pub(super) static TASK: Keep = Of(&[
 ]);
 
 /// A task with its exit status, and the IDs of the networks that it is attached to.
-pub(super) static TASK_IN_FULL: Keep = Of(&[
+pub(super) static TASK_IN_FULL: JsonSelection = Of(&[
     ("ID", All),
     ("ServiceID", All),
     ("NodeID", All),
@@ -123,7 +123,7 @@ pub(super) static TASK_IN_FULL: Keep = Of(&[
     ("JobIteration", All),
 ]);
 
-pub(super) static NETWORK: Keep = Of(&[
+pub(super) static NETWORK: JsonSelection = Of(&[
     ("Id", All),
     ("Name", All),
     ("Scope", All),
@@ -141,27 +141,27 @@ pub(super) static NETWORK: Keep = Of(&[
 ]);
 
 /// The Engine never returns the content of a secret. If another server does, it is dropped.
-pub(super) static SECRET: Keep = Of(&[
+pub(super) static SECRET: JsonSelection = Of(&[
     ("ID", All),
     ("Version", All),
     ("Spec", Of(&[("Name", All), ("Labels", All), ("Driver", All), ("Templating", All)])),
 ]);
 
-pub(super) static CONFIG: Keep = Of(&[
+pub(super) static CONFIG: JsonSelection = Of(&[
     ("ID", All),
     ("Version", All),
     ("Spec", Of(&[("Name", All), ("Labels", All), ("Data", All), ("Templating", All)])),
 ]);
 
 /// Parses JSON, with only the fields in `keep`.
-pub(super) fn pruned(json: &[u8], keep: &Keep) -> serde_json::Result<Value> {
+pub(super) fn pruned(json: &[u8], keep: &JsonSelection) -> serde_json::Result<Value> {
     let mut deserializer = serde_json::Deserializer::from_slice(json);
     let value = Pruned(keep).deserialize(&mut deserializer)?;
     deserializer.end()?;
     Ok(value)
 }
 
-struct Pruned<'a>(&'a Keep);
+struct Pruned<'a>(&'a JsonSelection);
 
 impl<'de> DeserializeSeed<'de> for Pruned<'_> {
     type Value = Value;

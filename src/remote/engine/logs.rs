@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 
 use thiserror::Error;
 
-use crate::remote::engine::http::Http;
-use crate::remote::engine::{Clock, Engine, percent_encoded};
+use crate::remote::engine::http::EngineHttpClient;
+use crate::remote::engine::{EngineClient, RequestDeadline, percent_encoded};
 
 /// The time for all logs together. A manager waits without a limit for the log of a node that is down.
 const LOG_TIME: Duration = Duration::from_secs(2);
@@ -25,13 +25,13 @@ pub(crate) enum LogError {
 
 /// Returns the raw log of each task, in the order of their `ids`.
 pub(super) fn read(
-    engine: &mut Engine,
+    engine: &mut EngineClient,
     ids: &[&str],
     lines: usize,
 ) -> Vec<Result<Vec<u8>, LogError>> {
-    let clock = Clock { end: Instant::now() + LOG_TIME };
-    let Engine { http, version, .. } = engine;
-    let read_all = |http: &mut Http, ids: &[&str]| -> Vec<_> {
+    let clock = RequestDeadline { end: Instant::now() + LOG_TIME };
+    let EngineClient { http, version, .. } = engine;
+    let read_all = |http: &mut EngineHttpClient, ids: &[&str]| -> Vec<_> {
         ids.iter().map(|id| read_one(http, version, id, lines)).collect()
     };
 
@@ -42,7 +42,7 @@ pub(super) fn read(
     thread::scope(|scope| {
         let read_all = &read_all;
         let spawn = |ids| {
-            let work = move || read_all(&mut Http::new(target, clock), ids);
+            let work = move || read_all(&mut EngineHttpClient::new(target, clock), ids);
             (ids, thread::Builder::new().spawn_scoped(scope, work))
         };
         let others: Vec<(&[&str], _)> = groups.map(spawn).collect();
@@ -59,7 +59,12 @@ pub(super) fn read(
     })
 }
 
-fn read_one(http: &mut Http, version: &str, id: &str, lines: usize) -> Result<Vec<u8>, LogError> {
+fn read_one(
+    http: &mut EngineHttpClient,
+    version: &str,
+    id: &str,
+    lines: usize,
+) -> Result<Vec<u8>, LogError> {
     let query = format!("stdout=1&stderr=1&tail={lines}");
     let path = format!("/v{version}/tasks/{}/logs?{query}", percent_encoded(id));
 

@@ -18,7 +18,7 @@ mod session;
 mod target;
 
 pub(crate) use client_options::ClientOptions;
-pub(crate) use distribution::{Resolution, Resolver};
+pub(crate) use distribution::{ImageResolution, ImageResolver};
 pub use error::Error;
 pub(crate) use session::percent_encoded;
 pub use session::{List, Session};
@@ -30,9 +30,11 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 
-use crate::remote::engine::answer::{Answer, Refused};
-use crate::remote::engine::http::Http;
-use crate::remote::engine::keep::{CONFIG, INFO, Keep, NETWORK, NODE, SECRET, SERVICE, TASK};
+use crate::remote::engine::answer::{EngineResponse, UnsuccessfulResponse};
+use crate::remote::engine::http::EngineHttpClient;
+use crate::remote::engine::keep::{
+    CONFIG, INFO, JsonSelection, NETWORK, NODE, SECRET, SERVICE, TASK,
+};
 use crate::remote::engine::manager_time::ManagerTime;
 
 /// The time limit for one request.
@@ -50,11 +52,11 @@ const MAX_EXTRA_NETWORKS: usize = 64;
 
 /// A deadline for requests.
 #[derive(Clone, Copy, Debug)]
-struct Clock {
+struct RequestDeadline {
     end: Instant,
 }
 
-impl Clock {
+impl RequestDeadline {
     fn start() -> Self {
         Self { end: Instant::now() + TIME }
     }
@@ -82,10 +84,10 @@ pub struct Found {
 
 /// Reads the complete state of a swarm, including the content of configs.
 pub fn read(target: &Target) -> Result<Found, Error> {
-    let clock = Clock::start();
-    let mut http = Http::new(target, clock);
+    let clock = RequestDeadline::start();
+    let mut http = EngineHttpClient::new(target, clock);
     let version = negotiate(&mut http)?;
-    let mut engine = Engine { http, version, unknown: Vec::new() };
+    let mut engine = EngineClient { http, version, unknown: Vec::new() };
     let mut info = engine.with_new_deadline().info()?;
     let time = ManagerTime::take_from(&mut info);
 
@@ -109,7 +111,7 @@ pub fn read(target: &Target) -> Result<Found, Error> {
 }
 
 /// Returns the newest API version that both sides support.
-fn negotiate(http: &mut Http) -> Result<String, Error> {
+fn negotiate(http: &mut EngineHttpClient) -> Result<String, Error> {
     let ping = http.get("/_ping")?;
     let reported = match ping.api_version {
         Some(reported) if ping.status == 200 => reported,
@@ -122,7 +124,7 @@ fn negotiate(http: &mut Http) -> Result<String, Error> {
             let (major, minor) = theirs.min(NEWEST);
             Ok(format!("{major}.{minor}"))
         }
-        _ => Err(http.error(error::Kind::Version(reported))),
+        _ => Err(http.error(error::EngineErrorKind::Version(reported))),
     }
 }
 
@@ -132,31 +134,32 @@ fn major_and_minor(version: &str) -> Option<(u32, u32)> {
 }
 
 /// Reads the API version from `/version`, for servers whose `/_ping` does not report it.
-fn version(http: &mut Http) -> Result<String, Error> {
+fn version(http: &mut EngineHttpClient) -> Result<String, Error> {
     let answer = http.get("/version")?;
     if answer.status != 200 {
         return Err(answer.refused("/version", http).error("/version", http));
     }
     let reported: Value = answer.json("/version", http)?;
     let text = reported.get("ApiVersion").and_then(Value::as_str);
-    text.map(str::to_owned).ok_or_else(|| http.error(error::Kind::Foreign("/version".to_owned())))
+    text.map(str::to_owned)
+        .ok_or_else(|| http.error(error::EngineErrorKind::Foreign("/version".to_owned())))
 }
 
-struct Engine<'a> {
-    http: Http<'a>,
+struct EngineClient<'a> {
+    http: EngineHttpClient<'a>,
     /// The negotiated API version, such as `1.41`.
     version: String,
     unknown: Vec<Unknown>,
 }
 
-impl Engine<'_> {
+impl EngineClient<'_> {
     /// Gives the next request the full time limit, so that a slow but healthy manager can be read.
     fn with_new_deadline(&mut self) -> &mut Self {
-        self.http.renew(Clock::start());
+        self.http.renew(RequestDeadline::start());
         self
     }
 
-    fn get(&mut self, path: &str) -> Result<Answer, Error> {
+    fn get(&mut self, path: &str) -> Result<EngineResponse, Error> {
         self.http.get(&format!("/v{}{path}", self.version))
     }
 
@@ -166,8 +169,8 @@ impl Engine<'_> {
         let mut info = match answer.status {
             200 => answer.pruned("/info", &INFO, &self.http)?,
             _ => match answer.refused("/info", &self.http) {
-                Refused::Forbidden(_) => json!({}),
-                Refused::Error(error) => return Err(error),
+                UnsuccessfulResponse::Forbidden(_) => json!({}),
+                UnsuccessfulResponse::Error(error) => return Err(error),
             },
         };
 
@@ -175,9 +178,9 @@ impl Engine<'_> {
         let state = swarm.and_then(|it| it.get("LocalNodeState")).and_then(Value::as_str);
         let is_manager = swarm.and_then(|it| it.get("ControlAvailable")).and_then(Value::as_bool);
         let kind = match (state, is_manager) {
-            (Some("inactive"), _) => Some(error::Kind::NoSwarm),
-            (Some("locked"), _) => Some(error::Kind::Locked),
-            (Some(_), Some(false)) => Some(error::Kind::NoManager),
+            (Some("inactive"), _) => Some(error::EngineErrorKind::NoSwarm),
+            (Some("locked"), _) => Some(error::EngineErrorKind::Locked),
+            (Some(_), Some(false)) => Some(error::EngineErrorKind::NoManager),
             _ => None,
         };
         if let Some(kind) = kind {
@@ -191,7 +194,11 @@ impl Engine<'_> {
     }
 
     /// Requests a list such as `nodes`. Returns `None` if access is denied.
-    fn list(&mut self, name: &'static str, keep: &Keep) -> Result<Option<Vec<Value>>, Error> {
+    fn list(
+        &mut self,
+        name: &'static str,
+        keep: &JsonSelection,
+    ) -> Result<Option<Vec<Value>>, Error> {
         self.filtered(name, "", keep)
     }
 
@@ -200,7 +207,7 @@ impl Engine<'_> {
         &mut self,
         name: &'static str,
         query: &str,
-        keep: &Keep,
+        keep: &JsonSelection,
     ) -> Result<Option<Vec<Value>>, Error> {
         let path = format!("/{name}");
         let answer = self.get(&format!("{path}{query}"))?;
@@ -209,11 +216,11 @@ impl Engine<'_> {
         }
 
         match answer.refused(&path, &self.http) {
-            Refused::Forbidden(status) => {
+            UnsuccessfulResponse::Forbidden(status) => {
                 self.unknown.push(Unknown { list: name, status });
                 Ok(None)
             }
-            Refused::Error(error) => Err(error),
+            UnsuccessfulResponse::Error(error) => Err(error),
         }
     }
 

@@ -5,19 +5,19 @@ use std::time::Instant;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use crate::remote::engine::answer::Refused;
-use crate::remote::engine::error::{Error, Kind};
-use crate::remote::engine::http::Http;
+use crate::remote::engine::answer::UnsuccessfulResponse;
+use crate::remote::engine::error::{EngineErrorKind, Error};
+use crate::remote::engine::http::EngineHttpClient;
 use crate::remote::engine::keep::{
-    CONFIG, FOLLOWED_SERVICE, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL,
+    CONFIG, FOLLOWED_SERVICE, JsonSelection, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL,
 };
 use crate::remote::engine::logs::{self, LogError};
 use crate::remote::engine::manager_time::ManagerTime;
-use crate::remote::engine::{Clock, Engine, Target, negotiate};
+use crate::remote::engine::{EngineClient, RequestDeadline, Target, negotiate};
 
 /// A connection to a manager. Nothing but `GET` is sent.
 pub struct Session<'a> {
-    engine: Engine<'a>,
+    engine: EngineClient<'a>,
     /// No request continues after this time.
     deadline: Option<Instant>,
     time: ManagerTime,
@@ -44,9 +44,9 @@ pub enum List<'a> {
 impl<'a> Session<'a> {
     /// Connects to the Engine. Fails if it is not a manager.
     pub fn open(target: &'a Target) -> Result<Self, Error> {
-        let mut http = Http::new(target, Clock::start());
+        let mut http = EngineHttpClient::new(target, RequestDeadline::start());
         let version = negotiate(&mut http)?;
-        let mut engine = Engine { http, version, unknown: Vec::new() };
+        let mut engine = EngineClient { http, version, unknown: Vec::new() };
         let time = ManagerTime::take_from(&mut engine.info()?);
         Ok(Self { engine, deadline: None, time })
     }
@@ -63,8 +63,11 @@ impl<'a> Session<'a> {
 
     /// Lists the volumes with their `ClusterVolume`. Returns `None` if access is forbidden.
     pub(crate) fn cluster_volumes(&mut self) -> Result<Option<Vec<Value>>, Error> {
-        static VOLUMES: Keep = Keep::Of(&[("Volumes", Keep::Of(&[("ClusterVolume", Keep::All)]))]);
-        self.engine.http.renew(Clock::start());
+        static VOLUMES: JsonSelection = JsonSelection::Of(&[(
+            "Volumes",
+            JsonSelection::Of(&[("ClusterVolume", JsonSelection::All)]),
+        )]);
+        self.engine.http.renew(RequestDeadline::start());
         let answer = self.engine.get("/volumes")?;
         let http = &self.engine.http;
 
@@ -75,8 +78,8 @@ impl<'a> Session<'a> {
             }
             404 => Ok(Some(Vec::new())),
             _ => match answer.refused("/volumes", http) {
-                Refused::Forbidden(_) => Ok(None),
-                Refused::Error(error) => Err(error),
+                UnsuccessfulResponse::Forbidden(_) => Ok(None),
+                UnsuccessfulResponse::Error(error) => Err(error),
             },
         }
     }
@@ -95,9 +98,13 @@ impl<'a> Session<'a> {
 
     /// Returns whether a manager needs a key after a restart, or `false` if the Engine does not show that.
     pub(crate) fn has_autolock(&mut self) -> Result<bool, Error> {
-        const CLUSTER: Keep = Keep::Of(&[("Spec", Keep::Of(&[("EncryptionConfig", Keep::All)]))]);
-        static INFO: Keep = Keep::Of(&[("Swarm", Keep::Of(&[("Cluster", CLUSTER)]))]);
-        self.engine.http.renew(Clock::start());
+        const CLUSTER: JsonSelection = JsonSelection::Of(&[(
+            "Spec",
+            JsonSelection::Of(&[("EncryptionConfig", JsonSelection::All)]),
+        )]);
+        static INFO: JsonSelection =
+            JsonSelection::Of(&[("Swarm", JsonSelection::Of(&[("Cluster", CLUSTER)]))]);
+        self.engine.http.renew(RequestDeadline::start());
         let answer = self.engine.get("/info")?;
         if answer.status != 200 {
             return Ok(false);
@@ -108,8 +115,10 @@ impl<'a> Session<'a> {
 
     /// Requests a list, without unused fields. Returns `None` if access is denied.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
-        let end = Clock::start().end;
-        self.engine.http.renew(Clock { end: self.deadline.map_or(end, |it| it.min(end)) });
+        let end = RequestDeadline::start().end;
+        self.engine
+            .http
+            .renew(RequestDeadline { end: self.deadline.map_or(end, |it| it.min(end)) });
         let query =
             list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
         let (name, keep) = list.source();
@@ -119,7 +128,7 @@ impl<'a> Session<'a> {
     /// Like [`Self::ask`], but fails if access is denied.
     pub fn need(&mut self, list: List) -> Result<Vec<Value>, Error> {
         let path = format!("/{}", list.name());
-        self.ask(list)?.ok_or_else(|| self.engine.http.error(Kind::Forbidden { path }))
+        self.ask(list)?.ok_or_else(|| self.engine.http.error(EngineErrorKind::Forbidden { path }))
     }
 }
 
@@ -129,7 +138,7 @@ impl List<'_> {
         self.source().0
     }
 
-    fn source(self) -> (&'static str, &'static Keep) {
+    fn source(self) -> (&'static str, &'static JsonSelection) {
         match self {
             Self::Nodes => ("nodes", &NODE),
             Self::Services => ("services", &SERVICE),

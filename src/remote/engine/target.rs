@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use swarm_plan_core::value::sha256::sha256;
 
-use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::error::{EngineErrorKind, Error};
 use crate::remote::engine::headers::Headers;
 
 /// The default address of the Engine.
@@ -16,7 +16,7 @@ const DEFAULT_HOST: &str = "unix:///var/run/docker.sock";
 /// The address of an Engine, and how to connect to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
-    pub(super) transport: Transport,
+    pub(super) transport: EngineTransport,
     /// The address for messages, without a password.
     name: String,
     /// The value of the header `Host`.
@@ -27,7 +27,7 @@ pub struct Target {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Transport {
+pub(super) enum EngineTransport {
     /// A socket file.
     Unix(PathBuf),
     /// A host and a port.
@@ -125,7 +125,8 @@ impl Target {
             Self::of_context(name, around)?
         } else {
             // A broken `config.json` is an error only if it has to name the context.
-            let invalid = |error| Error::at(&shown(&path), Kind::Config(position(error)));
+            let invalid =
+                |error| Error::at(&shown(&path), EngineErrorKind::Config(position(error)));
             Self::of_context(&config.as_ref().map_err(invalid)?.current_context, around)?
         };
 
@@ -139,7 +140,7 @@ impl Target {
         Ok(Self { headers, ..target })
     }
 
-    fn new(transport: Transport, name: String) -> Self {
+    fn new(transport: EngineTransport, name: String) -> Self {
         let authority = "docker".to_owned();
         let base_path = String::new();
         Self { transport, name, authority, base_path, headers: Headers::default() }
@@ -151,20 +152,20 @@ impl Target {
             return match &around.host {
                 Some(host) => Self::of_host(host, around.tls),
                 None if cfg!(unix) => Self::of_host(DEFAULT_HOST, around.tls),
-                None => Ok(Self::new(Transport::Client(Vec::new()), "Docker".to_owned())),
+                None => Ok(Self::new(EngineTransport::Client(Vec::new()), "Docker".to_owned())),
             };
         }
 
         let error = |kind| Error::at(&format!("context {name}"), kind);
         if !is_context_name(name) {
-            return Err(error(Kind::NoContext));
+            return Err(error(EngineErrorKind::NoContext));
         }
 
         let folder = sha256(name.as_bytes());
         let meta = around.folder.join("contexts/meta").join(&folder).join("meta.json");
-        let bytes = std::fs::read(&meta).map_err(|_| error(Kind::NoContext))?;
-        let meta: Meta =
-            serde_json::from_slice(&bytes).map_err(|it| error(Kind::Config(it.to_string())))?;
+        let bytes = std::fs::read(&meta).map_err(|_| error(EngineErrorKind::NoContext))?;
+        let meta: Meta = serde_json::from_slice(&bytes)
+            .map_err(|it| error(EngineErrorKind::Config(it.to_string())))?;
 
         let endpoint = meta.endpoints.docker;
         let keys = around.folder.join("contexts/tls").join(&folder);
@@ -173,8 +174,8 @@ impl Target {
 
         // The Docker CLI finds the keys only through the name of the context.
         Ok(match direct.transport {
-            Transport::Client(_) => Self {
-                transport: Transport::Client(vec!["--context".to_owned(), name.to_owned()]),
+            EngineTransport::Client(_) => Self {
+                transport: EngineTransport::Client(vec!["--context".to_owned(), name.to_owned()]),
                 ..direct
             },
             _ => direct,
@@ -185,14 +186,14 @@ impl Target {
     /// `ssh://deploy@manager`.
     fn of_host(host: &str, tls: bool) -> Result<Self, Error> {
         let name = without_password(host);
-        let bad = || Error::at(&name, Kind::Address);
+        let bad = || Error::at(&name, EngineErrorKind::Address);
         let (scheme, rest) = host.split_once("://").unwrap_or(("tcp", host));
-        let client = |address: String| Transport::Client(vec!["--host".to_owned(), address]);
+        let client = |address: String| EngineTransport::Client(vec!["--host".to_owned(), address]);
         let is_forbidden_in_tcp = |c: char| "@?#".contains(c) || !c.is_ascii_graphic();
 
         match scheme {
             "unix" if rest.is_empty() => Self::of_host(DEFAULT_HOST, tls),
-            "unix" if cfg!(unix) => Ok(Self::new(Transport::Unix(PathBuf::from(rest)), name)),
+            "unix" if cfg!(unix) => Ok(Self::new(EngineTransport::Unix(PathBuf::from(rest)), name)),
             // A host name must never be taken for an option.
             _ if rest.starts_with('-') => Err(bad()),
             "ssh" | "npipe" => Ok(Self::new(client(host.to_owned()), name)),
@@ -203,7 +204,7 @@ impl Target {
                 let transport = if tls {
                     client(format!("tcp://{rest}"))
                 } else {
-                    Transport::Tcp(authority.clone())
+                    EngineTransport::Tcp(authority.clone())
                 };
                 Ok(Self {
                     authority,
@@ -256,15 +257,15 @@ fn shown(path: &Path) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Surroundings, Target, Transport};
+    use super::{EngineTransport, Surroundings, Target};
     use std::path::PathBuf;
 
     fn describe(host: Option<&str>, context: Option<&str>, around: &Surroundings) -> String {
         match Target::find(host, context, around) {
             Ok(it) => match &it.transport {
-                Transport::Unix(path) => format!("{it}: socket {}", path.display()),
-                Transport::Tcp(address) => format!("{it}: tcp {address}"),
-                Transport::Client(args) => format!("{it}: docker {}", args.join(" ")),
+                EngineTransport::Unix(path) => format!("{it}: socket {}", path.display()),
+                EngineTransport::Tcp(address) => format!("{it}: tcp {address}"),
+                EngineTransport::Client(args) => format!("{it}: docker {}", args.join(" ")),
             },
             Err(error) => error.to_string(),
         }

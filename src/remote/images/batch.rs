@@ -7,15 +7,15 @@ use std::time::{Duration, Instant};
 
 use swarm_plan_core::image::facts::ImageFacts;
 
-use crate::remote::progress::Bar;
+use crate::remote::progress::TransientProgressBar;
 
 /// The time after which a batch starts no further lookup.
 const BATCH_TIME: Duration = Duration::from_secs(60);
 
 /// The results of earlier lookups, by the name of the image.
-pub(super) struct Results(Mutex<BTreeMap<String, ImageFacts>>);
+pub(super) struct ImageLookupCache(Mutex<BTreeMap<String, ImageFacts>>);
 
-impl Results {
+impl ImageLookupCache {
     pub(super) const fn new() -> Self {
         Self(Mutex::new(BTreeMap::new()))
     }
@@ -31,7 +31,7 @@ impl Results {
     ) -> BTreeMap<String, ImageFacts> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let new: Vec<&String> = names.iter().filter(|it| !known.contains_key(*it)).collect();
-        let bar = Bar::new("reading images", new.len(), quiet || new.is_empty());
+        let bar = TransientProgressBar::new("reading images", new.len(), quiet || new.is_empty());
 
         // Each worker takes names from the queue until it is empty or the time is up.
         let queue = Mutex::new(new.iter());

@@ -8,14 +8,14 @@ use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::swarm::images::with_tag;
 use swarm_plan_core::value::image::{self, Image};
 
-use crate::remote::engine::{Resolution, Resolver, Target};
-use crate::remote::images::batch::Results;
-use crate::remote::images::{CLIENT, Request, is_resolved, public_name};
+use crate::remote::engine::{ImageResolution, ImageResolver, Target};
+use crate::remote::images::batch::ImageLookupCache;
+use crate::remote::images::{CLIENT, ImageLookupRequest, is_resolved, public_name};
 use crate::remote::registry::real_platforms;
 
 /// The manager's answers to requests without and with the user's login.
-static WITHOUT_LOGIN: Results = Results::new();
-static WITH_LOGIN: Results = Results::new();
+static WITHOUT_LOGIN: ImageLookupCache = ImageLookupCache::new();
+static WITH_LOGIN: ImageLookupCache = ImageLookupCache::new();
 
 /// The registries for which the manager has run into the time limit.
 static SLOW_REGISTRIES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
@@ -24,7 +24,7 @@ static SLOW_REGISTRIES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 pub(super) fn ask(
     target: &Target,
     running: &Running,
-    request: Request,
+    request: ImageLookupRequest,
 ) -> BTreeMap<String, ImageFacts> {
     let services = request.stack.services.iter();
     let selected = services.filter(|it| is_resolved(it, request.name, request.flags, running));
@@ -33,10 +33,10 @@ pub(super) fn ask(
 
     let sends_login = request.flags.with_registry_auth == Some(true);
     let results = if sends_login { &WITH_LOGIN } else { &WITHOUT_LOGIN };
-    let workers = Resolver::max_connections(target);
-    results.get(names, workers, request.quiet, |resolver: &mut Option<Resolver>, name| {
+    let workers = ImageResolver::max_connections(target);
+    results.get(names, workers, request.quiet, |resolver: &mut Option<ImageResolver>, name| {
         if resolver.is_none() {
-            *resolver = Resolver::open(target).ok();
+            *resolver = ImageResolver::open(target).ok();
         }
         match (resolver, image::read(name)) {
             (Some(resolver), Ok(image)) => resolve(resolver, &image, sends_login),
@@ -46,7 +46,7 @@ pub(super) fn ask(
 }
 
 /// Asks the manager about one image. A registry that was too slow once is not asked again.
-fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFacts {
+fn resolve(resolver: &mut ImageResolver, image: &Image, sends_login: bool) -> ImageFacts {
     // The deploy gives up on such a registry too, and then drops the digest.
     let too_slow = || ImageFacts {
         is_unreachable: true,
@@ -62,31 +62,33 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
 
     let only = |access| ImageFacts { access, ..ImageFacts::default() };
     match resolver.resolve(&reference, login.as_deref()) {
-        Ok(Resolution::Found { digest, platforms }) => {
+        Ok(ImageResolution::Found { digest, platforms }) => {
             let platforms = real_platforms(platforms);
             ImageFacts { digest: Some(digest), platforms, ..only(Access::Readable) }
         }
         // The deploy can run on another machine, with another login.
-        Ok(Resolution::Denied) if sends_login => ImageFacts::unknown(
+        Ok(ImageResolution::Denied) if sends_login => ImageFacts::unknown(
             "this machine has no login that the registry accepts; run `docker login`",
         ),
-        Ok(Resolution::Missing | Resolution::Denied) if resolver.has_locally(&reference) => {
+        Ok(ImageResolution::Missing | ImageResolution::Denied)
+            if resolver.has_locally(&reference) =>
+        {
             ImageFacts::unknown("the manager has the image, but cannot find it in the registry")
         }
-        Ok(Resolution::Missing) => only(Access::Missing),
-        Ok(Resolution::Denied) => ImageFacts {
+        Ok(ImageResolution::Missing) => only(Access::Missing),
+        Ok(ImageResolution::Denied) => ImageFacts {
             access: Access::Denied,
             ..ImageFacts::unknown("the registry requires a login; add `--with-registry-auth`")
         },
-        Ok(Resolution::Slow) => {
+        Ok(ImageResolution::Slow) => {
             slow().insert(image.domain.clone());
             too_slow()
         }
-        Ok(Resolution::Failed(500)) => ImageFacts {
+        Ok(ImageResolution::Failed(500)) => ImageFacts {
             is_unreachable: true,
             ..ImageFacts::unknown("the lookup of the manager failed with status 500")
         },
-        Ok(Resolution::Failed(status)) => ImageFacts::unknown(format!(
+        Ok(ImageResolution::Failed(status)) => ImageFacts::unknown(format!(
             "the manager answered GET /distribution with status {status}"
         )),
         Err(_) => ImageFacts::unknown("the manager gave no valid answer to GET /distribution"),

@@ -18,11 +18,11 @@ use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::value::image;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::deployers::Flags;
+use crate::deployers::DeployFlags;
 use crate::remote::engine::{Surroundings, Target};
-use crate::remote::images::batch::Results;
-use crate::remote::registry::Client;
-use crate::secrecy::confidential::Confidential;
+use crate::remote::images::batch::ImageLookupCache;
+use crate::remote::registry::RegistryClient;
+use crate::secrecy::confidential::ConfidentialValues;
 use crate::secrecy::mask::stream;
 
 /// The number of images that are read from registries at the same time.
@@ -31,20 +31,20 @@ const REGISTRY_WORKERS: usize = 20;
 /// The reason why an image with a confidential name is not checked.
 const WITHHELD: &str = "its name contains a hidden value, which is never sent";
 
-static CLIENT: LazyLock<Client> =
-    LazyLock::new(|| Client::new(&Surroundings::of_the_process().folder));
+static CLIENT: LazyLock<RegistryClient> =
+    LazyLock::new(|| RegistryClient::new(&Surroundings::of_the_process().folder));
 
-static FROM_REGISTRIES: Results = Results::new();
+static FROM_REGISTRIES: ImageLookupCache = ImageLookupCache::new();
 
 /// The images to look up, and where.
 #[derive(Clone, Copy)]
-pub(crate) struct Request<'a> {
+pub(crate) struct ImageLookupRequest<'a> {
     pub stack: &'a Stack,
     /// The values that must not be sent.
-    pub confidential: &'a Confidential<'a>,
+    pub confidential: &'a ConfidentialValues<'a>,
     /// The name of the stack.
     pub name: &'a str,
-    pub flags: Flags,
+    pub flags: DeployFlags,
     /// Whether the registries are read directly.
     pub reads_registries: bool,
     /// The manager to ask, and the state of its swarm.
@@ -54,7 +54,7 @@ pub(crate) struct Request<'a> {
 }
 
 /// Returns the facts about each image that was looked up. A failure is recorded in its facts.
-pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
+pub(crate) fn look_up(request: ImageLookupRequest) -> BTreeMap<String, ImageFacts> {
     let mut images = BTreeMap::new();
     if request.reads_registries {
         let names = names(request.stack, request.confidential);
@@ -111,13 +111,13 @@ pub(crate) fn read_registries(
 /// Returns the names of the images of a stack that can be looked up.
 pub(crate) fn names<'a>(
     stack: &'a Stack,
-    confidential: &Confidential,
+    confidential: &ConfidentialValues,
 ) -> impl Iterator<Item = &'a str> {
     stack.services.iter().filter_map(|it| public_name(it, confidential))
 }
 
 /// Like [`name`], but returns `None` if a request would reveal a confidential value.
-fn public_name<'a>(service: &'a Service, confidential: &Confidential) -> Option<&'a str> {
+fn public_name<'a>(service: &'a Service, confidential: &ConfidentialValues) -> Option<&'a str> {
     let image = service.image.as_ref()?;
     name(service).filter(|it| !confidential.has_text(image) && !stream::would_hide(it))
 }
@@ -130,7 +130,12 @@ fn name(service: &Service) -> Option<&str> {
 }
 
 /// Returns whether the deploy looks up the image of a service, given its `--resolve-image`.
-fn is_resolved(service: &Named<Service>, stack: &str, flags: Flags, running: &Running) -> bool {
+fn is_resolved(
+    service: &Named<Service>,
+    stack: &str,
+    flags: DeployFlags,
+    running: &Running,
+) -> bool {
     let old = running.services.get(&Namespace(stack).name_of(&service.name.value));
     flags.resolves(
         old.and_then(|it| it.spec.labels.get(IMAGE_LABEL)).map(String::as_str) != name(service),

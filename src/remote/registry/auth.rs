@@ -6,34 +6,36 @@ use serde_json::Value;
 use ureq::http::Uri;
 
 use crate::remote::engine::percent_encoded;
-use crate::remote::registry::Failure;
-use crate::remote::registry::http::{Request, Response, Transport, resolve};
-use crate::remote::registry::login::Login;
+use crate::remote::registry::RegistryError;
+use crate::remote::registry::http::{
+    RegistryRequest, RegistryResponse, RegistryTransport, resolve,
+};
+use crate::remote::registry::login::RegistryCredentials;
 
 /// The kind of authorization that a registry requires.
 pub(super) enum Challenge {
     Basic,
     Bearer {
         /// The address of the token service, or the reason why it must not be used.
-        realm: Result<Uri, Failure>,
+        realm: Result<Uri, RegistryError>,
         service: Option<String>,
         scope: Option<String>,
     },
 }
 
 /// Returns the token in the response of a token server. `has_login` says whether the request had one.
-fn token_of(response: &Response, has_login: bool) -> Result<String, Failure> {
+fn token_of(response: &RegistryResponse, has_login: bool) -> Result<String, RegistryError> {
     match response.status {
         200 => {}
-        status if response.is_foreign => return Err(Failure::Status(status)),
-        400 | 401 | 403 if has_login => return Err(Failure::LoginRefused),
-        401 | 403 => return Err(Failure::LoginRequired),
-        status => return Err(Failure::Status(status)),
+        status if response.is_foreign => return Err(RegistryError::Status(status)),
+        400 | 401 | 403 if has_login => return Err(RegistryError::LoginRefused),
+        401 | 403 => return Err(RegistryError::LoginRequired),
+        status => return Err(RegistryError::Status(status)),
     }
 
     let json: Value = serde_json::from_slice(&response.body).unwrap_or_default();
     let mut tokens = ["token", "access_token"].into_iter().filter_map(|key| json[key].as_str());
-    tokens.find(|token| !token.is_empty()).map(str::to_owned).ok_or(Failure::Invalid)
+    tokens.find(|token| !token.is_empty()).map(str::to_owned).ok_or(RegistryError::Invalid)
 }
 
 impl Challenge {
@@ -65,12 +67,12 @@ impl Challenge {
     /// Returns the value of the header `Authorization` for pulling from a repository.
     pub(super) fn answer(
         &self,
-        transport: &Transport,
+        transport: &RegistryTransport,
         repository: &str,
-        login: Option<&Login>,
-    ) -> Result<String, Failure> {
+        login: Option<&RegistryCredentials>,
+    ) -> Result<String, RegistryError> {
         let Self::Bearer { realm, service, .. } = self else {
-            return login.map(Login::basic).ok_or(Failure::LoginRequired);
+            return login.map(RegistryCredentials::basic).ok_or(RegistryError::LoginRequired);
         };
         let realm = realm.clone()?;
 
@@ -79,18 +81,22 @@ impl Challenge {
         fields.extend(service.as_deref().map(|it| ("service", it)));
 
         // An identity token is sent in a form. Otherwise the fields go into the URL, and a password into a header.
-        let request =
-            Request { is_head: false, accept: "application/json", authorization: None, form: None };
-        let response = if let Some(token) = login.and_then(Login::identity_token) {
+        let request = RegistryRequest {
+            is_head: false,
+            accept: "application/json",
+            authorization: None,
+            form: None,
+        };
+        let response = if let Some(token) = login.and_then(RegistryCredentials::identity_token) {
             fields.push(("grant_type", "refresh_token"));
             fields.extend([("refresh_token", token), ("client_id", "swarm-plan")]);
-            transport.send(realm, Request { form: Some(&encode(&fields)), ..request })?
+            transport.send(realm, RegistryRequest { form: Some(&encode(&fields)), ..request })?
         } else {
             let separator = if realm.query().is_some() { '&' } else { '?' };
             let url = format!("{realm}{separator}{}", encode(&fields));
-            let url = url.parse().map_err(|_| Failure::Invalid)?;
-            let basic = login.map(Login::basic);
-            transport.send(url, Request { authorization: basic.as_deref(), ..request })?
+            let url = url.parse().map_err(|_| RegistryError::Invalid)?;
+            let basic = login.map(RegistryCredentials::basic);
+            transport.send(url, RegistryRequest { authorization: basic.as_deref(), ..request })?
         };
 
         let token = token_of(&response, login.is_some())?;

@@ -7,11 +7,11 @@ use std::{env, fs};
 use swarm_plan_core::value::sha256::{digits, hashed};
 
 /// The cache of the user. Without a usable directory, it stores nothing.
-pub(super) struct Cache {
+pub(super) struct RegistryCache {
     directory: Option<PathBuf>,
 }
 
-impl Cache {
+impl RegistryCache {
     /// Uses `swarm-plan/images` in `XDG_CACHE_HOME`, in `LOCALAPPDATA` or in `~/.cache`.
     pub(super) fn for_user() -> Self {
         let absolute = |name| env::var_os(name).map(PathBuf::from).filter(|it| it.is_absolute());

@@ -13,7 +13,7 @@ use ureq::{Agent, Proxy};
 
 use crate::remote::registry::insecure::InsecureRegistries;
 use crate::remote::registry::tls::TlsConnector;
-use crate::remote::registry::{Failure, proxy};
+use crate::remote::registry::{RegistryError, proxy};
 
 /// The time limit for one request, including the connection and the body.
 const REQUEST_TIME: Duration = Duration::from_secs(8);
@@ -28,7 +28,7 @@ const MAX_IDLE: usize = 32;
 
 /// A request without its address.
 #[derive(Clone, Copy)]
-pub(super) struct Request<'a> {
+pub(super) struct RegistryRequest<'a> {
     pub(super) is_head: bool,
     pub(super) accept: &'a str,
     pub(super) authorization: Option<&'a str>,
@@ -36,7 +36,7 @@ pub(super) struct Request<'a> {
     pub(super) form: Option<&'a str>,
 }
 
-impl Request<'_> {
+impl RegistryRequest<'_> {
     fn method(self) -> &'static str {
         if self.form.is_some() {
             "POST"
@@ -49,7 +49,7 @@ impl Request<'_> {
 }
 
 /// The parts of a response that the client uses.
-pub(super) struct Response {
+pub(super) struct RegistryResponse {
     /// The address that answered.
     pub(super) url: Uri,
     /// Whether a redirect led to another scheme, host or port. Its challenge must not get the login.
@@ -64,7 +64,7 @@ pub(super) struct Response {
 }
 
 /// The connections to all hosts.
-pub(super) struct Transport {
+pub(super) struct RegistryTransport {
     /// The directories that can have `certs.d` and `daemon.json`.
     directories: Vec<PathBuf>,
     insecure: InsecureRegistries,
@@ -73,16 +73,16 @@ pub(super) struct Transport {
 
 /// The state of one host and port.
 struct Host {
-    https_agent: Result<Agent, Failure>,
+    https_agent: Result<Agent, RegistryError>,
     /// Plain HTTP can have a different proxy.
-    http_agent: Result<Agent, Failure>,
+    http_agent: Result<Agent, RegistryError>,
     /// The scheme that works for a registry that can use plain HTTP.
     scheme: OnceLock<&'static str>,
     /// A failure that ends all requests to the host, so that its time limit is spent only once.
-    outage: OnceLock<Failure>,
+    outage: OnceLock<RegistryError>,
 }
 
-impl Transport {
+impl RegistryTransport {
     pub(super) fn new(docker_directory: &Path) -> Self {
         let config_home = std::env::var_os("XDG_CONFIG_HOME").filter(|it| !it.is_empty());
         let config_home =
@@ -105,10 +105,12 @@ impl Transport {
         &self,
         authority: &str,
         path: &str,
-        request: Request,
-    ) -> Result<Response, Failure> {
+        request: RegistryRequest,
+    ) -> Result<RegistryResponse, RegistryError> {
         let url = |scheme: &str| {
-            format!("{scheme}://{authority}{path}").parse::<Uri>().map_err(|_| Failure::Invalid)
+            format!("{scheme}://{authority}{path}")
+                .parse::<Uri>()
+                .map_err(|_| RegistryError::Invalid)
         };
         let secure = url("https")?;
         let (first, second) = if is_loopback(&secure) {
@@ -127,10 +129,13 @@ impl Transport {
 
         // This is the first request for an image, so it has no credentials.
         let (scheme, response) = match self.send(url(first)?, request) {
-            Ok(Response { status: 400, .. })
-            | Err(Failure::Invalid | Failure::Unreachable | Failure::Tls | Failure::Proxy) => {
-                (second, self.send(url(second)?, request)?)
-            }
+            Ok(RegistryResponse { status: 400, .. })
+            | Err(
+                RegistryError::Invalid
+                | RegistryError::Unreachable
+                | RegistryError::Tls
+                | RegistryError::Proxy,
+            ) => (second, self.send(url(second)?, request)?),
             response => (first, response?),
         };
         host.scheme.get_or_init(|| scheme);
@@ -138,7 +143,11 @@ impl Transport {
     }
 
     /// Sends a request and follows redirects. Credentials never go to another scheme, host or port.
-    pub(super) fn send(&self, first: Uri, mut request: Request) -> Result<Response, Failure> {
+    pub(super) fn send(
+        &self,
+        first: Uri,
+        mut request: RegistryRequest,
+    ) -> Result<RegistryResponse, RegistryError> {
         let origin = (first.scheme().cloned(), first.authority().cloned());
         let mut url = first;
         let mut has_left_origin = false;
@@ -150,7 +159,7 @@ impl Transport {
             let response = response?;
             match (response.status, &response.location) {
                 (301..=303 | 307 | 308, Some(location)) => url = resolve(&url, location)?,
-                _ => return Ok(Response { is_foreign: has_left_origin, ..response }),
+                _ => return Ok(RegistryResponse { is_foreign: has_left_origin, ..response }),
             }
             if (url.scheme().cloned(), url.authority().cloned()) != origin {
                 request.authorization = None;
@@ -158,7 +167,7 @@ impl Transport {
                 has_left_origin = true;
             }
         }
-        Err(Failure::Invalid)
+        Err(RegistryError::Invalid)
     }
 
     fn host(&self, url: &Uri) -> Arc<Host> {
@@ -182,14 +191,14 @@ impl Transport {
 }
 
 impl Host {
-    fn send(&self, url: &Uri, request: Request) -> Result<Response, Failure> {
+    fn send(&self, url: &Uri, request: RegistryRequest) -> Result<RegistryResponse, RegistryError> {
         if let Some(failure) = self.outage.get() {
             return Err(failure.clone());
         }
         let is_plain = url.scheme_str() == Some("http");
         let agent = if is_plain { &self.http_agent } else { &self.https_agent };
-        let result = exchange(agent.as_ref().map_err(Failure::clone)?, url, request);
-        if let Err(failure @ Failure::Timeout) = &result {
+        let result = exchange(agent.as_ref().map_err(RegistryError::clone)?, url, request);
+        if let Err(failure @ RegistryError::Timeout) = &result {
             self.outage.get_or_init(|| failure.clone());
         }
         result
@@ -198,10 +207,10 @@ impl Host {
 
 /// Logs a request without its query. The target of a redirect can also have a signature in its path.
 fn log_request(
-    request: Request,
+    request: RegistryRequest,
     url: &Uri,
     is_redirect: bool,
-    response: &Result<Response, Failure>,
+    response: &Result<RegistryResponse, RegistryError>,
 ) {
     let method = request.method();
     let host = url.host().unwrap_or_default();
@@ -229,14 +238,18 @@ fn agent(tls: TlsConnector, proxy: Option<Proxy>) -> Agent {
 }
 
 /// Sends one request and reads its response. The status 429, too many requests, is a failure.
-fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Failure> {
+fn exchange(
+    agent: &Agent,
+    url: &Uri,
+    request: RegistryRequest,
+) -> Result<RegistryResponse, RegistryError> {
     let mut builder =
         http::Request::builder().method(request.method()).uri(url).header("Accept", request.accept);
     if let Some(authorization) = request.authorization {
         builder = builder.header("Authorization", authorization);
     }
 
-    let invalid = |_| Failure::Invalid;
+    let invalid = |_| RegistryError::Invalid;
     let result = if let Some(form) = request.form {
         let builder = builder.header("Content-Type", "application/x-www-form-urlencoded");
         agent.run(builder.body(form).map_err(invalid)?)
@@ -247,7 +260,7 @@ fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Fail
     let mut response = result.map_err(|it| failure(&it))?;
     let status = response.status().as_u16();
     if status == 429 {
-        return Err(Failure::Limited);
+        return Err(RegistryError::Limited);
     }
 
     let values = |name: &str| -> Vec<String> {
@@ -260,32 +273,40 @@ fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Fail
 
     let body = response.body_mut().with_config().limit(MAX_BODY).read_to_vec();
     let body = body.map_err(|it| failure(&it))?;
-    Ok(Response { url: url.clone(), is_foreign: false, status, digest, challenges, location, body })
+    Ok(RegistryResponse {
+        url: url.clone(),
+        is_foreign: false,
+        status,
+        digest,
+        challenges,
+        location,
+        body,
+    })
 }
 
-fn failure(error: &ureq::Error) -> Failure {
+fn failure(error: &ureq::Error) -> RegistryError {
     use ureq::Error;
     let tls = |error: &rustls::Error| match error {
-        rustls::Error::InvalidCertificate(_) => Failure::Certificate,
-        _ => Failure::Tls,
+        rustls::Error::InvalidCertificate(_) => RegistryError::Certificate,
+        _ => RegistryError::Tls,
     };
     match error {
-        Error::Timeout(_) => Failure::Timeout,
+        Error::Timeout(_) => RegistryError::Timeout,
         Error::Rustls(error) => tls(error),
-        Error::Tls(_) => Failure::Tls,
+        Error::Tls(_) => RegistryError::Tls,
         Error::Io(error) => {
-            error.get_ref().and_then(|it| it.downcast_ref()).map_or(Failure::Unreachable, tls)
+            error.get_ref().and_then(|it| it.downcast_ref()).map_or(RegistryError::Unreachable, tls)
         }
-        Error::HostNotFound | Error::ConnectionFailed => Failure::Unreachable,
-        Error::ConnectProxyFailed(_) => Failure::Proxy,
-        _ => Failure::Invalid,
+        Error::HostNotFound | Error::ConnectionFailed => RegistryError::Unreachable,
+        Error::ConnectProxyFailed(_) => RegistryError::Proxy,
+        _ => RegistryError::Invalid,
     }
 }
 
 /// Resolves an address that the server at `base` has named.
 ///
 /// Plain HTTP is allowed only if `base` uses it too, and only for the same host or within loopback.
-pub(super) fn resolve(base: &Uri, location: &str) -> Result<Uri, Failure> {
+pub(super) fn resolve(base: &Uri, location: &str) -> Result<Uri, RegistryError> {
     let scheme = base.scheme_str().unwrap_or("https");
     let authority = base.authority().map_or("", http::uri::Authority::as_str);
     let before_query = location.split('?').next().unwrap_or_default();
@@ -300,12 +321,12 @@ pub(super) fn resolve(base: &Uri, location: &str) -> Result<Uri, Failure> {
         format!("{scheme}://{authority}{directory}/{location}")
     };
 
-    let url: Uri = absolute.parse().map_err(|_| Failure::Invalid)?;
+    let url: Uri = absolute.parse().map_err(|_| RegistryError::Invalid)?;
     let is_same_machine = url.host() == base.host() || (is_loopback(base) && is_loopback(&url));
     match url.scheme_str() {
         Some("https") => Ok(url),
         Some("http") if scheme == "http" && is_same_machine => Ok(url),
-        _ => Err(Failure::Insecure),
+        _ => Err(RegistryError::Insecure),
     }
 }
 

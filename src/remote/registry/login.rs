@@ -14,7 +14,7 @@ use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD, URL_SAFE};
 use serde_json::{Value, json};
 
-use crate::remote::registry::Failure;
+use crate::remote::registry::RegistryError;
 
 /// The name under which Docker stores the login for Docker Hub.
 const DOCKER_HUB: &str = "https://index.docker.io/v1/";
@@ -30,12 +30,12 @@ const MAX_OUTPUT: u64 = 1 << 20;
 
 /// A user name and a password or identity token. It has no `Debug`, so that it cannot be printed.
 #[derive(Clone)]
-pub(super) struct Login {
+pub(super) struct RegistryCredentials {
     user: String,
     secret: String,
 }
 
-impl Login {
+impl RegistryCredentials {
     /// Returns the value of the header `Authorization` for Basic authentication.
     pub(super) fn basic(&self) -> String {
         format!("Basic {}", STANDARD.encode(format!("{}:{}", self.user, self.secret)))
@@ -47,10 +47,10 @@ impl Login {
     }
 }
 
-type Lookup = Result<Option<Login>, Failure>;
+type Lookup = Result<Option<RegistryCredentials>, RegistryError>;
 
 /// The user's logins. Each is looked up once, when it is first needed.
-pub(crate) struct Logins {
+pub(crate) struct CredentialStore {
     /// The content of `DOCKER_AUTH_CONFIG`.
     variable: Value,
     /// The content of `config.json`.
@@ -58,7 +58,7 @@ pub(crate) struct Logins {
     found: Mutex<BTreeMap<String, Arc<OnceLock<Lookup>>>>,
 }
 
-impl Logins {
+impl CredentialStore {
     /// Reads Docker's configuration. Like Docker, it ignores a configuration that is not valid.
     pub(super) fn new(docker_directory: &Path) -> Self {
         let parse =
@@ -107,12 +107,13 @@ fn server(domain: &str) -> &str {
 }
 
 /// Returns the login under `auths`. Old versions of Docker stored it under a URL.
-fn stored(config: &Value, server: &str) -> Option<Login> {
+fn stored(config: &Value, server: &str) -> Option<RegistryCredentials> {
     let auths = config["auths"].as_object()?;
     let by_host = || auths.iter().find(|(key, _)| host(key) == host(server)).map(|(_, it)| it);
     let entry = auths.get(server).or_else(by_host)?;
     let field = |name: &str| entry[name].as_str().filter(|it| !it.is_empty());
-    let login = |user: &str, secret: &str| Login { user: user.into(), secret: secret.into() };
+    let login =
+        |user: &str, secret: &str| RegistryCredentials { user: user.into(), secret: secret.into() };
 
     if let Some(token) = field("identitytoken") {
         return Some(login(TOKEN_USER, token));
@@ -132,14 +133,14 @@ fn host(address: &str) -> &str {
 }
 
 fn ask_helper(name: &str, server: &str) -> Lookup {
-    let failed = || Failure::Helper(name.to_owned());
+    let failed = || RegistryError::Helper(name.to_owned());
     let output = run_helper(name, server).ok_or_else(failed)?;
     if output.contains("credentials not found") {
         return Ok(None);
     }
     let json: Value = serde_json::from_str(&output).map_err(|_| failed())?;
     let field = |name: &str| json[name].as_str().unwrap_or_default().to_owned();
-    let login = Login { user: field("Username"), secret: field("Secret") };
+    let login = RegistryCredentials { user: field("Username"), secret: field("Secret") };
     Ok(Some(login).filter(|it| !it.secret.is_empty()))
 }
 

@@ -4,8 +4,8 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use swarm_plan_core::image::facts::{ImageConfig, ImageFacts, ImagePlatform};
 
-use crate::remote::registry::Failure;
-use crate::remote::registry::repository::{Content, Repository};
+use crate::remote::registry::RegistryError;
+use crate::remote::registry::repository::{ImageRepository, RegistryContent};
 
 /// The media types of all manifests. A registry answers 404 for a type that is not accepted.
 pub(super) const ACCEPT: &str = "application/vnd.oci.image.index.v1+json, \
@@ -43,24 +43,24 @@ struct ConfigFile {
 ///
 /// For several platforms, the config is that of `linux/amd64`, or else of the first platform.
 pub(super) fn read(
-    repository: &mut Repository,
+    repository: &mut ImageRepository,
     digest: &str,
     facts: &mut ImageFacts,
-) -> Result<(), Failure> {
-    let mut manifest: Manifest = parse(&repository.content(Content::Manifest, digest)?)?;
+) -> Result<(), RegistryError> {
+    let mut manifest: Manifest = parse(&repository.content(RegistryContent::Manifest, digest)?)?;
     let entries = manifest.manifests.take();
     if let Some(entries) = &entries {
         facts.platforms = real_platforms(entries.iter().filter_map(|it| it.platform.clone()));
         let is_common = |it: &&ImagePlatform| it.os == "linux" && it.architecture == "amd64";
         let platform = facts.platforms.iter().find(is_common).or(facts.platforms.first());
         let entry = entries.iter().find(|it| it.platform.as_ref() == platform);
-        let digest = &entry.ok_or(Failure::Invalid)?.digest;
-        manifest = parse(&repository.content(Content::Manifest, digest)?)?;
+        let digest = &entry.ok_or(RegistryError::Invalid)?.digest;
+        manifest = parse(&repository.content(RegistryContent::Manifest, digest)?)?;
     }
 
-    let config = manifest.config.ok_or(Failure::Invalid)?;
+    let config = manifest.config.ok_or(RegistryError::Invalid)?;
     let ConfigFile { os, architecture, config } =
-        parse(&repository.content(Content::Blob, &config.digest)?)?;
+        parse(&repository.content(RegistryContent::Blob, &config.digest)?)?;
 
     if entries.is_none() {
         facts.platforms = real_platforms([ImagePlatform { os, architecture }]);
@@ -76,6 +76,6 @@ pub(crate) fn real_platforms(all: impl IntoIterator<Item = ImagePlatform>) -> Ve
     all.into_iter().filter(|it| it.is_real() && seen.insert(it.to_string())).collect()
 }
 
-fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Failure> {
-    serde_json::from_slice(json).map_err(|_| Failure::Invalid)
+fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, RegistryError> {
+    serde_json::from_slice(json).map_err(|_| RegistryError::Invalid)
 }

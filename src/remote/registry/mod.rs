@@ -11,7 +11,7 @@ mod repository;
 mod tls;
 mod trust;
 
-pub(crate) use login::Logins;
+pub(crate) use login::CredentialStore;
 pub(crate) use manifest::real_platforms;
 
 use std::collections::BTreeSet;
@@ -22,22 +22,22 @@ use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::value::image::Image;
 use thiserror::Error;
 
-use crate::remote::registry::cache::Cache;
-use crate::remote::registry::http::Transport;
-use crate::remote::registry::repository::Repository;
+use crate::remote::registry::cache::RegistryCache;
+use crate::remote::registry::http::RegistryTransport;
+use crate::remote::registry::repository::ImageRepository;
 
 /// A client for all registries. Threads can share it.
-pub(crate) struct Client {
-    transport: Transport,
-    cache: Cache,
-    pub(crate) logins: Logins,
+pub(crate) struct RegistryClient {
+    transport: RegistryTransport,
+    cache: RegistryCache,
+    pub(crate) logins: CredentialStore,
     /// The registries that limit requests even with the login, if there is one. They are not asked again.
     limited: Mutex<BTreeSet<String>>,
 }
 
 /// The reason why an image could not be read. No message contains text from a server.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-enum Failure {
+enum RegistryError {
     #[error("the registry does not have the image")]
     Missing,
     #[error("the repository does not exist or is private; run `docker login`")]
@@ -70,13 +70,13 @@ enum Failure {
     Invalid,
 }
 
-impl Client {
+impl RegistryClient {
     /// Creates a client that uses the logins and certificates in Docker's configuration directory.
     pub(crate) fn new(docker_directory: &Path) -> Self {
         Self {
-            transport: Transport::new(docker_directory),
-            cache: Cache::for_user(),
-            logins: Logins::new(docker_directory),
+            transport: RegistryTransport::new(docker_directory),
+            cache: RegistryCache::for_user(),
+            logins: CredentialStore::new(docker_directory),
             limited: Mutex::default(),
         }
     }
@@ -85,20 +85,20 @@ impl Client {
     pub(crate) fn read(&self, image: &Image) -> ImageFacts {
         let limited = || self.limited.lock().unwrap_or_else(PoisonError::into_inner);
         if limited().contains(&image.domain) {
-            return ImageFacts::unknown(Failure::Limited.to_string());
+            return ImageFacts::unknown(RegistryError::Limited.to_string());
         }
 
-        let mut repository = Repository::new(self, image);
+        let mut repository = ImageRepository::new(self, image);
         let digest = match repository.find(image) {
             Ok(digest) => digest,
-            Err(Failure::Missing) => {
+            Err(RegistryError::Missing) => {
                 return ImageFacts { access: Access::Missing, ..ImageFacts::default() };
             }
-            Err(failure @ Failure::LoginRequired) => {
+            Err(failure @ RegistryError::LoginRequired) => {
                 let unknown = ImageFacts::unknown(failure.to_string());
                 return ImageFacts { access: Access::Denied, ..unknown };
             }
-            Err(failure @ Failure::Limited) => {
+            Err(failure @ RegistryError::Limited) => {
                 limited().insert(image.domain.clone());
                 return ImageFacts::unknown(failure.to_string());
             }

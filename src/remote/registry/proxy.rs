@@ -4,13 +4,13 @@ use std::env;
 
 use ureq::{Proxy, ProxyProtocol};
 
-use crate::remote::registry::Failure;
+use crate::remote::registry::RegistryError;
 use crate::remote::registry::insecure::in_range;
 
 /// Returns the proxy for requests with `scheme` to `authority`, such as `example.com:5000`.
 ///
 /// Fails if the proxy is not an HTTP proxy, so that no request bypasses it.
-pub(super) fn select(scheme: &str, authority: &str) -> Result<Option<Proxy>, Failure> {
+pub(super) fn select(scheme: &str, authority: &str) -> Result<Option<Proxy>, RegistryError> {
     let Some(address) = variable(&format!("{scheme}_proxy")) else { return Ok(None) };
     let no_proxy = variable("no_proxy").unwrap_or_default();
     if is_excluded(&no_proxy, scheme, authority) {
@@ -18,7 +18,7 @@ pub(super) fn select(scheme: &str, authority: &str) -> Result<Option<Proxy>, Fai
     }
 
     let is_http = |it: &Proxy| matches!(it.protocol(), ProxyProtocol::Http | ProxyProtocol::Https);
-    Proxy::new(&address).ok().filter(is_http).map(Some).ok_or(Failure::UnsupportedProxy)
+    Proxy::new(&address).ok().filter(is_http).map(Some).ok_or(RegistryError::UnsupportedProxy)
 }
 
 /// Returns the first value that is not empty, of the upper-case and the lower-case variable.

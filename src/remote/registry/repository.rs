@@ -5,20 +5,20 @@ use swarm_plan_core::value::image::Image;
 use swarm_plan_core::value::sha256::{digits, hashed};
 
 use crate::remote::registry::auth::Challenge;
-use crate::remote::registry::http::{Request, Response};
+use crate::remote::registry::http::{RegistryRequest, RegistryResponse};
 use crate::remote::registry::manifest::ACCEPT;
-use crate::remote::registry::{Client, Failure};
+use crate::remote::registry::{RegistryClient, RegistryError};
 
 /// A kind of content that has a digest.
 #[derive(Clone, Copy)]
-pub(super) enum Content {
+pub(super) enum RegistryContent {
     Manifest,
     Blob,
 }
 
 /// One repository of a registry.
-pub(super) struct Repository<'a> {
-    client: &'a Client,
+pub(super) struct ImageRepository<'a> {
+    client: &'a RegistryClient,
     /// The registry as image names spell it, such as `docker.io`.
     domain: &'a str,
     path: &'a str,
@@ -33,15 +33,18 @@ pub(super) struct Repository<'a> {
 
 /// Whether an anonymous request with this failure could succeed with a login. Some registries answer 404 for a private
 /// image, and an account has a higher limit.
-fn login_may_help(failure: &Failure) -> bool {
+fn login_may_help(failure: &RegistryError) -> bool {
     matches!(
         failure,
-        Failure::LoginRequired | Failure::Missing | Failure::NoRepository | Failure::Limited
+        RegistryError::LoginRequired
+            | RegistryError::Missing
+            | RegistryError::NoRepository
+            | RegistryError::Limited
     )
 }
 
-impl<'a> Repository<'a> {
-    pub(super) fn new(client: &'a Client, image: &'a Image) -> Self {
+impl<'a> ImageRepository<'a> {
+    pub(super) fn new(client: &'a RegistryClient, image: &'a Image) -> Self {
         Self {
             client,
             domain: &image.domain,
@@ -54,7 +57,7 @@ impl<'a> Repository<'a> {
     }
 
     /// Returns the digest of an image. It first asks without the login, as a node would.
-    pub(super) fn find(&mut self, image: &Image) -> Result<String, Failure> {
+    pub(super) fn find(&mut self, image: &Image) -> Result<String, RegistryError> {
         let reference = image.digest.as_ref().or(image.tag.as_ref());
         let path = format!("manifests/{}", reference.map_or("latest", |it| &it.text));
         let refusal = match self.find_anonymously(&path) {
@@ -62,7 +65,7 @@ impl<'a> Repository<'a> {
             answer => return answer,
         };
 
-        if refusal == Failure::Limited && self.challenge.is_none() {
+        if refusal == RegistryError::Limited && self.challenge.is_none() {
             // Docker starts with this request. If it fails too, there is no challenge to answer.
             let _ = self.send_to("/v2/", false);
         }
@@ -70,28 +73,28 @@ impl<'a> Repository<'a> {
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
             // The registry asks for no login, so it does not hide the repository either.
-            Ok(false) if refusal == Failure::NoRepository && self.challenge.is_none() => {
-                return Err(Failure::Missing);
+            Ok(false) if refusal == RegistryError::NoRepository && self.challenge.is_none() => {
+                return Err(RegistryError::Missing);
             }
             Ok(false) => return Err(refusal),
             Err(failure) => Err(failure),
         };
 
         // If only the pull limit called for the login, nothing shows that the image is private.
-        self.is_private = refusal != Failure::Limited;
+        self.is_private = refusal != RegistryError::Limited;
         with_login.map_err(|failure| match failure {
-            Failure::NoRepository => Failure::Missing,
+            RegistryError::NoRepository => RegistryError::Missing,
             // The repository is public, so a login that does not work changes nothing.
-            _ if refusal == Failure::Missing => Failure::Missing,
-            Failure::LoginRequired => Failure::LoginRefused,
+            _ if refusal == RegistryError::Missing => RegistryError::Missing,
+            RegistryError::LoginRequired => RegistryError::LoginRefused,
             other => other,
         })
     }
 
-    fn find_anonymously(&mut self, path: &str) -> Result<String, Failure> {
+    fn find_anonymously(&mut self, path: &str) -> Result<String, RegistryError> {
         let first = self.digest(path);
         match (&first, &self.challenge) {
-            (Err(Failure::LoginRequired), Some(challenge @ Challenge::Bearer { .. })) => {
+            (Err(RegistryError::LoginRequired), Some(challenge @ Challenge::Bearer { .. })) => {
                 let transport = &self.client.transport;
                 self.authorization = Some(challenge.answer(transport, self.path, None)?);
                 self.digest(path)
@@ -102,7 +105,7 @@ impl<'a> Repository<'a> {
 
     /// Switches to the user's login. Returns `false` if the user has no login, or the registry did not
     /// ask for one.
-    fn log_in(&mut self) -> Result<bool, Failure> {
+    fn log_in(&mut self) -> Result<bool, RegistryError> {
         self.has_tried_login = true;
         let Some(challenge) = &self.challenge else { return Ok(false) };
         let Some(login) = self.client.logins.get(self.domain)? else { return Ok(false) };
@@ -112,7 +115,7 @@ impl<'a> Repository<'a> {
     }
 
     /// Asks with `HEAD`, which Docker Hub does not count as a pull.
-    fn digest(&mut self, path: &str) -> Result<String, Failure> {
+    fn digest(&mut self, path: &str) -> Result<String, RegistryError> {
         let head = self.send(path, true)?;
         match (head.status, head.digest.filter(|it| digits(it).is_some())) {
             (200, Some(digest)) => return Ok(digest),
@@ -128,15 +131,19 @@ impl<'a> Repository<'a> {
                 self.client.cache.put(&digest, &response.body);
                 Ok(digest)
             }
-            200 => Err(Failure::Invalid),
+            200 => Err(RegistryError::Invalid),
             404 => Err(not_found(&response.body)),
             status => Err(self.failure(status)),
         }
     }
 
     /// Returns content from the cache or the registry, and verifies its digest.
-    pub(super) fn content(&mut self, kind: Content, digest: &str) -> Result<Vec<u8>, Failure> {
-        digits(digest).ok_or(Failure::Invalid)?;
+    pub(super) fn content(
+        &mut self,
+        kind: RegistryContent,
+        digest: &str,
+    ) -> Result<Vec<u8>, RegistryError> {
+        digits(digest).ok_or(RegistryError::Invalid)?;
         if let Some(content) = self.client.cache.get(digest) {
             return Ok(content);
         }
@@ -147,8 +154,8 @@ impl<'a> Repository<'a> {
         }
 
         let path = match kind {
-            Content::Manifest => format!("manifests/{digest}"),
-            Content::Blob => format!("blobs/{digest}"),
+            RegistryContent::Manifest => format!("manifests/{digest}"),
+            RegistryContent::Blob => format!("blobs/{digest}"),
         };
         let response = self.send(&path, false)?;
         if response.status != 200 {
@@ -156,20 +163,20 @@ impl<'a> Repository<'a> {
         }
 
         if hashed(&response.body) != digest {
-            return Err(Failure::Invalid);
+            return Err(RegistryError::Invalid);
         }
         self.client.cache.put(digest, &response.body);
         Ok(response.body)
     }
 
-    fn send(&mut self, path: &str, is_head: bool) -> Result<Response, Failure> {
+    fn send(&mut self, path: &str, is_head: bool) -> Result<RegistryResponse, RegistryError> {
         self.send_to(&format!("/v2/{}/{path}", self.path), is_head)
     }
 
-    fn send_to(&mut self, path: &str, is_head: bool) -> Result<Response, Failure> {
+    fn send_to(&mut self, path: &str, is_head: bool) -> Result<RegistryResponse, RegistryError> {
         let host = if self.domain == "docker.io" { "registry-1.docker.io" } else { self.domain };
         let authorization = self.authorization.as_deref();
-        let request = Request { is_head, accept: ACCEPT, authorization, form: None };
+        let request = RegistryRequest { is_head, accept: ACCEPT, authorization, form: None };
         let response = self.client.transport.send_to_registry(host, path, request)?;
         if response.is_foreign {
             return self.follow(response, request);
@@ -181,31 +188,35 @@ impl<'a> Repository<'a> {
     }
 
     /// Repeats a request that was redirected to another registry, with an anonymous token of that one.
-    fn follow(&self, mut response: Response, request: Request) -> Result<Response, Failure> {
+    fn follow(
+        &self,
+        mut response: RegistryResponse,
+        request: RegistryRequest,
+    ) -> Result<RegistryResponse, RegistryError> {
         let transport = &self.client.transport;
         if let Some(challenge) = challenge(&response)
             && let Ok(token) =
                 challenge.answer(transport, challenge.repository().unwrap_or(self.path), None)
         {
-            let request = Request { authorization: Some(&token), ..request };
+            let request = RegistryRequest { authorization: Some(&token), ..request };
             response = transport.send(response.url, request)?;
         }
         match response.status {
-            status @ (401 | 403) => Err(Failure::Status(status)),
+            status @ (401 | 403) => Err(RegistryError::Status(status)),
             _ => Ok(response),
         }
     }
 
     /// A refusal without a challenge can come from a firewall, and says nothing about the image.
-    fn failure(&self, status: u16) -> Failure {
+    fn failure(&self, status: u16) -> RegistryError {
         match status {
-            401 | 403 if self.challenge.is_some() => Failure::LoginRequired,
-            other => Failure::Status(other),
+            401 | 403 if self.challenge.is_some() => RegistryError::LoginRequired,
+            other => RegistryError::Status(other),
         }
     }
 }
 
-fn challenge(response: &Response) -> Option<Challenge> {
+fn challenge(response: &RegistryResponse) -> Option<Challenge> {
     if response.status != 401 {
         return None;
     }
@@ -213,13 +224,13 @@ fn challenge(response: &Response) -> Option<Challenge> {
 }
 
 /// Returns the meaning of a 404. Without the code of a registry, it comes from a web server or a proxy.
-fn not_found(body: &[u8]) -> Failure {
+fn not_found(body: &[u8]) -> RegistryError {
     let json: Value = serde_json::from_slice(body).unwrap_or_default();
     let mut errors = json["errors"].as_array().into_iter().flatten();
     let failure = errors.find_map(|it| match it["code"].as_str()? {
-        "MANIFEST_UNKNOWN" | "NOT_FOUND" => Some(Failure::Missing),
-        "NAME_UNKNOWN" => Some(Failure::NoRepository),
+        "MANIFEST_UNKNOWN" | "NOT_FOUND" => Some(RegistryError::Missing),
+        "NAME_UNKNOWN" => Some(RegistryError::NoRepository),
         _ => None,
     });
-    failure.unwrap_or(Failure::Status(404))
+    failure.unwrap_or(RegistryError::Status(404))
 }

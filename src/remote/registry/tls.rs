@@ -16,8 +16,8 @@ use ureq::unversioned::transport::{
     TransportAdapter,
 };
 
-use crate::remote::registry::Failure;
-use crate::remote::registry::trust::{PROVIDER, Verifier};
+use crate::remote::registry::RegistryError;
+use crate::remote::registry::trust::{CertificateVerifier, PROVIDER};
 
 /// Adds TLS to the connections for one host and port.
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub(super) struct TlsConnector(Arc<ClientConfig>);
 
 impl TlsConnector {
     /// Reads `certs.d/AUTHORITY` in each of Docker's directories.
-    pub(super) fn new(directories: &[PathBuf], authority: &str) -> Result<Self, Failure> {
+    pub(super) fn new(directories: &[PathBuf], authority: &str) -> Result<Self, RegistryError> {
         let entries =
             directories.iter().flat_map(|it| fs::read_dir(it.join("certs.d").join(authority)));
         let mut files: Vec<PathBuf> = entries.flatten().flatten().map(|it| it.path()).collect();
@@ -37,9 +37,9 @@ impl TlsConnector {
         let installed = with_extension("crt").flat_map(|it| certificates(it)).collect();
         let builder = ClientConfig::builder_with_provider(Arc::clone(&PROVIDER))
             .with_safe_default_protocol_versions()
-            .map_err(|_| Failure::Tls)?
+            .map_err(|_| RegistryError::Tls)?
             .dangerous()
-            .with_custom_certificate_verifier(Arc::new(Verifier { installed }));
+            .with_custom_certificate_verifier(Arc::new(CertificateVerifier { installed }));
 
         Ok(Self(Arc::new(match with_extension("cert").find_map(|it| client_certificate(it)) {
             Some(pair) => builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(pair))),

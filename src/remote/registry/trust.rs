@@ -20,11 +20,11 @@ static SYSTEM: LazyLock<Option<SystemVerifier>> =
 
 /// Trusts the certificates of the system, and those that the user has installed for one registry.
 #[derive(Debug)]
-pub(super) struct Verifier {
+pub(super) struct CertificateVerifier {
     pub(super) installed: Vec<CertificateDer<'static>>,
 }
 
-impl Verifier {
+impl CertificateVerifier {
     /// Verifies a chain with the installed certificates, without the name of the server.
     fn verify_chain(
         &self,
@@ -64,7 +64,7 @@ fn is_in_system(_: &CertificateDer<'_>) -> bool {
     false
 }
 
-impl ServerCertVerifier for Verifier {
+impl ServerCertVerifier for CertificateVerifier {
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,

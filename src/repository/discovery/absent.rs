@@ -1,10 +1,10 @@
 //! The files that deploy commands name, and that the repository does not have.
 
-use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::Source;
-use crate::repository::discovery::world::{World, has_glob};
-use crate::repository::discovery::{Evidence, Route, path, placeholder};
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, WantedFile};
+use crate::repository::discovery::shell::ScriptPath;
+use crate::repository::discovery::world::{DiscoveryFiles, has_glob};
+use crate::repository::discovery::{DeployEvidence, DeployRoute, path, placeholder};
 
 /// A file that a command would deploy if it existed. Paths are relative to the root.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,7 +35,11 @@ impl AbsentFile {
 }
 
 /// Returns the absent files of all deploy commands, and those from which their scripts generate a file.
-pub(super) fn find(world: &World, facts: &ScriptFacts, stacks: &[Discovered]) -> Vec<AbsentFile> {
+pub(super) fn find(
+    world: &DiscoveryFiles,
+    facts: &ScriptFacts,
+    stacks: &[DiscoveredStack],
+) -> Vec<AbsentFile> {
     let mut absent = Vec::new();
     for deploy in &facts.deploys {
         let is_explained = |file: &String| {
@@ -52,7 +56,8 @@ pub(super) fn find(world: &World, facts: &ScriptFacts, stacks: &[Discovered]) ->
             absent.push(AbsentFile {
                 script: deploy.path.clone(),
                 line: deploy.line,
-                is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_explained),
+                is_needed: deploy.evidence == DeployEvidence::Deployed
+                    && !paths.iter().any(is_explained),
                 is_generated: paths.iter().any(|it| is_generated_by(facts, &deploy.path, it)),
                 paths,
             });
@@ -69,11 +74,11 @@ fn inputs(facts: &ScriptFacts, deploy: &DeployCommand) -> Vec<Vec<String>> {
     let mut inputs = Vec::new();
     for wanted in &deploy.files {
         match wanted {
-            Wanted::File(source) => inputs.extend(possible_paths(source)),
-            Wanted::Printed(output) => {
+            WantedFile::File(source) => inputs.extend(possible_paths(source)),
+            WantedFile::Printed(output) => {
                 inputs.extend(output.sources.iter().filter_map(possible_paths));
             }
-            Wanted::Exact(path) => inputs.push(vec![path.clone()]),
+            WantedFile::Exact(path) => inputs.push(vec![path.clone()]),
         }
     }
 
@@ -87,7 +92,7 @@ fn inputs(facts: &ScriptFacts, deploy: &DeployCommand) -> Vec<Vec<String>> {
 }
 
 /// Returns the path of a file from each directory in which its command may run, or `None` if it is unknown.
-fn possible_paths(source: &Source) -> Option<Vec<String>> {
+fn possible_paths(source: &ScriptPath) -> Option<Vec<String>> {
     let written = placeholder::settled(&source.path)?;
     if source.folders.is_empty() {
         return Some(vec![path::join("", &written)]);
@@ -101,15 +106,15 @@ fn is_name_generated(facts: &ScriptFacts, file: &str) -> bool {
 }
 
 /// Whether a stack of this command has a file of this name.
-fn is_found_elsewhere(stacks: &[Discovered], deploy: &DeployCommand, file: &str) -> bool {
-    let is_same = |it: &Route| it.run == deploy.run && it.position == deploy.position;
+fn is_found_elsewhere(stacks: &[DiscoveredStack], deploy: &DeployCommand, file: &str) -> bool {
+    let is_same = |it: &DeployRoute| it.run == deploy.run && it.position == deploy.position;
     let own = stacks.iter().filter(|it| it.facts.routes.iter().any(is_same));
     own.flat_map(|it| &it.stack.files).any(|it| path::name(it) == path::name(file))
 }
 
 /// Whether a script writes this very file, from others.
 fn is_generated_by(facts: &ScriptFacts, script: &str, file: &String) -> bool {
-    let is_file = |source: &Source| possible_paths(source).is_some_and(|it| it.contains(file));
+    let is_file = |source: &ScriptPath| possible_paths(source).is_some_and(|it| it.contains(file));
     facts.made.iter().filter(|made| made.by == script).any(|made| {
         let sources = &made.from.sources;
         is_file(&made.file) && !sources.is_empty() && !sources.iter().any(is_file)

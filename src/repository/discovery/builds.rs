@@ -7,7 +7,7 @@ use swarm_plan_core::image::repository;
 
 use crate::deployers::Tool;
 use crate::repository::discovery::facts::DeployFacts;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{path, placeholder};
 
 /// The most builds, pushes and updates that are kept of each.
@@ -58,7 +58,7 @@ pub(super) fn mentions_build(text: &str) -> bool {
 
 impl BuildCommand {
     /// Returns `None` unless the command names the same Dockerfile from all of `folders` that have one.
-    fn recipe(&self, world: &World, folders: &[String]) -> Option<Recipe> {
+    fn recipe(&self, world: &DiscoveryFiles, folders: &[String]) -> Option<Recipe> {
         let written = self.file.clone().unwrap_or_else(|| format!("{}/Dockerfile", self.context));
         let written = placeholder::settled(&written)?;
         let mut paths =
@@ -100,7 +100,7 @@ impl BuildFacts {
     pub(super) fn build(
         &mut self,
         command: &BuildCommand,
-        world: &World,
+        world: &DiscoveryFiles,
         folders: &[String],
         run: Option<&str>,
     ) {

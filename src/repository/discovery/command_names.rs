@@ -1,7 +1,7 @@
 //! Finds calls of many scripts in one pass over a text.
 
 use aho_corasick::AhoCorasick;
-use swarm_plan_core::memo::{Matching, searcher};
+use swarm_plan_core::memo::{MultiSearchMode, searcher};
 
 /// A searcher for the words with which scripts are called, such as `deploy.sh` and `make`.
 pub(super) struct CommandNames(Option<AhoCorasick>);
@@ -11,7 +11,7 @@ impl CommandNames {
         let mut names: Vec<_> = names.into_iter().filter(|it| !it.is_empty()).collect();
         names.sort_unstable();
         names.dedup();
-        Self(if names.is_empty() { None } else { searcher(&names, Matching::All) })
+        Self(if names.is_empty() { None } else { searcher(&names, MultiSearchMode::All) })
     }
 
     /// Whether `text` has one of the names as a whole word.

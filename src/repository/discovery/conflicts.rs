@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::source::conflict::first_line;
 
-use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::script::Script;
-use crate::repository::discovery::{Evidence, Tree, deployed_by};
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::script::ScriptFile;
+use crate::repository::discovery::{DeployEvidence, Tree, deployed_by};
 
 /// Gives each stack the conflicts in the scripts that deploy it, and in the files that those load.
-pub(super) fn record(tree: &Tree, scripts: &[&Script], stacks: &mut [Discovered]) {
+pub(super) fn record(tree: &Tree, scripts: &[&ScriptFile], stacks: &mut [DiscoveredStack]) {
     let mut lines: BTreeMap<String, Option<usize>> =
         scripts.iter().map(|it| (it.path.clone(), first_line(&it.text))).collect();
 
-    for Discovered { stack, facts, .. } in stacks {
-        if facts.evidence != Evidence::Deployed {
+    for DiscoveredStack { stack, facts, .. } in stacks {
+        if facts.evidence != DeployEvidence::Deployed {
             continue;
         }
 

@@ -2,10 +2,10 @@
 
 use swarm_plan_core::stack::Object;
 
-use crate::repository::discovery::Evidence;
-use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::route::Target;
-use crate::repository::discovery::script_facts::{DeployCommand, Moment};
+use crate::repository::discovery::DeployEvidence;
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::route::DeployTarget;
+use crate::repository::discovery::script_facts::{DeployCommand, RunMoment};
 
 /// The result of a command such as `docker secret create`.
 #[derive(Debug, PartialEq, Eq, Hash)]
@@ -13,8 +13,8 @@ pub(super) struct CreatedObject {
     pub(super) object: Object,
     /// Has `*` for each unknown part.
     pub(super) name: String,
-    pub(super) target: Target,
-    pub(super) moment: Moment,
+    pub(super) target: DeployTarget,
+    pub(super) moment: RunMoment,
 }
 
 impl CreatedObject {
@@ -27,10 +27,10 @@ impl CreatedObject {
 
         // The jobs of a pipeline follow each other, whereas the user might never run another Make target.
         let run = &self.moment.run;
-        let is_pipeline = run.split(' ').next().and_then(kind) == Some(Kind::Yaml);
+        let is_pipeline = run.split(' ').next().and_then(kind) == Some(ScriptFormat::Yaml);
         let is_earlier_job = is_pipeline && *run != deploy.run;
 
-        deploy.evidence == Evidence::Deployed
+        deploy.evidence == DeployEvidence::Deployed
             && (is_earlier_job || self.moment.before(deploy).is_some())
             && !self.target.differs_from(&deploy.trail.target())
     }

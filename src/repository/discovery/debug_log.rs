@@ -7,7 +7,7 @@ use log::{Level, debug, log_enabled};
 
 use crate::repository::discovery::kind::kind;
 use crate::repository::discovery::{
-    DeployFacts, Deployment, Evidence, LeftOut, Origin, Project, Reason, Tree,
+    DeployEvidence, DeployFacts, Deployment, LeftOut, Origin, Project, Reason, Tree,
 };
 
 /// Logs a file that discovery reads because of its name.
@@ -80,9 +80,9 @@ fn why_chosen(tree: &Tree, project: &Project, stack: &Deployment, facts: &Deploy
         }
         Origin::Deployed { path, line } => {
             let claim = match facts.evidence {
-                Evidence::Deployed => "deploys it",
-                Evidence::Described => "describes its deploy",
-                Evidence::Resembles => "might deploy it",
+                DeployEvidence::Deployed => "deploys it",
+                DeployEvidence::Described => "describes its deploy",
+                DeployEvidence::Resembles => "might deploy it",
             };
             format!("{}:{line} {claim}", shown(tree, path))
         }

@@ -7,15 +7,15 @@ use globset::GlobSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Spanned;
 
-use crate::analysis::settings::{Placeholder, WILDCARD};
-use crate::repository::discovery::facts::{Discovered, ListedEntry};
+use crate::analysis::settings::{PlaceholderPattern, WILDCARD};
+use crate::repository::discovery::facts::{DiscoveredStack, ListedEntry};
 use crate::repository::discovery::open::{Failure, relative_to};
-use crate::repository::discovery::settings::{Configuration, NAME, SettingsCache};
-use crate::repository::discovery::{Deployment, Evidence, Origin, Tree, path};
+use crate::repository::discovery::settings::{NAME, ProjectSettings, SettingsCache};
+use crate::repository::discovery::{DeployEvidence, Deployment, Origin, Tree, path};
 
 /// The settings files that decide the stacks of a tree. Paths are relative to its root.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Declarations {
+pub(crate) struct StackDeclarations {
     own: Vec<Scope>,
     /// The settings of the later state that the tree is compared with. Settings only describe a deploy, so what
     /// these add was true before.
@@ -27,12 +27,12 @@ pub(crate) struct Declarations {
 struct Scope {
     /// The absolute path of the tree.
     root: PathBuf,
-    configuration: Arc<Configuration>,
+    configuration: Arc<ProjectSettings>,
     /// Whether it applies to the whole tree, wherever the file is.
     is_top: bool,
 }
 
-impl Declarations {
+impl StackDeclarations {
     /// Reads the settings files of a tree. Fails if one exists, but cannot be read.
     pub(super) fn read(
         tree: &Tree,
@@ -82,7 +82,7 @@ impl Declarations {
     }
 
     /// Returns the placeholders that the later settings have for a file.
-    pub(crate) fn later_placeholders(&self, file: &str) -> Vec<Placeholder> {
+    pub(crate) fn later_placeholders(&self, file: &str) -> Vec<PlaceholderPattern> {
         let scopes = self.later.iter().flatten().filter(|it| it.covers(file));
         let nearest = scopes.max_by_key(|it| it.configuration.file.folder.as_os_str().len());
         nearest.map(|it| it.configuration.deploys.placeholders.clone()).unwrap_or_default()
@@ -101,7 +101,7 @@ impl Declarations {
     }
 
     /// Returns a deploy for each stack that is listed.
-    pub(super) fn entries(&self, tree: &Tree) -> Vec<Discovered> {
+    pub(super) fn entries(&self, tree: &Tree) -> Vec<DiscoveredStack> {
         let mut entries = self.expand(&self.own, tree);
         if let Some(later) = &self.later {
             self.correct(&mut entries, self.expand(later, tree), tree);
@@ -110,7 +110,7 @@ impl Declarations {
     }
 
     /// Returns the entries of some settings, with one for each file that a pattern matches.
-    fn expand(&self, scopes: &[Scope], tree: &Tree) -> Vec<Discovered> {
+    fn expand(&self, scopes: &[Scope], tree: &Tree) -> Vec<DiscoveredStack> {
         let written: Vec<_> = scopes.iter().flat_map(Scope::entries).collect();
         let named: FxHashSet<_> = written.iter().flat_map(|it| &it.stack.files).collect();
 
@@ -137,7 +137,12 @@ impl Declarations {
     }
 
     /// Adds the `later` entries that are new to the earlier `entries`. An entry that was edited stays as it was.
-    fn correct(&self, entries: &mut Vec<Discovered>, later: Vec<Discovered>, tree: &Tree) {
+    fn correct(
+        &self,
+        entries: &mut Vec<DiscoveredStack>,
+        later: Vec<DiscoveredStack>,
+        tree: &Tree,
+    ) {
         let versions = earlier_versions(entries, &later);
         let mut is_kept: Vec<bool> = entries
             .iter()
@@ -166,7 +171,7 @@ impl Declarations {
     }
 
     /// Returns a new entry with the files that the earlier `tree` has, or `None` if its stack is new too.
-    fn as_it_was(&self, mut entry: Discovered, tree: &Tree) -> Option<Discovered> {
+    fn as_it_was(&self, mut entry: DiscoveredStack, tree: &Tree) -> Option<DiscoveredStack> {
         let exists = |it: &String| tree.has(it) || tree.texts.size(&tree.path(it)).is_ok();
         let first = entry.stack.files.first().filter(|it| exists(it))?;
 
@@ -189,7 +194,7 @@ impl Scope {
     }
 
     fn is_complete_at(&self, path: &str) -> bool {
-        let Configuration { file, deploys } = &*self.configuration;
+        let ProjectSettings { file, deploys } = &*self.configuration;
         // Mistakes are reported for the stacks that the file applies to, so those must still be found.
         deploys.lists_all_stacks && file.mistakes.is_empty() && self.covers(path)
     }
@@ -206,21 +211,21 @@ impl Scope {
     }
 
     /// Returns the entries as they are written.
-    fn entries(&self) -> impl Iterator<Item = Discovered> {
-        let Configuration { file, deploys } = &*self.configuration;
+    fn entries(&self) -> impl Iterator<Item = DiscoveredStack> {
+        let ProjectSettings { file, deploys } = &*self.configuration;
         let paths = |all: &[Spanned<String>]| all.iter().map(|it| self.path(&it.value)).collect();
 
         file.settings.stacks.iter().zip(&deploys.stacks).map(move |(stack, deploy)| {
             let span = stack.name.span();
             let line = file.sources.get(span.source).line_of(span.start()) + 1;
-            let mut entry = Discovered::from(Deployment {
+            let mut entry = DiscoveredStack::from(Deployment {
                 name: Some(stack.name.value.clone()),
                 files: paths(&stack.files),
                 env_files: paths(&stack.env_files),
                 from: Origin::Settings { path: relative_to(&self.root, &file.path), line },
                 ..Deployment::default()
             });
-            entry.facts.evidence = Evidence::Deployed;
+            entry.facts.evidence = DeployEvidence::Deployed;
             entry.facts.entry =
                 Some(ListedEntry { folder: file.folder.clone(), deploy: deploy.clone() });
             entry
@@ -244,7 +249,7 @@ fn matched<'f>(pattern: &str, file: &'f str) -> Option<&'f str> {
 }
 
 /// Replaces the `*` in the name and the paths of an entry.
-fn filled(mut entry: Discovered, text: &str) -> Discovered {
+fn filled(mut entry: DiscoveredStack, text: &str) -> DiscoveredStack {
     let Deployment { name, files, env_files, .. } = &mut entry.stack;
     let nodes = entry.facts.entry.iter_mut().flat_map(|it| &mut it.deploy.nodes);
     for value in name.iter_mut().chain(files).chain(env_files).chain(nodes) {
@@ -257,7 +262,7 @@ fn filled(mut entry: Discovered, text: &str) -> Discovered {
 type Likeness = fn(&Deployment) -> Vec<&String>;
 
 /// Returns for each of the `later` entries the index of the earlier one that it was edited from, or is equal to.
-fn earlier_versions(earlier: &[Discovered], later: &[Discovered]) -> Vec<Option<usize>> {
+fn earlier_versions(earlier: &[DiscoveredStack], later: &[DiscoveredStack]) -> Vec<Option<usize>> {
     const CLOSEST_FIRST: [Likeness; 5] = [
         |it| it.name.iter().chain(&it.files).chain(&it.env_files).collect(),
         |it| it.name.iter().chain(&it.files).collect(),

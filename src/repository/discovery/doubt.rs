@@ -2,11 +2,11 @@
 
 use swarm_plan_core::stack::unknown::Doubt;
 
-use crate::analysis::not_checked::GivenUp;
-use crate::repository::discovery::facts::Discovered;
+use crate::analysis::not_checked::UnreadFilePart;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::resolve::is_arbitrary;
-use crate::repository::discovery::script_facts::{DeployCommand, Wanted};
-use crate::repository::discovery::{DeployGap, Evidence, Origin, Route};
+use crate::repository::discovery::script_facts::{DeployCommand, WantedFile};
+use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origin};
 
 /// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
 /// `Jenkinsfile` are whole steps instead.
@@ -19,8 +19,8 @@ const PROGRAMS: [&str; 12] =
 pub(super) fn record(
     commands: &[&DeployCommand],
     gaps: &[DeployGap],
-    given_up: &[GivenUp],
-    stacks: &mut [Discovered],
+    given_up: &[UnreadFilePart],
+    stacks: &mut [DiscoveredStack],
 ) {
     let lacks_source = |command: &DeployCommand| {
         let is_given_up =
@@ -31,12 +31,12 @@ pub(super) fn record(
     };
     let unfollowed = commands.iter().find(|it| !passes_any_file(it) && lacks_source(it));
 
-    for Discovered { stack, facts, .. } in stacks {
+    for DiscoveredStack { stack, facts, .. } in stacks {
         facts.unknown.doubt = match (&stack.from, facts.evidence) {
-            (Origin::Look, Evidence::Resembles) if stack.files.len() > 1 => {
+            (Origin::Look, DeployEvidence::Resembles) if stack.files.len() > 1 => {
                 Some(Doubt::GuessedMerge)
             }
-            (Origin::Look, Evidence::Resembles) => {
+            (Origin::Look, DeployEvidence::Resembles) => {
                 unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
             }
             // If a script deploys the files too, Docker gets them as they are.
@@ -54,13 +54,13 @@ fn is_program(file: &str) -> bool {
     file.rsplit_once('.').is_some_and(|(_, ending)| PROGRAMS.contains(&ending))
 }
 
-fn starts_in_program(route: &Route) -> bool {
+fn starts_in_program(route: &DeployRoute) -> bool {
     route.run.rsplit_once(':').is_some_and(|(file, _)| is_program(file))
 }
 
 /// Whether a script gives Docker whichever file its caller names, as with `-c "$1"`.
 fn passes_any_file(command: &DeployCommand) -> bool {
     let is_argument =
-        |wanted: &Wanted| matches!(wanted, Wanted::File(it) if is_arbitrary(&it.path));
+        |wanted: &WantedFile| matches!(wanted, WantedFile::File(it) if is_arbitrary(&it.path));
     !is_program(&command.path) && !command.files.is_empty() && command.files.iter().all(is_argument)
 }

@@ -3,14 +3,14 @@
 use rustc_hash::FxHashSet;
 
 use crate::repository::discovery::deployment::Deployment;
-use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The evidence for a stack, from the weakest to the strongest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Evidence {
+pub(crate) enum DeployEvidence {
     /// The file has the name of a stack file, or a key that only Swarm reads.
     #[default]
     Resembles,
@@ -41,7 +41,10 @@ impl Explained {
 }
 
 /// Chooses the stacks among the candidates from deploy `commands`.
-pub(super) fn choose(world: &World, mut commands: Vec<Discovered>) -> Vec<Discovered> {
+pub(super) fn choose(
+    world: &DiscoveryFiles,
+    mut commands: Vec<DiscoveredStack>,
+) -> Vec<DiscoveredStack> {
     let mut chosen = Vec::new();
     drop_failing_alternatives(world, &mut commands);
     add(world, &mut chosen, commands);
@@ -53,9 +56,9 @@ const COMPOSE_KEYS: [&str; 4] = ["extends:", "\ninclude:", "profiles:", "conditi
 
 /// Drops the commands of documents that are unlikely to work, if another one deploys their files. A reader
 /// chooses one of them, so a failing one is no fault of the stack.
-fn drop_failing_alternatives(world: &World, commands: &mut Vec<Discovered>) {
-    let is_described = |it: &Discovered| it.facts.evidence == Evidence::Described;
-    let is_rendered = |it: &Discovered| it.facts.method.pipeline.is_some();
+fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<DiscoveredStack>) {
+    let is_described = |it: &DiscoveredStack| it.facts.evidence == DeployEvidence::Described;
+    let is_rendered = |it: &DiscoveredStack| it.facts.method.pipeline.is_some();
 
     let mut ways = FxHashSet::default();
     let mut in_whole_stack = FxHashSet::default();
@@ -83,11 +86,11 @@ fn drop_failing_alternatives(world: &World, commands: &mut Vec<Discovered>) {
     });
 }
 
-fn lacks_images(world: &World, stack: &Deployment) -> bool {
+fn lacks_images(world: &DiscoveryFiles, stack: &Deployment) -> bool {
     stack.files.iter().all(|file| world.stack_files.get(file).is_some_and(|it| it.lacks_images))
 }
 
-fn needs_compose(world: &World, file: &str) -> bool {
+fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
     let text = world.stack_text(file);
     COMPOSE_KEYS.iter().any(|it| text.contains(it))
 }
@@ -96,9 +99,14 @@ fn needs_compose(world: &World, file: &str) -> bool {
 ///
 /// Candidates for the same stack are merged. Weaker evidence adds no second stack for a file or a name that
 /// stronger evidence explains, but it can supply a name or variables.
-pub(super) fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
+pub(super) fn add(
+    world: &DiscoveryFiles,
+    chosen: &mut Vec<DiscoveredStack>,
+    mut candidates: Vec<DiscoveredStack>,
+) {
     let mut explained = Explained::default();
-    for evidence in [Evidence::Deployed, Evidence::Described, Evidence::Resembles] {
+    for evidence in [DeployEvidence::Deployed, DeployEvidence::Described, DeployEvidence::Resembles]
+    {
         for found in &*chosen {
             explained.add(&found.stack);
         }
@@ -126,7 +134,7 @@ pub(super) fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: V
 }
 
 /// Gives a stack without a name the name and the variables of weaker evidence for the same files.
-fn supply(chosen: &mut [Discovered], weaker: &Deployment, explained: &mut Explained) {
+fn supply(chosen: &mut [DiscoveredStack], weaker: &Deployment, explained: &mut Explained) {
     let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {
         return;
     };
@@ -139,11 +147,11 @@ fn supply(chosen: &mut [Discovered], weaker: &Deployment, explained: &mut Explai
 }
 
 /// Returns whether two commands deploy the same stack, although one may show less of the deploy.
-fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
+fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStack) -> bool {
     let a = &one.stack;
     let b = &other.stack;
     let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
-    let target = |command: &Discovered| {
+    let target = |command: &DiscoveredStack| {
         let mut targets = command.facts.routes.iter().map(|it| &it.target);
         targets.find(|it| it.is_given()).cloned().unwrap_or_default()
     };
@@ -164,8 +172,8 @@ fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
 }
 
 /// Adds what another candidate for the same stack knows to the one that is kept.
-fn merge(kept: &mut Discovered, other: Discovered) {
-    let Discovered { stack: new, facts, processing, mut commands } = other;
+fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
+    let DiscoveredStack { stack: new, facts, processing, mut commands } = other;
     commands.retain(|it| !kept.commands.contains(it));
     kept.commands.append(&mut commands);
     kept.processing.then(&processing);

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 
 use swarm_plan_core::stack::unknown::Unknown;
 
-use crate::analysis::settings::StackDeploy;
-use crate::deployers::Method;
+use crate::analysis::settings::StackDeploySettings;
+use crate::deployers::DeployMethod;
 use crate::repository::discovery::deployment::Deployment;
 use crate::repository::discovery::forgotten::CommandVariables;
-use crate::repository::discovery::shell::Processing;
-use crate::repository::discovery::{DeployId, Evidence, Route};
+use crate::repository::discovery::shell::OutputProcessing;
+use crate::repository::discovery::{DeployEvidence, DeployId, DeployRoute};
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,15 +20,15 @@ pub(crate) struct DeployFacts {
     pub(crate) qualifier: Option<String>,
     /// Its entry in the settings.
     pub(crate) entry: Option<ListedEntry>,
-    pub(crate) evidence: Evidence,
+    pub(crate) evidence: DeployEvidence,
     /// The one-based line of the comment in the last stack file that describes the deploy.
     pub(crate) comment: Option<usize>,
     /// The unknown inputs of the deploy. Empty for an entry without a command, unless discovery is off.
     pub(crate) unknown: Unknown,
     /// The tool, its flags and the variables that it sets.
-    pub(crate) method: Method,
+    pub(crate) method: DeployMethod,
     /// The ways in which the stack is deployed. Empty if no deploy was found.
-    pub(crate) routes: Vec<Route>,
+    pub(crate) routes: Vec<DeployRoute>,
     /// For a stack of the settings, the env files that its deploy command sources.
     pub(crate) sourced: Vec<String>,
     /// The names of the files in which the stack is saved on its way to Docker.
@@ -42,21 +42,21 @@ pub(crate) struct DeployFacts {
 pub(crate) struct ListedEntry {
     /// The absolute directory in which its paths start.
     pub(crate) folder: PathBuf,
-    pub(crate) deploy: StackDeploy,
+    pub(crate) deploy: StackDeploySettings,
 }
 
 /// A discovered stack, with its unknown inputs and the tool that deploys it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Discovered {
+pub(super) struct DiscoveredStack {
     pub(super) stack: Deployment,
     pub(super) facts: DeployFacts,
     /// The programs and files through which the stack files reach Docker.
-    pub(super) processing: Processing,
+    pub(super) processing: OutputProcessing,
     /// The commands of scripts that give the files to Docker.
     pub(super) commands: Vec<CommandVariables>,
 }
 
-impl From<Deployment> for Discovered {
+impl From<Deployment> for DiscoveredStack {
     fn from(stack: Deployment) -> Self {
         Self { stack, ..Self::default() }
     }

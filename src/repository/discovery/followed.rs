@@ -12,13 +12,13 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use crate::repository::discovery::Tree;
 use crate::repository::discovery::open::relative_to;
 use crate::repository::discovery::overview::ScriptReads;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::{self, Script};
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::{self, ScriptFile};
 use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::shell::ParsedScripts;
 use crate::repository::discovery::stack_file::StackFile;
-use crate::repository::discovery::world::{Lookup, World};
-use crate::repository::disk::{Question, Record, Recorded};
+use crate::repository::discovery::world::{DiscoveryFiles, FileLookup};
+use crate::repository::disk::{AccessRecord, FileAccess, RecordingFiles};
 
 /// The scripts of the last search, and the world that they were followed in.
 #[derive(Default)]
@@ -27,7 +27,7 @@ struct Search {
     files: Vec<String>,
     stack_files: BTreeMap<String, StackFile>,
     callable: BTreeMap<String, String>,
-    answers: Record,
+    answers: AccessRecord,
     scripts: Vec<Rc<Followed>>,
     /// The facts of all `scripts` together.
     facts: Rc<ScriptFacts>,
@@ -35,28 +35,28 @@ struct Search {
 
 /// The facts in one script, and all that they depend on.
 struct Followed {
-    script: Script,
+    script: ScriptFile,
     is_auxiliary: bool,
     /// The units of the budget that it could spend.
     share: usize,
     /// The units that it has spent.
     spent: usize,
-    questions: Record,
-    lookups: FxHashSet<Lookup>,
+    questions: AccessRecord,
+    lookups: FxHashSet<FileLookup>,
     facts: ScriptFacts,
 }
 
 impl Search {
     /// Returns the scripts that would find the same in `world`, by their paths, and drops the outdated answers.
-    fn unaffected(&mut self, world: &World) -> FxHashMap<String, Rc<Followed>> {
+    fn unaffected(&mut self, world: &DiscoveryFiles) -> FxHashMap<String, Rc<Followed>> {
         let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
-        let old = World::new(
+        let old = DiscoveryFiles::new(
             &tree,
             std::mem::take(&mut self.stack_files),
             std::mem::take(&mut self.callable),
         );
         if !are_comparable(&old, world) {
-            self.answers = Record::default();
+            self.answers = AccessRecord::default();
             return FxHashMap::default();
         }
         self.answers.keep_those_of(world.tree.texts);
@@ -65,8 +65,8 @@ impl Search {
         let has_same_files = tree.files == world.tree.files
             && old.stack_files == world.stack_files
             && old.scripts.keys().eq(world.scripts.keys());
-        let agrees = |lookup: &Lookup| {
-            let may_differ = !has_same_files || matches!(lookup, Lookup::Script(_));
+        let agrees = |lookup: &FileLookup| {
+            let may_differ = !has_same_files || matches!(lookup, FileLookup::Script(_));
             !may_differ || old.agrees_with(world, lookup)
         };
 
@@ -81,9 +81,9 @@ impl Search {
 impl Followed {
     /// Returns the paths of the script and of the files whose content it uses, relative to `root`.
     fn files_read(&self, root: &Path) -> BTreeSet<String> {
-        let contents = self.questions.questions().filter(|(it, _)| *it == Question::Content);
+        let contents = self.questions.questions().filter(|(it, _)| *it == FileAccess::Content);
         let called = self.lookups.iter().filter_map(|lookup| match lookup {
-            Lookup::Script(path) => Some(path.clone()),
+            FileLookup::Script(path) => Some(path.clone()),
             _ => None,
         });
 
@@ -92,13 +92,13 @@ impl Followed {
     }
 
     /// Whether this is the result for the same script, followed with the same limits.
-    fn is_for(&self, script: &Script, share: usize, is_auxiliary: bool) -> bool {
+    fn is_for(&self, script: &ScriptFile, share: usize, is_auxiliary: bool) -> bool {
         self.script == *script && self.share == share && self.is_auxiliary == is_auxiliary
     }
 }
 
 /// Whether two worlds have the same root, search cost and stack files, apart from the files that those name.
-fn are_comparable(old: &World, new: &World) -> bool {
+fn are_comparable(old: &DiscoveryFiles, new: &DiscoveryFiles) -> bool {
     let without_files = |(path, summary): (&String, &StackFile)| {
         (path.clone(), StackFile { files: Vec::new(), ..summary.clone() })
     };
@@ -110,13 +110,13 @@ fn are_comparable(old: &World, new: &World) -> bool {
 
 /// Interprets a script after others have `spent` some of the budget. All scripts share the cache `parsed`.
 fn interpret(
-    world: &World,
-    script: &Script,
+    world: &DiscoveryFiles,
+    script: &ScriptFile,
     is_auxiliary: bool,
     spent: usize,
     parsed: &mut ParsedScripts,
 ) -> ScriptFacts {
-    let mut facts = ScriptFacts::with_budget(Rc::new(Budget::after(spent)));
+    let mut facts = ScriptFacts::with_budget(Rc::new(ScriptBudget::after(spent)));
     facts.is_auxiliary = is_auxiliary;
 
     std::mem::swap(&mut facts.parsed, parsed);
@@ -126,7 +126,7 @@ fn interpret(
 }
 
 /// Returns the stack files without the details that scripts do not need, and that most edits change.
-fn outlines(world: &World) -> BTreeMap<String, StackFile> {
+fn outlines(world: &DiscoveryFiles) -> BTreeMap<String, StackFile> {
     let outline = |it: &StackFile| StackFile {
         has_services: it.has_services,
         is_template: it.is_template,
@@ -142,9 +142,9 @@ thread_local!(static LAST: RefCell<Search> = RefCell::default());
 
 /// Returns the facts in the scripts. Only those that `may_deploy` are followed with every combination of values.
 pub(super) fn follow(
-    world: &World,
-    scripts: &[&Script],
-    may_deploy: impl Fn(&Script) -> bool,
+    world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
+    may_deploy: impl Fn(&ScriptFile) -> bool,
 ) -> Rc<ScriptFacts> {
     if scripts.is_empty() {
         return Rc::default();
@@ -153,18 +153,18 @@ pub(super) fn follow(
     // The previous search on this thread has results that can be reused.
     let mut last = LAST.take();
     let unaffected =
-        last.unaffected(&World::new(world.tree, outlines(world), world.scripts.clone()));
+        last.unaffected(&DiscoveryFiles::new(world.tree, outlines(world), world.scripts.clone()));
 
     // This copy of the world records what each script reads, for the next search.
-    let recording = Recorded::new(world.tree.texts, last.answers);
+    let recording = RecordingFiles::new(world.tree.texts, last.answers);
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
-    let mut recorded_world = World::new(&tree, outlines(world), world.scripts.clone());
+    let mut recorded_world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
 
     let mut parsed = ParsedScripts::default();
     let mut spent = 0;
     let mut results = Vec::with_capacity(scripts.len());
     for &script in scripts {
-        let share = Budget::share_after(spent);
+        let share = ScriptBudget::share_after(spent);
         let is_auxiliary = !may_deploy(script);
         let known =
             unaffected.get(&script.path).filter(|it| it.is_for(script, share, is_auxiliary));
@@ -198,7 +198,7 @@ pub(super) fn follow(
     };
 
     // Keep this search for the next one.
-    let World { stack_files, scripts: callable, .. } = recorded_world;
+    let DiscoveryFiles { stack_files, scripts: callable, .. } = recorded_world;
     let Tree { root, files, .. } = tree;
     let answers = recording.into_known();
     LAST.set(Search {

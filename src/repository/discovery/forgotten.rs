@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::stack::environment::Given;
-use swarm_plan_core::stack::loader::{Loss, LostVariable};
+use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
 use crate::deployers::shell_file;
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::gather::is_always_set;
-use crate::repository::discovery::world::World;
-use crate::repository::discovery::{DeployFacts, Deployment, Evidence, Tree};
+use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::{DeployEvidence, DeployFacts, Deployment, Tree};
 
 /// The most deploys, or commands of one deploy, that are compared with each other.
 const MAX_COMPARED: usize = 32;
@@ -39,15 +39,15 @@ impl CommandVariables {
 }
 
 /// Records what each command for a stack loses by not loading the env file that another one loads.
-pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
+pub(super) fn record_commands(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
     for found in stacks.iter_mut().filter(|it| (2..=MAX_COMPARED).contains(&it.commands.len())) {
         compare_commands(world, found);
     }
 }
 
 /// Records each variable of a stack that one of its commands lacks, and that another gets from an env file.
-fn compare_commands(world: &World, found: &mut Discovered) {
-    let Discovered { stack, facts, commands, .. } = found;
+fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
+    let DiscoveredStack { stack, facts, commands, .. } = found;
     let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
     let used: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
     let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
@@ -67,7 +67,7 @@ fn compare_commands(world: &World, found: &mut Discovered) {
             let is_certain = env_file.is_some();
             let may_be_in_hidden_file = has_hidden_file && !is_set_by_hand(name);
             if is_certain || may_be_in_hidden_file {
-                let cause = Loss::NotLoaded { is_certain };
+                let cause = VariableLoss::NotLoaded { is_certain };
                 let lost = LostVariable { name: name.clone(), path: path.clone(), line, cause };
                 facts.method.lost_variables.push(lost);
             }
@@ -81,7 +81,7 @@ pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mu
     let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
         let has_env_file = !(stack.env_files.is_empty() && facts.sourced.is_empty());
-        if has_env_file && facts.evidence == Evidence::Deployed {
+        if has_env_file && facts.evidence == DeployEvidence::Deployed {
             let by_file = (stack.files.first(), None);
             let by_name = (None, stack.name.as_ref());
             groups.entry(by_file).or_default().push(index);
@@ -133,7 +133,7 @@ fn record_forgotten(
                 name: name.clone(),
                 path: path.clone(),
                 line: *line,
-                cause: Loss::Forgotten,
+                cause: VariableLoss::Forgotten,
             });
         }
     }

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::deployers::Method;
+use crate::deployers::DeployMethod;
 use crate::repository::discovery::deployment::{Deployment, Origin};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::discovery::words::words;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::writes;
 
 /// Suffixes that mark an example of an env file.
@@ -28,9 +28,9 @@ pub(super) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
 /// Completes a stack from the files around it. Adds its `.env` file, the variables that are always
 /// set, and the files that the deploy creates.
 pub(super) fn complete(
-    world: &World,
+    world: &DiscoveryFiles,
     facts: &ScriptFacts,
-    method: &Method,
+    method: &DeployMethod,
     with_examples: &BTreeSet<&str>,
     stack: &mut Deployment,
 ) {
@@ -55,7 +55,7 @@ fn add_dot_env(tree: &Tree, with_examples: &BTreeSet<&str>, stack: &mut Deployme
 }
 
 /// Limits the given variables to those that the files use, and adds those that are always set.
-fn settle_given_variables(world: &World, stack: &mut Deployment) {
+fn settle_given_variables(world: &DiscoveryFiles, stack: &mut Deployment) {
     let summaries: Option<Vec<_>> =
         stack.files.iter().map(|it| world.stack_files.get(it)).collect();
     let Some(summaries) = summaries else { return };
@@ -69,9 +69,9 @@ fn settle_given_variables(world: &World, stack: &mut Deployment) {
 
 /// Returns the paths of the stack's configs, secrets and env files that the repository lacks, relative to its root.
 pub(super) fn missing_files(
-    world: &World,
+    world: &DiscoveryFiles,
     stack: &Deployment,
-    method: &Method,
+    method: &DeployMethod,
 ) -> BTreeSet<String> {
     let own = stack.files.first().map_or("", |it| path::folder(it));
     let directory = method.working_dir.as_deref().unwrap_or(own);
@@ -96,7 +96,7 @@ pub(super) fn is_always_set(name: &str, from: &str) -> bool {
 }
 
 /// Returns whether a missing env file has a sample next to it, as `live.env` has in `live.sample`.
-pub(super) fn has_sample(world: &World, file: &str) -> bool {
+pub(super) fn has_sample(world: &DiscoveryFiles, file: &str) -> bool {
     let is_sample = |word: &String| EXAMPLES.contains(&word.as_str());
     let own = |name: &str| words(name).into_iter().filter(|it| it != "env" && !is_sample(it));
     let mut siblings = world.below(path::folder(file), false).filter(|it| !it.contains('/'));

@@ -11,10 +11,10 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::path;
-use crate::repository::discovery::purpose::{Meaning, Purposes, is_vendored, means};
-use crate::repository::discovery::role::{Role, needs_swarm};
+use crate::repository::discovery::purpose::{PathPurposes, PathWordMeaning, is_vendored, means};
+use crate::repository::discovery::role::{FileRole, needs_swarm};
 use crate::repository::discovery::stack_file::StackFile;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::disk::discover::{Kind, kind_of};
 
 /// The facts about the repository that the heuristics use.
@@ -30,14 +30,14 @@ pub(super) struct RepositoryContext {
     pub(super) instructed: BTreeSet<String>,
     /// Whether the path of a stack file names production or staging.
     pub(super) has_production: bool,
-    pub(super) purposes: Purposes,
+    pub(super) purposes: PathPurposes,
     /// Whether no deploy command was resolved to a stack.
     pub(super) nothing_deployed: bool,
 }
 
 /// Returns the reason to skip a file, or `None` if it looks like a stack.
 pub(super) fn skip_reason(
-    world: &World,
+    world: &DiscoveryFiles,
     file: &str,
     stack_file: &StackFile,
     context: &RepositoryContext,
@@ -49,10 +49,10 @@ pub(super) fn skip_reason(
     if is_sample(file, stack_file, context) {
         return Some(Reason::Sample);
     }
-    match Role::of_file(world, file, stack_file, context) {
-        Role::Retired => return Some(Reason::Sample),
-        Role::Compose => return Some(Reason::Development),
-        Role::Deployed | Role::Development => {}
+    match FileRole::of_file(world, file, stack_file, context) {
+        FileRole::Retired => return Some(Reason::Sample),
+        FileRole::Compose => return Some(Reason::Development),
+        FileRole::Deployed | FileRole::Development => {}
     }
 
     let name = path::name(file).to_ascii_lowercase();
@@ -97,7 +97,7 @@ fn has_enough_signs(file: &str, stack_file: &StackFile, context: &RepositoryCont
 }
 
 /// Returns the directories for [`RepositoryContext::collections`].
-pub(super) fn collections(world: &World) -> BTreeSet<String> {
+pub(super) fn collections(world: &DiscoveryFiles) -> BTreeSet<String> {
     let mut balances: BTreeMap<&str, isize> = BTreeMap::new();
     for (file, summary) in &world.stack_files {
         let folder = path::folder(file);
@@ -120,7 +120,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     // Under `stacks`, these are names of stacks.
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
     let is_sample = |word: &str| {
-        context.purposes.shows(word, Meaning::SampleDirectory) && !is_stack_name(word)
+        context.purposes.shows(word, PathWordMeaning::SampleDirectory) && !is_stack_name(word)
             || word.starts_with("legacy")
     };
     // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
@@ -132,7 +132,9 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     is_vendored(file)
         || file.split('/').any(is_hidden)
         || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
-        || name.split(|it: char| !it.is_alphanumeric()).any(|it| means(it, Meaning::SampleFile))
+        || name
+            .split(|it: char| !it.is_alphanumeric())
+            .any(|it| means(it, PathWordMeaning::SampleFile))
 }
 
 /// Returns whether Compose runs the files of a stack too.
@@ -147,10 +149,10 @@ pub(super) fn compose_use(stack: &Deployment, context: &RepositoryContext) -> Co
 }
 
 /// Returns whether a file builds unnamed images and its path suggests local use.
-pub(super) fn is_only_local(world: &World, file: &str) -> bool {
+pub(super) fn is_only_local(world: &DiscoveryFiles, file: &str) -> bool {
     let mut words = file.split(|it: char| !it.is_alphanumeric());
     world.stack_files.get(file).is_some_and(|it| it.builds)
-        && words.any(|it| means(it, Meaning::Local))
+        && words.any(|it| means(it, PathWordMeaning::Local))
 }
 
 /// Returns whether a file's name suggests that it is a Swarm stack.
@@ -164,7 +166,7 @@ pub(super) fn is_called_stack(file: &str) -> bool {
 /// If no command names a file for Swarm or for Compose, and every file would be skipped, weaker evidence is
 /// accepted.
 pub(super) fn stacks(
-    world: &World,
+    world: &DiscoveryFiles,
     files: Vec<(&String, Option<Reason>)>,
     context: &RepositoryContext,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
@@ -195,7 +197,7 @@ pub(super) fn stacks(
 
 /// Reconsiders the reason to skip a file, with the knowledge of all other files.
 struct Guesser<'a, 't> {
-    world: &'a World<'t>,
+    world: &'a DiscoveryFiles<'t>,
     context: &'a RepositoryContext,
     /// The files for which there is no reason to skip them.
     certain: Vec<&'a String>,
@@ -257,7 +259,7 @@ impl Guesser<'_, '_> {
 }
 
 /// Returns the names of the external networks that a file declares.
-fn external_networks(world: &World, file: &str) -> Vec<String> {
+fn external_networks(world: &DiscoveryFiles, file: &str) -> Vec<String> {
     let root =
         yaml::parse(SourceId::default(), &world.tree.text_to_guess(file).unwrap_or_default()).root;
     let networks = root.get("networks").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
@@ -269,7 +271,7 @@ fn external_networks(world: &World, file: &str) -> Vec<String> {
 
 /// Returns the base file that an overlay's name suggests, such as `docker-compose.yml` for
 /// `docker-compose.prod.yml`.
-fn base(world: &World, file: &str) -> Option<String> {
+fn base(world: &DiscoveryFiles, file: &str) -> Option<String> {
     let name = path::name(file);
     let (base, rest) = name.split_once('.')?;
     if !rest.contains('.')

@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 
 use crate::deployers::compose::DEFAULT_FILES;
-use crate::repository::discovery::kind::Kind;
+use crate::repository::discovery::kind::ScriptFormat;
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::Script;
+use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::shell::options;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Returns the files for which a document, or their own first comment, has a `docker compose up`.
 ///
 /// If there is `no_deploy_command`, a text that also speaks of a swarm does not count: people may deploy the
 /// same file by hand.
 pub(super) fn started_with_compose(
-    world: &World,
-    scripts: &[&Script],
+    world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
     no_deploy_command: bool,
 ) -> BTreeSet<String> {
     let counts = |text: &str| {
@@ -23,7 +23,8 @@ pub(super) fn started_with_compose(
             && !(no_deploy_command && text.to_ascii_lowercase().contains("swarm"))
     };
 
-    let documents = scripts.iter().filter(|it| it.kind == Kind::Document && counts(&it.text));
+    let documents =
+        scripts.iter().filter(|it| it.kind == ScriptFormat::Document && counts(&it.text));
     let mut found: BTreeSet<_> =
         documents.flat_map(|it| started_by(world, &it.path, &it.text)).collect();
 
@@ -40,7 +41,7 @@ pub(super) fn started_with_compose(
 }
 
 /// Returns the stack files that the commands in the text of `document` start.
-fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
+fn started_by(world: &DiscoveryFiles, document: &str, text: &str) -> Vec<String> {
     let document_folder = path::folder(document);
     let mut folder = document_folder.to_owned();
     let mut found = Vec::new();
@@ -72,7 +73,7 @@ fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
 }
 
 /// Returns the directory that `cd entered` means in a document, or else that of the document.
-fn folder_after_cd(world: &World, document_folder: &str, entered: &str) -> String {
+fn folder_after_cd(world: &DiscoveryFiles, document_folder: &str, entered: &str) -> String {
     // After `git clone`, the path starts with the name of the repository.
     let inside = entered.split_once('/').map_or("", |(_, inside)| inside);
     let candidates = [

@@ -5,7 +5,7 @@ use crate::repository::discovery::purpose::is_vendored;
 
 /// The format in which a file is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum ScriptFormat {
     /// Any YAML file, such as a stack, a CI workflow or a playbook.
     Yaml,
     Shell,
@@ -60,12 +60,14 @@ const CODE: [&str; 18] = [
 
 /// Whether a file that a command names can have commands of its own.
 pub(crate) fn is_program(path: &str) -> bool {
-    matches!(kind(path::name(path)), Some(Kind::Shell | Kind::Make | Kind::Just))
-        || path.rsplit_once('.').is_some_and(|(_, ending)| CODE.contains(&ending))
+    matches!(
+        kind(path::name(path)),
+        Some(ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just)
+    ) || path.rsplit_once('.').is_some_and(|(_, ending)| CODE.contains(&ending))
 }
 
 /// Returns the format of a file, or `None` if discovery does not need to read it.
-pub(crate) fn kind(path: &str) -> Option<Kind> {
+pub(crate) fn kind(path: &str) -> Option<ScriptFormat> {
     let name = path::name(path);
     let (stem, ending) = match name.rsplit_once('.') {
         Some(("", _)) | None => (name, ""),
@@ -75,41 +77,43 @@ pub(crate) fn kind(path: &str) -> Option<Kind> {
     let kind = match ending.to_ascii_lowercase().as_str() {
         // It is often the largest YAML file of a repository.
         "yaml" if stem == "pnpm-lock" => return None,
-        "yml" | "yaml" => Kind::Yaml,
+        "yml" | "yaml" => ScriptFormat::Yaml,
         "j2" | "jinja" | "jinja2"
             if matches!(
                 stem.rsplit('.').next(),
                 Some("yml" | "yaml" | "stack" | "docker-stack" | "docker-compose" | "compose")
             ) =>
         {
-            Kind::Yaml
+            ScriptFormat::Yaml
         }
-        "sh" | "bash" | "zsh" | "ksh" | "fish" | "ps1" | "bat" | "cmd" => Kind::Shell,
-        "mk" | "make" => Kind::Make,
-        "just" => Kind::Just,
-        "tf" => Kind::Terraform,
-        "md" | "mdx" | "markdown" | "rst" | "adoc" | "org" if !is_history(stem) => Kind::Document,
-        "json" if name == "package.json" || name == "composer.json" => Kind::Code,
-        ending if CODE.contains(&ending) && may_deploy(path, name) => Kind::Code,
-        "toml" => Kind::Data,
-        "json" if path.contains("template") || path.contains("portainer") => Kind::Data,
+        "sh" | "bash" | "zsh" | "ksh" | "fish" | "ps1" | "bat" | "cmd" => ScriptFormat::Shell,
+        "mk" | "make" => ScriptFormat::Make,
+        "just" => ScriptFormat::Just,
+        "tf" => ScriptFormat::Terraform,
+        "md" | "mdx" | "markdown" | "rst" | "adoc" | "org" if !is_history(stem) => {
+            ScriptFormat::Document
+        }
+        "json" if name == "package.json" || name == "composer.json" => ScriptFormat::Code,
+        ending if CODE.contains(&ending) && may_deploy(path, name) => ScriptFormat::Code,
+        "toml" => ScriptFormat::Data,
+        "json" if path.contains("template") || path.contains("portainer") => ScriptFormat::Data,
         "" => match name.to_ascii_lowercase().as_str() {
-            "makefile" | "gnumakefile" => Kind::Make,
-            "justfile" | ".justfile" => Kind::Just,
-            "readme" => Kind::Document,
-            "jenkinsfile" | "rakefile" | "earthfile" | "capfile" | "procfile" => Kind::Code,
+            "makefile" | "gnumakefile" => ScriptFormat::Make,
+            "justfile" | ".justfile" => ScriptFormat::Just,
+            "readme" => ScriptFormat::Document,
+            "jenkinsfile" | "rakefile" | "earthfile" | "capfile" | "procfile" => ScriptFormat::Code,
             "license" | "licence" | "dockerfile" | "copying" | "notice" | "authors"
             | "codeowners" | "changelog" | "version" | "vagrantfile" | "gemfile" | "pipfile"
             | "caddyfile" => return None,
             it if it.starts_with('.') => return None,
-            _ => Kind::Shell,
+            _ => ScriptFormat::Shell,
         },
         _ => return None,
     };
 
     // Of other projects' code, only the stack files matter.
-    let is_stack_file =
-        kind == Kind::Yaml && ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
+    let is_stack_file = kind == ScriptFormat::Yaml
+        && ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
     (is_stack_file || !is_vendored(path)).then_some(kind)
 }
 

@@ -5,20 +5,20 @@ use std::collections::BTreeSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::Unknown;
 
-use crate::deployers::Method;
+use crate::deployers::DeployMethod;
 use crate::deployers::command::SwarmSelection;
-use crate::repository::discovery::declared::Declarations;
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::declared::StackDeclarations;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::forgotten::assignments;
 use crate::repository::discovery::label::telling_words;
 use crate::repository::discovery::words::{environment, spelled_out};
-use crate::repository::discovery::{Evidence, LeftOut, Origin, Reason, Route, Tree};
+use crate::repository::discovery::{DeployEvidence, DeployRoute, LeftOut, Origin, Reason, Tree};
 
 /// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
 pub(super) fn replace_discovered(
-    declarations: &Declarations,
-    mut declared: Vec<Discovered>,
-    stacks: &mut Vec<Discovered>,
+    declarations: &StackDeclarations,
+    mut declared: Vec<DiscoveredStack>,
+    stacks: &mut Vec<DiscoveredStack>,
     left_out: &mut Vec<LeftOut>,
 ) {
     let replaced = stacks.extract_if(.., |it| is_in_complete_list(declarations, it));
@@ -34,7 +34,10 @@ pub(super) fn replace_discovered(
 }
 
 /// Whether `discover = false` applies to a stack.
-pub(super) fn is_in_complete_list(declarations: &Declarations, found: &Discovered) -> bool {
+pub(super) fn is_in_complete_list(
+    declarations: &StackDeclarations,
+    found: &DiscoveredStack,
+) -> bool {
     found.stack.files.first().is_some_and(|it| declarations.are_complete_at(it))
 }
 
@@ -44,9 +47,9 @@ pub(super) fn is_in_complete_list(declarations: &Declarations, found: &Discovere
 /// If the only entry for a stack fits several of its deploys equally, it applies to each of them.
 pub(super) fn describe(
     tree: &Tree,
-    entries: &[Discovered],
-    found: &[Discovered],
-) -> (Vec<Discovered>, BTreeSet<usize>) {
+    entries: &[DiscoveredStack],
+    found: &[DiscoveredStack],
+) -> (Vec<DiscoveredStack>, BTreeSet<usize>) {
     if entries.is_empty() {
         return (Vec::new(), BTreeSet::new());
     }
@@ -56,7 +59,7 @@ pub(super) fn describe(
         by_files.entry(&deploy.stack.files).or_default().push(at);
     }
     let mut counts: FxHashMap<_, usize> = FxHashMap::default();
-    for Discovered { stack, .. } in entries {
+    for DiscoveredStack { stack, .. } in entries {
         *counts.entry((&stack.name, &stack.files)).or_default() += 1;
     }
 
@@ -69,8 +72,9 @@ pub(super) fn describe(
             found[*at].stack.name.is_none() || found[*at].stack.name == entry.stack.name
         };
         let named: Vec<usize> = of_files.iter().copied().filter(has_name).collect();
-        namesakes
-            .extend(named.iter().filter(|at| found[**at].facts.evidence == Evidence::Deployed));
+        namesakes.extend(
+            named.iter().filter(|at| found[**at].facts.evidence == DeployEvidence::Deployed),
+        );
 
         let mut best = best_matches(tree, entry, found, &named);
         if counts[&(&entry.stack.name, &entry.stack.files)] > 1 {
@@ -100,8 +104,8 @@ struct Score {
 /// Returns those of the `candidates`, which are indexes into `found`, that have the most in common with an entry.
 fn best_matches(
     tree: &Tree,
-    entry: &Discovered,
-    found: &[Discovered],
+    entry: &DiscoveredStack,
+    found: &[DiscoveredStack],
     candidates: &[usize],
 ) -> Vec<usize> {
     let entry_words = surroundings(entry);
@@ -115,7 +119,7 @@ fn best_matches(
             name_other_environments(&entry_words, &words)
                 || has_rival_env_file(tree, entry, command)
         };
-        if command.facts.evidence == Evidence::Deployed && contradicts() {
+        if command.facts.evidence == DeployEvidence::Deployed && contradicts() {
             continue;
         }
 
@@ -135,8 +139,8 @@ fn best_matches(
 }
 
 /// Returns the words in the names of a deploy's env files, inventory and targets.
-fn surroundings(Discovered { stack, facts, .. }: &Discovered) -> BTreeSet<String> {
-    let targets: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+fn surroundings(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> BTreeSet<String> {
+    let targets: Vec<_> = facts.routes.iter().filter_map(DeployRoute::destination).collect();
     let nodes = facts.entry.iter().flat_map(|it| &it.deploy.nodes);
     let words = telling_words(stack.env_files.iter().chain(nodes).chain(&targets));
     words.iter().map(|it| spelled_out(it).to_owned()).collect()
@@ -152,7 +156,7 @@ fn name_other_environments(one: &BTreeSet<String>, other: &BTreeSet<String>) -> 
 }
 
 /// Returns whether each deploy has an env file that the other lacks, and these set the same variable.
-fn has_rival_env_file(tree: &Tree, one: &Discovered, other: &Discovered) -> bool {
+fn has_rival_env_file(tree: &Tree, one: &DiscoveredStack, other: &DiscoveredStack) -> bool {
     let [one, other] = [(one, other), (other, one)].map(|(own, other)| {
         let files = own.stack.env_files.iter();
         assignments(tree, files.filter(|it| !other.stack.env_files.contains(it)))
@@ -164,9 +168,9 @@ fn has_rival_env_file(tree: &Tree, one: &Discovered, other: &Discovered) -> bool
 /// which inputs only a deploy has.
 fn like_others<'a>(
     tree: &Tree,
-    entry: &Discovered,
-    others: impl Iterator<Item = &'a Discovered>,
-) -> Discovered {
+    entry: &DiscoveredStack,
+    others: impl Iterator<Item = &'a DiscoveredStack>,
+) -> DiscoveredStack {
     let mut deploy = entry.clone();
     for other in others {
         add_inputs(&mut deploy, other);
@@ -175,9 +179,9 @@ fn like_others<'a>(
         deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
 
         if deploy.facts.method.tool.is_none() {
-            let Method { variables, loaded, lost_variables, .. } = Method::default();
+            let DeployMethod { variables, loaded, lost_variables, .. } = DeployMethod::default();
             deploy.facts.method =
-                Method { variables, lost_variables, loaded, ..other.facts.method.clone() };
+                DeployMethod { variables, lost_variables, loaded, ..other.facts.method.clone() };
         }
         // The command for production does not say how to reach the swarm of an entry for staging.
         if other.facts.routes.iter().any(|it| it.target.selects_swarm()) {
@@ -188,7 +192,7 @@ fn like_others<'a>(
 }
 
 /// Returns the deploy of an entry with the facts from its command.
-fn with_command(entry: &Discovered, command: &Discovered) -> Discovered {
+fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> DiscoveredStack {
     let mut deploy = entry.clone();
     add_inputs(&mut deploy, command);
     deploy.facts.method.clone_from(&command.facts.method);
@@ -205,7 +209,7 @@ fn with_command(entry: &Discovered, command: &Discovered) -> Discovered {
     deploy
 }
 
-fn add_inputs(Discovered { stack, .. }: &mut Discovered, other: &Discovered) {
+fn add_inputs(DiscoveredStack { stack, .. }: &mut DiscoveredStack, other: &DiscoveredStack) {
     stack.given.names.extend(other.stack.given.names.iter().cloned());
     stack.given.others |= other.stack.given.others;
     stack.made.extend(other.stack.made.iter().cloned());

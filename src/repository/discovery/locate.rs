@@ -1,11 +1,11 @@
 //! Finds the file that a deploy command names, without mistaking a file of the same name for it.
 
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script_facts::DeployCommand;
-use crate::repository::discovery::shell::Source;
-use crate::repository::discovery::world::{Among, Match, World, has_glob};
+use crate::repository::discovery::shell::ScriptPath;
+use crate::repository::discovery::world::{DiscoveryFiles, PathMatch, SearchAmong, has_glob};
 
 /// The extensions of templates from which a deploy generates a file.
 pub(super) const TEMPLATES: [&str; 10] =
@@ -32,12 +32,12 @@ const TOOLING: [&str; 14] = [
 /// Returns the files that the path `wanted` can refer to. A file in another directory matches only
 /// if the script could have copied it to that path, or could run in that directory.
 pub(super) fn find(
-    world: &World,
+    world: &DiscoveryFiles,
     deploy: &DeployCommand,
-    source: &Source,
+    source: &ScriptPath,
     wanted: &str,
-    among: Among,
-) -> Vec<Match> {
+    among: SearchAmong,
+) -> Vec<PathMatch> {
     let mut found = world.find(&source.folders, wanted, among);
     let Some(literal) = literal_paths(source, wanted).into_iter().next() else { return found };
     if found.iter().all(|it| it.path == literal) {
@@ -78,7 +78,7 @@ fn is_transferred(script: &str, file: &str, downloads: impl Fn(&str) -> bool) ->
 }
 
 /// Whether a script could run in a directory from which the path `wanted` leads to `file`.
-fn is_within_reach(script_path: &str, source: &Source, wanted: &str, file: &str) -> bool {
+fn is_within_reach(script_path: &str, source: &ScriptPath, wanted: &str, file: &str) -> bool {
     if literal_paths(source, wanted).iter().any(|it| it == file) {
         return true;
     }
@@ -93,16 +93,16 @@ fn is_within_reach(script_path: &str, source: &Source, wanted: &str, file: &str)
 /// Whether it is known in which directory a script runs. Others may be meant to run in any directory.
 fn has_own_directory(script: &str, text: &str) -> bool {
     match kind(script) {
-        Some(Kind::Shell) => !script.contains('/') || text.contains("dirname"),
-        Some(Kind::Make | Kind::Just) => true,
-        Some(Kind::Yaml) => script.starts_with(".git") && !text.contains("ssh"),
+        Some(ScriptFormat::Shell) => !script.contains('/') || text.contains("dirname"),
+        Some(ScriptFormat::Make | ScriptFormat::Just) => true,
+        Some(ScriptFormat::Yaml) => script.starts_with(".git") && !text.contains("ssh"),
         _ => false,
     }
 }
 
 /// Returns the file at exactly the path `wanted`, whatever it contains. It may be a link or a large file,
 /// which the search for stacks skips.
-pub(super) fn exact(world: &World, source: &Source, wanted: &str) -> Option<String> {
+pub(super) fn exact(world: &DiscoveryFiles, source: &ScriptPath, wanted: &str) -> Option<String> {
     let tree = world.tree;
     literal_paths(source, wanted).into_iter().find(|file| {
         let path = tree.path(file);
@@ -112,7 +112,7 @@ pub(super) fn exact(world: &World, source: &Source, wanted: &str) -> Option<Stri
 }
 
 /// Returns the repository paths that `wanted` refers to if taken literally, most likely first.
-fn literal_paths(source: &Source, wanted: &str) -> Vec<String> {
+fn literal_paths(source: &ScriptPath, wanted: &str) -> Vec<String> {
     let Some(wanted) = placeholder::settled(wanted).filter(|it| !has_glob(it)) else {
         return Vec::new();
     };
@@ -122,7 +122,7 @@ fn literal_paths(source: &Source, wanted: &str) -> Vec<String> {
 }
 
 /// Returns whether the repository has a template for a file.
-fn is_generated(world: &World, file: &str) -> bool {
+fn is_generated(world: &DiscoveryFiles, file: &str) -> bool {
     let (stem, ending) = file.rsplit_once('.').unwrap_or((file, ""));
     TEMPLATES.iter().any(|it| {
         world.tree.has(&format!("{file}.{it}")) || world.tree.has(&format!("{stem}.{it}.{ending}"))

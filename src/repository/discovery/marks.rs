@@ -9,8 +9,8 @@ use regex::Regex;
 
 use crate::models::words::typos;
 use crate::repository::discovery::locate::TEMPLATES;
-use crate::repository::discovery::programs::Action;
-use crate::repository::discovery::shell::{Substitution, substitutions, used};
+use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};
 
 /// The usual spellings of a mark.
 static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {
@@ -37,9 +37,9 @@ const MAX_MARKS: usize = 200;
 /// A program that is not understood may replace everything that is spelled like a mark.
 pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
-    match Action::of(program) {
-        Action::Renders => return rendered_keys(arguments, text),
-        Action::Selects | Action::Recodes => return BTreeSet::new(),
+    match ProgramAction::of(program) {
+        ProgramAction::Renders => return rendered_keys(arguments, text),
+        ProgramAction::Selects | ProgramAction::Recodes => return BTreeSet::new(),
         _ => {}
     }
 
@@ -64,7 +64,10 @@ fn rendered_keys(arguments: &[String], text: &str) -> BTreeSet<String> {
 }
 
 /// Returns the marks that one substitution replaces in the lines of a stack file.
-fn substituted(Substitution { address, pattern }: &Substitution, lines: &[&str]) -> Vec<String> {
+fn substituted(
+    SedSubstitution { address, pattern }: &SedSubstitution,
+    lines: &[&str],
+) -> Vec<String> {
     let applies = |line: &str| address.as_ref().is_none_or(|it| it.is_match(line));
     let (matched, others): (Vec<&str>, Vec<&str>) =
         lines.iter().partition(|it| applies(it) && pattern.is_match(it));

@@ -71,22 +71,22 @@ pub(crate) use absent::AbsentFile;
 pub(crate) use default_name::default_stack_name;
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
-pub(crate) use evidence::Evidence;
+pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, is_in_label, label};
 pub(crate) use marks::{looks_like_mark, template_marks};
 pub use neighbors::{Home, deployed_by, neighbors};
-pub(crate) use neighbors::{Member, ingress_ports, related_stacks};
+pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
 pub use open::{Failure, Project, root_of};
-pub(crate) use overview::{DeployGap, Overview, ScriptReads};
+pub(crate) use overview::{DeployGap, RepositoryOverview, ScriptReads};
 pub(crate) use purpose::is_retired;
 pub(crate) use resolve::is_template;
-pub(crate) use route::{Route, Site};
-pub(crate) use script::make::Rule as Recipe;
+pub(crate) use route::{DeployRoute, DeploySite};
+pub(crate) use script::make::MakeRule;
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
-pub(crate) use settings::Configuration;
+pub(crate) use settings::ProjectSettings;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 pub(crate) use skipped::{SkippedFile, is_stack_template};
 pub(crate) use stack_file::resembles_stack;
@@ -99,29 +99,30 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::not_checked::GivenUp;
+use crate::analysis::not_checked::UnreadFilePart;
 use crate::deployers::{SourceCode, Tool};
 use crate::repository::discovery::command_names::CommandNames;
-use crate::repository::discovery::declared::Declarations;
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::declared::StackDeclarations;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::heuristics::RepositoryContext;
-use crate::repository::discovery::kind::Kind;
+use crate::repository::discovery::kind::ScriptFormat;
 use crate::repository::discovery::read::ClassifiedFiles;
-use crate::repository::discovery::script::Script;
+use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::world::{Among, World};
+use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
 use crate::repository::disk::walk::link_target;
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
-    let Discovery { stacks, left_out, .. } = discover(tree, &Declarations::default(), Vec::new());
+    let Discovery { stacks, left_out, .. } =
+        discover(tree, &StackDeclarations::default(), Vec::new());
     let deployments = stacks.into_iter().map(|it| it.stack).filter(|it| is_requested(tree, it));
     Found { deployments: deployments.collect(), left_out }
 }
 
 /// Like [`Found`], with the facts about how each stack is deployed.
 struct Discovery {
-    stacks: Vec<Discovered>,
+    stacks: Vec<DiscoveredStack>,
     left_out: Vec<LeftOut>,
     /// The paths of those that a deploy might use.
     possibly_deployed: BTreeSet<String>,
@@ -129,18 +130,23 @@ struct Discovery {
     with_swarm_keys: BTreeSet<String>,
     nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
-    given_up: Vec<GivenUp>,
+    given_up: Vec<UnreadFilePart>,
     absent: Vec<AbsentFile>,
-    overview: Overview,
+    overview: RepositoryOverview,
 }
 
 /// Finds the stacks of a tree. Where the `declarations` are complete, the `declared` stacks replace all others.
-fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>) -> Discovery {
+fn discover(
+    tree: &Tree,
+    declarations: &StackDeclarations,
+    declared: Vec<DiscoveredStack>,
+) -> Discovery {
     let needs_scripts = !declarations.are_complete_at("");
     let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
         read::read(tree, needs_scripts);
-    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
-    let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
+    let all_scripts: Vec<&ScriptFile> = scripts.iter().chain(&possible_callers).collect();
+    let mut world =
+        DiscoveryFiles::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
     world.stack_texts = stack_texts;
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
@@ -176,7 +182,7 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
 
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
-    let surroundings = skipped::Surroundings {
+    let surroundings = skipped::DiscoveryResults {
         world: &world,
         context: &context,
         declarations,
@@ -188,7 +194,7 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
     let scripts = script_texts(scripts.into_iter().chain(possible_callers)).collect();
-    let overview = Overview {
+    let overview = RepositoryOverview {
         files: tree.files.clone(),
         scripts,
         script_reads: Arc::clone(&facts.reads),
@@ -210,13 +216,18 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
 }
 
 /// Returns the path and the text of each script that is not a document.
-fn script_texts(scripts: impl Iterator<Item = Script>) -> impl Iterator<Item = (String, String)> {
-    scripts.filter(|it| it.kind != Kind::Document).map(|it| (it.path, it.text))
+fn script_texts(
+    scripts: impl Iterator<Item = ScriptFile>,
+) -> impl Iterator<Item = (String, String)> {
+    scripts.filter(|it| it.kind != ScriptFormat::Document).map(|it| (it.path, it.text))
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
 /// or call one that does, by path.
-fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap<String, String> {
+fn callable_scripts(
+    scripts: &[ScriptFile],
+    possible_callers: &[ScriptFile],
+) -> BTreeMap<String, String> {
     let found = with_callers(scripts.iter().chain(possible_callers), |text| {
         script::mentions_deploy(text)
             || script::mentions_removal(text)
@@ -229,14 +240,14 @@ fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap
 
 /// Returns the shell scripts and Makefiles whose text `is_wanted`, and those that call them.
 fn with_callers<'a>(
-    all: impl Iterator<Item = &'a Script>,
+    all: impl Iterator<Item = &'a ScriptFile>,
     is_wanted: fn(&str) -> bool,
-) -> Vec<&'a Script> {
+) -> Vec<&'a ScriptFile> {
     /// The longest chain of calls, in scripts.
     const MAX_CHAIN: usize = 3;
 
     let (mut added, mut rest): (Vec<_>, Vec<_>) = all
-        .filter(|it| matches!(it.kind, Kind::Shell | Kind::Make))
+        .filter(|it| matches!(it.kind, ScriptFormat::Shell | ScriptFormat::Make))
         .partition(|it| is_wanted(&it.text));
 
     let mut found = Vec::new();
@@ -251,11 +262,11 @@ fn with_callers<'a>(
 /// Collects the deploy commands of `scripts`. Also interprets those of `possible_callers` that
 /// can supply the arguments of a deploying script, or write one of its files.
 fn interpret_scripts(
-    world: &World,
-    scripts: &[Script],
-    possible_callers: &[Script],
+    world: &DiscoveryFiles,
+    scripts: &[ScriptFile],
+    possible_callers: &[ScriptFile],
 ) -> std::rc::Rc<ScriptFacts> {
-    let is_caller = |script: &&Script| {
+    let is_caller = |script: &&ScriptFile| {
         let includes_jobs =
             script.path == script::gitlab::PIPELINE && script.text.contains("include");
         script::starts(world, &script.text)
@@ -273,11 +284,11 @@ fn interpret_scripts(
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
     let deploying = with_callers(callable, script::mentions_deploy);
     let commands = CommandNames::new(deploying.iter().map(|it| script::command_name(&it.path)));
-    let may_deploy = |script: &Script| {
+    let may_deploy = |script: &ScriptFile| {
         script::mentions_deploy(&script.text)
             || commands.are_called_in(&script.text)
             // A pipeline can also deploy through an action or a file that it includes.
-            || script.kind == Kind::Yaml
+            || script.kind == ScriptFormat::Yaml
     };
 
     followed::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
@@ -288,20 +299,20 @@ type MissingBases = BTreeMap<String, String>;
 
 /// The result of looking for the files of all deploy commands.
 struct Resolution<'f> {
-    candidates: Vec<Discovered>,
+    candidates: Vec<DiscoveredStack>,
     missing_bases: MissingBases,
     /// The commands that lead to no file, and the scripts that were not followed.
-    given_up: Vec<GivenUp>,
+    given_up: Vec<UnreadFilePart>,
     /// The commands that lead to no stack.
     unresolved: Vec<&'f DeployCommand>,
 }
 
 /// Resolves the deploy commands to candidates for stacks.
 fn resolve_deploys<'f>(
-    world: &World,
+    world: &DiscoveryFiles,
     facts: &'f ScriptFacts,
     steps: &steps::UnreadSteps,
-    declarations: &Declarations,
+    declarations: &StackDeclarations,
 ) -> Resolution<'f> {
     let mut candidates = Vec::new();
     let mut missing_bases = MissingBases::new();
@@ -311,7 +322,7 @@ fn resolve_deploys<'f>(
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
         let is_unresolved =
-            deploy.evidence == Evidence::Deployed && resolved.deployments.is_empty();
+            deploy.evidence == DeployEvidence::Deployed && resolved.deployments.is_empty();
         if is_unresolved {
             unresolved.push(deploy);
         }
@@ -327,7 +338,7 @@ fn resolve_deploys<'f>(
     }
 
     is_lost.retain(|_, is_lost| *is_lost);
-    let lost = is_lost.into_keys().map(|(path, line)| GivenUp {
+    let lost = is_lost.into_keys().map(|(path, line)| UnreadFilePart {
         path: path.clone(),
         line: Some(line),
         reason: "this line deploys a stack file that was not found",
@@ -343,17 +354,17 @@ fn resolve_deploys<'f>(
 
 /// The stacks, the files that belong to none, and the facts that decided between them.
 struct Choice {
-    stacks: Vec<Discovered>,
+    stacks: Vec<DiscoveredStack>,
     left_out: Vec<LeftOut>,
     context: RepositoryContext,
 }
 
 /// Chooses among the `candidates` from deploy commands, and judges the other files by their looks.
 fn choose_stacks(
-    world: &mut World,
+    world: &mut DiscoveryFiles,
     facts: &ScriptFacts,
-    scripts: &[&Script],
-    candidates: Vec<Discovered>,
+    scripts: &[&ScriptFile],
+    candidates: Vec<DiscoveredStack>,
     missing_bases: &MissingBases,
     set_aside: Vec<LeftOut>,
 ) -> Choice {
@@ -369,7 +380,7 @@ fn choose_stacks(
     let guessed = guessed.into_iter().map(|it| with_comment(world, it)).collect();
     evidence::add(world, &mut stacks, guessed);
 
-    stacks.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
+    stacks.sort_by(|DiscoveredStack { stack: a, .. }, DiscoveredStack { stack: b, .. }| {
         (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
     });
     Choice { stacks, left_out, context }
@@ -377,10 +388,10 @@ fn choose_stacks(
 
 /// Collects the facts about the repository that the heuristics need.
 fn repository_context(
-    world: &World,
+    world: &DiscoveryFiles,
     facts: &ScriptFacts,
-    scripts: &[&Script],
-    deployed: &[Discovered],
+    scripts: &[&ScriptFile],
+    deployed: &[DiscoveredStack],
 ) -> RepositoryContext {
     let files = deployed.iter().flat_map(|it| &it.stack.files);
     RepositoryContext {
@@ -389,17 +400,17 @@ fn repository_context(
         started: started_files(world, facts),
         instructed: instructions::started_with_compose(world, scripts, deployed.is_empty()),
         has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
-        purposes: purpose::Purposes::of(deployed, scripts),
+        purposes: purpose::PathPurposes::of(deployed, scripts),
         nothing_deployed: deployed.is_empty(),
     }
 }
 
 /// Returns the files that a command starts with Compose. A file of the same name elsewhere does not count.
-fn started_files(world: &World, facts: &ScriptFacts) -> BTreeSet<String> {
+fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeSet<String> {
     let found = facts.started.iter().flat_map(|source| {
         let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
         let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
-        let mut found = world.find(&source.folders, &source.path, Among::StackFiles);
+        let mut found = world.find(&source.folders, &source.path, SearchAmong::StackFiles);
         // A path on a server can only be matched by its end.
         let is_copy = found.len() == 1 && paths.first().is_some_and(|it| writes::is_outside(it));
         found.retain(|it| is_copy || paths.contains(&it.path));
@@ -415,12 +426,12 @@ fn is_requested(tree: &Tree, stack: &Deployment) -> bool {
 /// Drops the stacks that have no file in a requested directory, unless a requested one has their name and
 /// needs them for its label. The remaining stacks can include files from other directories, which have only
 /// been skimmed so far and are now read in full.
-fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
+fn keep_requested(world: &mut DiscoveryFiles, stacks: &mut Vec<DiscoveredStack>) {
     let tree = world.tree;
     if !tree.asked.is_empty() {
         let requested = stacks.iter().filter(|it| is_requested(tree, &it.stack));
         let names: FxHashSet<String> = requested.filter_map(|it| it.stack.name.clone()).collect();
-        stacks.retain(|Discovered { stack, facts, .. }| {
+        stacks.retain(|DiscoveredStack { stack, facts, .. }| {
             is_requested(tree, stack)
                 || facts.parts.iter().any(|it| tree.is_asked(it))
                 || stack.name.as_ref().is_some_and(|it| names.contains(it))
@@ -432,9 +443,9 @@ fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
 /// Classifies the files that no stack in `deployed` includes. Returns those that look like stacks,
 /// and the others.
 fn guess_stacks(
-    world: &World,
+    world: &DiscoveryFiles,
     context: &RepositoryContext,
-    deployed: &[Discovered],
+    deployed: &[DiscoveredStack],
     missing_bases: &MissingBases,
     set_aside: Vec<LeftOut>,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
@@ -465,14 +476,14 @@ fn guess_stacks(
 }
 
 /// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
-fn with_comment(world: &World, stack: Deployment) -> Discovered {
-    let mut found = Discovered::from(stack);
+fn with_comment(world: &DiscoveryFiles, stack: Deployment) -> DiscoveredStack {
+    let mut found = DiscoveredStack::from(stack);
     let Some(file) = found.stack.files.last() else { return found };
     let Some(summary) = world.stack_files.get(file) else { return found };
 
     let is_this_file = |named: &String| path::name(named) == path::name(file);
     if let Some(comment) = summary.comments.iter().find(|it| it.files.iter().any(is_this_file)) {
-        found.facts.evidence = Evidence::Described;
+        found.facts.evidence = DeployEvidence::Described;
         found.facts.comment = Some(comment.line);
 
         // A name that Docker would refuse is a slip in the comment, and no fault of the stack.
@@ -486,17 +497,17 @@ fn with_comment(world: &World, stack: Deployment) -> Discovered {
 /// Adds env files, variables and generated files to each stack. If no deploy command has identified
 /// the deploy tool, uses the one that `tools` has for one of the stack's files.
 fn complete_stacks(
-    world: &World,
+    world: &DiscoveryFiles,
     facts: &ScriptFacts,
     tools: &BTreeMap<String, Tool>,
     context: &RepositoryContext,
-    stacks: &mut [Discovered],
+    stacks: &mut [DiscoveredStack],
 ) {
     let with_examples = gather::with_examples(world.tree);
     let source_code = (!facts.builds.is_empty())
         .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
 
-    for Discovered { stack, facts: own, .. } in stacks {
+    for DiscoveredStack { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
         gather::complete(world, facts, &own.method, &with_examples, stack);

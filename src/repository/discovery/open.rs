@@ -10,19 +10,19 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::nodes::NodeSigns;
 
-use crate::analysis::not_checked::GivenUp;
+use crate::analysis::not_checked::UnreadFilePart;
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::repository::discovery::absent::AbsentFile;
-use crate::repository::discovery::declared::Declarations;
+use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::default_name::name_siblings;
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::role::NodesByEnvironment;
 use crate::repository::discovery::settings::{
-    Configuration, SettingsCache, SettingsFile, Unreadable, is_repository,
+    ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
-    DeployFacts, DeployId, Deployment, Evidence, LeftOut, Overview, Reason, Tree, debug_log,
-    discover, forgotten, label, listed, name_of,
+    DeployEvidence, DeployFacts, DeployId, Deployment, LeftOut, Reason, RepositoryOverview, Tree,
+    debug_log, discover, forgotten, label, listed, name_of,
 };
 use crate::repository::disk::{base, below, clean, is_tidy};
 use crate::repository::phase::Phase;
@@ -40,15 +40,15 @@ pub struct Project {
     pub(super) possibly_deployed: BTreeSet<String>,
     /// The paths of those that have Swarm's keys.
     pub(super) with_swarm_keys: BTreeSet<String>,
-    pub(crate) declarations: Declarations,
+    pub(crate) declarations: StackDeclarations,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
     nodes: NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
-    pub(crate) given_up: Vec<GivenUp>,
+    pub(crate) given_up: Vec<UnreadFilePart>,
     /// The files that deploy commands name in vain.
     pub(crate) absent: Vec<AbsentFile>,
-    pub(crate) overview: Arc<Overview>,
+    pub(crate) overview: Arc<RepositoryOverview>,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -101,7 +101,7 @@ impl Project {
 
         // The entries of a complete list replace discovery. The others describe stacks that it finds.
         let declarations =
-            Declarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
+            StackDeclarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
         let (declared, entries): (Vec<_>, Vec<_>) = declarations
             .entries(tree)
             .into_iter()
@@ -144,8 +144,8 @@ impl Project {
     /// indexes of deploys that only resemble an entry.
     fn add_discovered(
         &mut self,
-        found: Vec<Discovered>,
-        named: &[Discovered],
+        found: Vec<DiscoveredStack>,
+        named: &[DiscoveredStack],
         unlisted: &BTreeSet<usize>,
     ) {
         let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
@@ -156,9 +156,9 @@ impl Project {
             }
         }
 
-        for (at, Discovered { stack, facts, .. }) in found.into_iter().enumerate() {
+        for (at, DiscoveredStack { stack, facts, .. }) in found.into_iter().enumerate() {
             // An entry hides no deploy of its files under another name.
-            let is_other = facts.evidence == Evidence::Deployed
+            let is_other = facts.evidence == DeployEvidence::Deployed
                 && stack.name.is_some()
                 && named.iter().all(|it| it.stack.name != stack.name);
             let is_listed = !is_other
@@ -179,7 +179,7 @@ impl Project {
     }
 
     /// Puts the stacks that the settings list before all others.
-    fn prepend_listed(&mut self, named: Vec<Discovered>) {
+    fn prepend_listed(&mut self, named: Vec<DiscoveredStack>) {
         self.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
         self.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
     }
@@ -291,7 +291,7 @@ impl Project {
         &mut self,
         folder: &Path,
         files: &dyn Files,
-    ) -> Result<Option<Arc<Configuration>>, Failure> {
+    ) -> Result<Option<Arc<ProjectSettings>>, Failure> {
         self.settings.configuration(folder, files)
     }
 

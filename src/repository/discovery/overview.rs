@@ -7,21 +7,23 @@ use std::sync::Arc;
 use indexmap::IndexMap;
 use rustc_hash::FxHashSet;
 
-use crate::repository::discovery::purpose::Purposes;
-use crate::repository::discovery::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
-use crate::repository::discovery::world::{Among, World, is_specific};
+use crate::repository::discovery::purpose::PathPurposes;
+use crate::repository::discovery::script_facts::{
+    DeployCommand, GeneratedFile, ScriptFacts, WantedFile,
+};
+use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong, is_specific};
 use crate::repository::discovery::{path, placeholder};
 
 /// The files and the unresolved deploys of a repository. Paths are relative to its root.
 #[derive(Debug, Default)]
-pub(crate) struct Overview {
+pub(crate) struct RepositoryOverview {
     /// All paths, sorted.
     pub files: Vec<String>,
     /// The texts of the scripts and pipelines, by their paths.
     pub scripts: BTreeMap<String, String>,
     pub script_reads: Arc<ScriptReads>,
     pub gaps: Vec<DeployGap>,
-    pub purposes: Purposes,
+    pub purposes: PathPurposes,
 }
 
 /// The files that were read to follow each script, by the path of that script. They include the script itself, those
@@ -58,12 +60,12 @@ pub(crate) struct DeployGap {
     pub products: BTreeSet<String>,
 }
 
-type MadeByName<'f> = BTreeMap<&'f str, Vec<&'f Made>>;
+type MadeByName<'f> = BTreeMap<&'f str, Vec<&'f GeneratedFile>>;
 
 impl DeployGap {
     /// Returns one gap for each command and its files, however many runs reach it.
     pub(super) fn of_all(
-        world: &World,
+        world: &DiscoveryFiles,
         facts: &ScriptFacts,
         deploys: &[&DeployCommand],
     ) -> Vec<Self> {
@@ -81,15 +83,15 @@ impl DeployGap {
     }
 
     /// Follows the files of a command back through the commands that write them.
-    fn of(world: &World, made: &MadeByName, deploy: &DeployCommand) -> Self {
+    fn of(world: &DiscoveryFiles, made: &MadeByName, deploy: &DeployCommand) -> Self {
         let mut reads = BTreeSet::new();
         let mut products = BTreeSet::new();
         let mut pending = Vec::new();
         for wanted in &deploy.files {
             match wanted {
-                Wanted::File(source) => pending.push(source),
-                Wanted::Printed(output) => pending.extend(&output.sources),
-                Wanted::Exact(file) => reads.extend([file.clone()]),
+                WantedFile::File(source) => pending.push(source),
+                WantedFile::Printed(output) => pending.extend(&output.sources),
+                WantedFile::Exact(file) => reads.extend([file.clone()]),
             }
         }
 
@@ -99,7 +101,7 @@ impl DeployGap {
             let name = path::name(&written);
             let is_specific = is_specific(name);
             if is_specific {
-                let found = world.find(&source.folders, &source.path, Among::Files);
+                let found = world.find(&source.folders, &source.path, SearchAmong::Files);
                 reads.extend(found.into_iter().map(|it| it.path));
             }
 

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::declared::Declarations;
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::declared::StackDeclarations;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::heuristics::is_called_stack;
-use crate::repository::discovery::world::World;
-use crate::repository::discovery::{Evidence, LeftOut, path, script};
+use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::{DeployEvidence, LeftOut, path, script};
 
 /// Records the parts of each stack that Compose renders, so that naming or opening a part checks that stack.
-pub(super) fn record(world: &World, stacks: &mut [Discovered]) {
+pub(super) fn record(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
     for found in stacks.iter_mut().filter(|it| it.facts.method.pipeline.is_some()) {
         found.facts.parts = reachable_files(world, &found.stack.files);
     }
@@ -20,9 +20,9 @@ pub(super) fn record(world: &World, stacks: &mut [Discovered]) {
 
 /// Returns the parts of the stacks that the `commands` deploy or the settings list.
 pub(super) fn of_commands(
-    world: &World,
-    declarations: &Declarations,
-    commands: &[Discovered],
+    world: &DiscoveryFiles,
+    declarations: &StackDeclarations,
+    commands: &[DiscoveredStack],
 ) -> BTreeSet<String> {
     let listed = declarations.entries(world.tree);
     let stacks = commands.iter().filter(|it| !is_guessed(it)).chain(&listed);
@@ -33,9 +33,9 @@ pub(super) fn of_commands(
 
 /// Returns the parts of those `stacks` that were found without a command.
 pub(super) fn of_guesses(
-    world: &World,
-    declarations: &Declarations,
-    stacks: &[Discovered],
+    world: &DiscoveryFiles,
+    declarations: &StackDeclarations,
+    stacks: &[DiscoveredStack],
 ) -> Vec<String> {
     let mut parts = Vec::new();
     for found in stacks.iter().filter(|it| is_guessed(it) || it.facts.comment.is_some()) {
@@ -54,19 +54,19 @@ pub(super) fn of_guesses(
 /// Removes the `parts` from the guessed stacks and the skipped files. A part that has its own command stays a stack.
 pub(super) fn remove(
     parts: &BTreeSet<String>,
-    stacks: &mut Vec<Discovered>,
+    stacks: &mut Vec<DiscoveredStack>,
     left_out: &mut Vec<LeftOut>,
 ) {
     stacks.retain(|it| !is_guessed(it) || it.stack.files.iter().any(|file| !parts.contains(file)));
     left_out.retain(|it| !parts.contains(&it.path));
 }
 
-fn is_guessed(found: &Discovered) -> bool {
-    found.facts.evidence == Evidence::Resembles
+fn is_guessed(found: &DiscoveredStack) -> bool {
+    found.facts.evidence == DeployEvidence::Resembles
 }
 
 /// Returns the files that `roots` extend or include, directly or through other files.
-fn reachable_files(world: &World, roots: &[String]) -> BTreeSet<String> {
+fn reachable_files(world: &DiscoveryFiles, roots: &[String]) -> BTreeSet<String> {
     let mut reached = BTreeSet::new();
     let mut pending = roots.to_vec();
     while let Some(file) = pending.pop() {
@@ -77,7 +77,7 @@ fn reachable_files(world: &World, roots: &[String]) -> BTreeSet<String> {
 }
 
 /// Returns the files of the repository that one file extends or includes.
-fn referenced_files(world: &World, file: &str) -> Vec<String> {
+fn referenced_files(world: &DiscoveryFiles, file: &str) -> Vec<String> {
     let text = world.stack_text(file);
     if !text.contains("extends") && !text.contains("include") {
         return Vec::new();

@@ -13,7 +13,7 @@ const END: char = '\u{F0004}';
 
 /// A known or unknown part of a string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Part<'t> {
+pub(super) enum StringPart<'t> {
     Known(&'t str),
     /// The value of a variable, with its name and its default.
     Variable(&'t str, Option<&'t str>),
@@ -63,12 +63,12 @@ pub(super) fn is_known(text: &str) -> bool {
 }
 
 /// Splits a string into its known and unknown parts.
-pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
+pub(super) fn parts(text: &str) -> Vec<StringPart<'_>> {
     let mut parts = Vec::new();
     let mut rest = text;
     while let Some(start) = rest.find([VARIABLE, CONTENT, STREAM]) {
         if start > 0 {
-            parts.push(Part::Known(&rest[..start]));
+            parts.push(StringPart::Known(&rest[..start]));
         }
 
         let kind = rest[start..].chars().next();
@@ -79,19 +79,21 @@ pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
     }
 
     if !rest.is_empty() {
-        parts.push(Part::Known(rest));
+        parts.push(StringPart::Known(rest));
     }
     parts
 }
 
 /// Decodes a placeholder from its opening character `kind`, and the text up to its [`END`].
-fn unknown_part(kind: Option<char>, text: &str) -> Part<'_> {
+fn unknown_part(kind: Option<char>, text: &str) -> StringPart<'_> {
     match kind {
-        Some(CONTENT) => text.strip_suffix(DEFAULT).map_or(Part::Content(text), Part::Excerpt),
-        Some(STREAM) => Part::Stream(text.parse().unwrap_or(usize::MAX)),
+        Some(CONTENT) => {
+            text.strip_suffix(DEFAULT).map_or(StringPart::Content(text), StringPart::Excerpt)
+        }
+        Some(STREAM) => StringPart::Stream(text.parse().unwrap_or(usize::MAX)),
         _ => match text.split_once(DEFAULT) {
-            Some((name, default)) => Part::Variable(name, Some(default)),
-            None => Part::Variable(text, None),
+            Some((name, default)) => StringPart::Variable(name, Some(default)),
+            None => StringPart::Variable(text, None),
         },
     }
 }
@@ -102,7 +104,7 @@ pub(super) fn settled(text: &str) -> Option<Cow<'_, str>> {
         return Some(Cow::Borrowed(text));
     }
     let known = parts(text).into_iter().map(|it| match it {
-        Part::Known(it) | Part::Variable(_, Some(it)) => Some(it),
+        StringPart::Known(it) | StringPart::Variable(_, Some(it)) => Some(it),
         _ => None,
     });
     known.collect::<Option<String>>().map(Cow::Owned)
@@ -110,7 +112,8 @@ pub(super) fn settled(text: &str) -> Option<Cow<'_, str>> {
 
 /// Formats the string for a message, with `*` for each unknown part.
 pub(super) fn shown(text: &str) -> String {
-    let parts = parts(text).into_iter().map(|it| if let Part::Known(it) = it { it } else { "*" });
+    let parts =
+        parts(text).into_iter().map(|it| if let StringPart::Known(it) = it { it } else { "*" });
     parts.collect()
 }
 
@@ -129,14 +132,14 @@ pub(super) fn resolve(text: &str, value: impl Fn(&str) -> Option<String>) -> Str
     }
 
     let pieces = parts(text).into_iter().map(|it| match it {
-        Part::Known(it) => it.to_owned(),
-        Part::Variable(name, default) => {
+        StringPart::Known(it) => it.to_owned(),
+        StringPart::Variable(name, default) => {
             let value = if name.is_empty() { None } else { value(name) };
             value.unwrap_or_else(|| variable(name, default))
         }
-        Part::Content(path) => content(path),
-        Part::Excerpt(path) => excerpt(path),
-        Part::Stream(number) => stream(number),
+        StringPart::Content(path) => content(path),
+        StringPart::Excerpt(path) => excerpt(path),
+        StringPart::Stream(number) => stream(number),
     });
     pieces.collect()
 }

@@ -10,7 +10,7 @@ use crate::repository::discovery::path;
 
 /// What a program does in a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Action {
+pub(crate) enum ProgramAction {
     /// It leaves the content of its files as it is. What it prints is not known.
     Reads,
     /// It prints the lines of its input, at most in another order.
@@ -54,42 +54,42 @@ pub(crate) enum Action {
 struct Row {
     /// In lowercase, separated by spaces. `OWNER/*` stands for all actions of an owner.
     names: &'static str,
-    action: Action,
+    action: ProgramAction,
     /// Whether they end at once, unlike `sleep` or a build.
     is_instant: bool,
 }
 
-const fn row(action: Action, names: &'static str) -> Row {
+const fn row(action: ProgramAction, names: &'static str) -> Row {
     Row { names, action, is_instant: false }
 }
 
-const fn instant(action: Action, names: &'static str) -> Row {
+const fn instant(action: ProgramAction, names: &'static str) -> Row {
     Row { names, action, is_instant: true }
 }
 
 const PROGRAMS: &[Row] = &[
-    instant(Action::Reads, ": [ [[ test"),
+    instant(ProgramAction::Reads, ": [ [[ test"),
     row(
-        Action::Reads,
+        ProgramAction::Reads,
         "cd chgrp chmod chown cmp curl cut diff du echo file find git gzip jq less ls md5sum mkdir \
          printf pushd read rg rm sftp sha1sum sha256sum shasum slurp ssh-add ssh-agent ssh-copy-id \
          ssh-keygen ssh-keyscan stat tar touch trap type wc wget zip",
     ),
     // Checkers, and formatters, which keep the meaning.
     row(
-        Action::Reads,
+        ProgramAction::Reads,
         "actionlint ansible-lint check-jsonschema checkov conftest dclint eslint gitleaks hadolint \
          kics markdownlint prettier pylint ruff semgrep shellcheck swarm-plan trivy yamlfmt yamllint",
     ),
     // The usual functions of a library of scripts, and the commands of PowerShell.
     row(
-        Action::Reads,
+        ProgramAction::Reads,
         "copy copy-item error info join-path log log_error log_info log_warn resolve-path split-path \
          test-path warn write-error write-host",
     ),
     // Actions of GitHub.
     row(
-        Action::Reads,
+        ProgramAction::Reads,
         "actions/* docker/* appleboy/scp-action appleboy/ssh-action aquasecurity/trivy-action \
          bridgecrewio/checkov-action burnett01/rsync-deployments cross-the-world/scp-pipeline \
          cross-the-world/ssh-scp-ssh-pipelines dorny/paths-filter easingthemes/ssh-deploy \
@@ -97,17 +97,17 @@ const PROGRAMS: &[Row] = &[
          ibiqlik/action-yamllint karancode/yamllint-github-action shimataro/ssh-key-action \
          tj-actions/changed-files webfactory/ssh-agent wlixcc/sftp-deploy-action",
     ),
-    instant(Action::Passes, "cat tee"),
-    row(Action::Passes, "sort tac uniq"),
-    instant(Action::Selects, "grep"),
-    row(Action::Selects, "egrep head tail"),
-    row(Action::Recodes, "base64 dos2unix tr"),
-    instant(Action::Copies(&[]), "cp"),
-    row(Action::Copies(&[]), "ln mv"),
-    row(Action::Copies(&["-m", "-o", "-g"]), "install"),
-    row(Action::Copies(&["-P", "-i", "-o", "-F", "-J", "-S", "-c", "-l"]), "scp"),
+    instant(ProgramAction::Passes, "cat tee"),
+    row(ProgramAction::Passes, "sort tac uniq"),
+    instant(ProgramAction::Selects, "grep"),
+    row(ProgramAction::Selects, "egrep head tail"),
+    row(ProgramAction::Recodes, "base64 dos2unix tr"),
+    instant(ProgramAction::Copies(&[]), "cp"),
+    row(ProgramAction::Copies(&[]), "ln mv"),
+    row(ProgramAction::Copies(&["-m", "-o", "-g"]), "install"),
+    row(ProgramAction::Copies(&["-P", "-i", "-o", "-F", "-J", "-S", "-c", "-l"]), "scp"),
     row(
-        Action::Copies(&[
+        ProgramAction::Copies(&[
             "-e",
             "--rsh",
             "-f",
@@ -123,29 +123,34 @@ const PROGRAMS: &[Row] = &[
         ]),
         "rsync",
     ),
-    instant(Action::Edits, "sed"),
-    row(Action::Edits, "awk"),
-    row(Action::Queries, "yq"),
-    instant(Action::Renders, "envsubst"),
-    row(Action::FillsMarks, "template"),
+    instant(ProgramAction::Edits, "sed"),
+    row(ProgramAction::Edits, "awk"),
+    row(ProgramAction::Queries, "yq"),
+    instant(ProgramAction::Renders, "envsubst"),
+    row(ProgramAction::FillsMarks, "template"),
     row(
-        Action::ProvidesVariables,
+        ProgramAction::ProvidesVariables,
         "aws-vault berglas chamber direnv doppler envconsul infisical op sops summon teller vault",
     ),
-    row(Action::LoadsEnvFiles, "dotenv dotenvx env-cmd godotenv"),
-    row(Action::Exports, ". declare env eval export include local source"),
-    row(Action::SplitsWords, "xargs"),
-    row(Action::RunsTool, "bunx npx pipx pnpm poetry uv uvx yarn"),
-    row(Action::RunsRemotely, "ssh"),
-    row(Action::RunsTargets(&["GNUmakefile", "makefile", "Makefile"]), "make"),
-    row(Action::RunsTargets(&["justfile", "Justfile", ".justfile"]), "just"),
+    row(ProgramAction::LoadsEnvFiles, "dotenv dotenvx env-cmd godotenv"),
+    row(ProgramAction::Exports, ". declare env eval export include local source"),
+    row(ProgramAction::SplitsWords, "xargs"),
+    row(ProgramAction::RunsTool, "bunx npx pipx pnpm poetry uv uvx yarn"),
+    row(ProgramAction::RunsRemotely, "ssh"),
+    row(ProgramAction::RunsTargets(&["GNUmakefile", "makefile", "Makefile"]), "make"),
+    row(ProgramAction::RunsTargets(&["justfile", "Justfile", ".justfile"]), "just"),
     row(
-        Action::RunsTargets(&["Taskfile.yml", "taskfile.yml", "Taskfile.yaml", "taskfile.yaml"]),
+        ProgramAction::RunsTargets(&[
+            "Taskfile.yml",
+            "taskfile.yml",
+            "Taskfile.yaml",
+            "taskfile.yaml",
+        ]),
         "task",
     ),
-    row(Action::RunsTargets(&["package.json"]), "npm"),
-    row(Action::Interprets, "node nodejs perl python python2 python3 ruby"),
-    row(Action::Docker, "docker docker.exe docker-compose"),
+    row(ProgramAction::RunsTargets(&["package.json"]), "npm"),
+    row(ProgramAction::Interprets, "node nodejs perl python python2 python3 ruby"),
+    row(ProgramAction::Docker, "docker docker.exe docker-compose"),
 ];
 
 /// Subcommands with which any tool only checks its files, unless an option [asks it to write](asks_to_write).
@@ -167,7 +172,7 @@ fn find(name: &str) -> Option<&'static Row> {
     row.copied()
 }
 
-impl Action {
+impl ProgramAction {
     /// Looks up a program without its directory, or an action without its version.
     pub(crate) fn of(name: &str) -> Self {
         find(name).map_or(Self::Unknown, |it| it.action)
@@ -186,7 +191,10 @@ pub(super) fn is_instant(program: &str) -> bool {
 
 /// Returns the names of the programs that replace the variables of a file.
 pub(super) fn renderers() -> impl Iterator<Item = &'static str> {
-    PROGRAMS.iter().filter(|it| it.action == Action::Renders).flat_map(|it| it.names.split(' '))
+    PROGRAMS
+        .iter()
+        .filter(|it| it.action == ProgramAction::Renders)
+        .flat_map(|it| it.names.split(' '))
 }
 
 /// Whether a text has the name of one of the [`renderers`].
@@ -199,20 +207,20 @@ pub(crate) fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
     let mut words = arguments.iter().map(AsRef::as_ref);
     let first = words.clone().next().unwrap_or_default();
 
-    match Action::of(program) {
-        Action::Reads
-        | Action::Passes
-        | Action::Selects
-        | Action::Recodes
-        | Action::Copies(_)
-        | Action::RunsRemotely => true,
-        Action::Docker => first != "run",
+    match ProgramAction::of(program) {
+        ProgramAction::Reads
+        | ProgramAction::Passes
+        | ProgramAction::Selects
+        | ProgramAction::Recodes
+        | ProgramAction::Copies(_)
+        | ProgramAction::RunsRemotely => true,
+        ProgramAction::Docker => first != "run",
         _ if CHECKING.contains(&first) => !asks_to_write(arguments),
-        Action::RunsTool | Action::Interprets | Action::SplitsWords => {
+        ProgramAction::RunsTool | ProgramAction::Interprets | ProgramAction::SplitsWords => {
             let tool =
                 words.find(|it| !it.starts_with('-') && !matches!(*it, "run" | "exec" | "dlx"));
             let tool = tool.and_then(|it| path::name(it).split('@').next());
-            tool.is_some_and(|it| Action::of(it) == Action::Reads)
+            tool.is_some_and(|it| ProgramAction::of(it) == ProgramAction::Reads)
         }
         _ => false,
     }
@@ -225,5 +233,7 @@ pub(super) fn asks_to_write(arguments: &[impl AsRef<str>]) -> bool {
 
 /// Whether a program is a script or an interpreter, which can do anything with its files.
 pub(super) fn is_own_program(program: &str) -> bool {
-    program.contains('.') || program == "awk" || Action::of(program) == Action::Interprets
+    program.contains('.')
+        || program == "awk"
+        || ProgramAction::of(program) == ProgramAction::Interprets
 }

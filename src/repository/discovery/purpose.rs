@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::script::Script;
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::words::{GENERIC, stem_words, words};
-use crate::repository::discovery::{Evidence, Route, deployed_by, path};
+use crate::repository::discovery::{DeployEvidence, DeployRoute, deployed_by, path};
 
 /// The kinds of environments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub(super) enum Stage {
 
 /// What a word of a path can mean. Where it stands decides which meaning applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Meaning {
+pub(super) enum PathWordMeaning {
     Environment(Stage),
     /// The file is for a developer's machine.
     Workstation,
@@ -42,8 +42,8 @@ pub(super) enum Meaning {
 }
 
 /// Returns all meanings of a lowercase word.
-fn meanings(word: &str) -> &'static [Meaning] {
-    use Meaning::{
+fn meanings(word: &str) -> &'static [PathWordMeaning] {
+    use PathWordMeaning::{
         Environment, Illustration, Local, Retired, RetiredIfAlone, SampleDirectory, SampleFile,
         TestSuite, Vendored, Workstation,
     };
@@ -88,42 +88,43 @@ fn meanings(word: &str) -> &'static [Meaning] {
 }
 
 /// Whether a lowercase word can have a meaning.
-pub(super) fn means(word: &str, meaning: Meaning) -> bool {
+pub(super) fn means(word: &str, meaning: PathWordMeaning) -> bool {
     meanings(word).contains(&meaning)
 }
 
 /// Returns the kind of environment that a lowercase word names.
 pub(super) fn stage(word: &str) -> Option<Stage> {
     meanings(word).iter().find_map(|it| match it {
-        Meaning::Environment(stage) => Some(*stage),
+        PathWordMeaning::Environment(stage) => Some(*stage),
         _ => None,
     })
 }
 
 /// Judges the paths of one repository. An environment that a deploy names is no sample, even if it is called `test`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Purposes {
+pub(crate) struct PathPurposes {
     /// The words for environments that the deploys have.
     deployed: BTreeSet<String>,
 }
 
-impl Purposes {
+impl PathPurposes {
     /// Collects the environments of the stacks that a script or a tool deploys.
-    pub(super) fn of(stacks: &[Discovered], scripts: &[&Script]) -> Self {
+    pub(super) fn of(stacks: &[DiscoveredStack], scripts: &[&ScriptFile]) -> Self {
         let mut purposes = Self::default();
         let mut deploying = BTreeSet::new();
 
-        for Discovered { stack, facts, .. } in stacks {
+        for DiscoveredStack { stack, facts, .. } in stacks {
             // The deploy in a fixture says nothing about the rest of the repository.
             let directories = path::folder(deployed_by(&stack.from).unwrap_or_default());
             let is_fixture = directories
                 .split('/')
-                .any(|it| it != "test" && means(it, Meaning::SampleDirectory));
-            if facts.evidence != Evidence::Deployed || is_fixture {
+                .any(|it| it != "test" && means(it, PathWordMeaning::SampleDirectory));
+            if facts.evidence != DeployEvidence::Deployed || is_fixture {
                 continue;
             }
 
-            let destinations: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+            let destinations: Vec<_> =
+                facts.routes.iter().filter_map(DeployRoute::destination).collect();
             for name in
                 stack.name.iter().chain(&destinations).chain(&stack.files).chain(&stack.env_files)
             {
@@ -142,8 +143,8 @@ impl Purposes {
     fn add_name(&mut self, name: &str) {
         // `example` is in too many addresses, and `tests` is always a suite.
         let is_environment = |word: &String| {
-            (stage(word).is_some() || means(word, Meaning::Local))
-                && !means(word, Meaning::SampleFile)
+            (stage(word).is_some() || means(word, PathWordMeaning::Local))
+                && !means(word, PathWordMeaning::SampleFile)
                 && word != "tests"
         };
         self.deployed.extend(words(name).into_iter().filter(is_environment));
@@ -170,30 +171,30 @@ impl Purposes {
     }
 
     /// Like [`means`], but an environment that a deploy names means nothing else.
-    pub(super) fn shows(&self, word: &str, meaning: Meaning) -> bool {
+    pub(super) fn shows(&self, word: &str, meaning: PathWordMeaning) -> bool {
         means(word, meaning) && !self.deployed.contains(word)
     }
 
     /// Whether a file is a manual, a sample, a test or a retired copy, and so gives no value to a deploy.
     pub(crate) fn is_illustration(&self, file: &str) -> bool {
-        kind(file) == Some(Kind::Document)
+        kind(file) == Some(ScriptFormat::Document)
             || is_vendored(file)
             || is_retired(file)
             || file.contains("env.template")
-            || words(file).iter().any(|it| self.shows(it, Meaning::Illustration))
+            || words(file).iter().any(|it| self.shows(it, PathWordMeaning::Illustration))
     }
 }
 
 /// Whether a file is in a directory of third-party code.
 pub(super) fn is_vendored(file: &str) -> bool {
-    path::folder(file).split('/').any(|it| means(it, Meaning::Vendored))
+    path::folder(file).split('/').any(|it| means(it, PathWordMeaning::Vendored))
 }
 
 /// Whether the path of a file shows that it is no longer in use.
 pub(crate) fn is_retired(file: &str) -> bool {
     // Between other words, one says what the stack does, as in `prune-unused-images`.
     let says_so = |own: &[String]| {
-        own.first().into_iter().chain(own.last()).any(|it| means(it, Meaning::Retired))
+        own.first().into_iter().chain(own.last()).any(|it| means(it, PathWordMeaning::Retired))
     };
 
     let name = without_fillers(stem_words(file));
@@ -203,7 +204,8 @@ pub(crate) fn is_retired(file: &str) -> bool {
 
     path::folder(file).split('/').any(|directory| {
         let own = without_fillers(words(directory));
-        says_so(&own) || !own.is_empty() && own.iter().all(|it| means(it, Meaning::RetiredIfAlone))
+        says_so(&own)
+            || !own.is_empty() && own.iter().all(|it| means(it, PathWordMeaning::RetiredIfAlone))
     })
 }
 
@@ -222,13 +224,13 @@ pub(super) fn is_test(file: &str) -> bool {
     let name = path::name(file).to_ascii_lowercase();
     let is_named = words(&name).iter().any(|it| matches!(it.as_str(), "test" | "tests" | "spec"));
     // A directory or a script called `test` may be for an environment of that name.
-    let is_suite = |it: &str| means(it, Meaning::TestSuite) || it == "test" && is_named;
+    let is_suite = |it: &str| means(it, PathWordMeaning::TestSuite) || it == "test" && is_named;
 
     match kind(file) {
-        Some(Kind::Code) if is_named => true,
-        Some(Kind::Code | Kind::Shell | Kind::Make | Kind::Just) => {
-            path::folder(file).split('/').any(is_suite) || name.contains(".test.")
-        }
+        Some(ScriptFormat::Code) if is_named => true,
+        Some(
+            ScriptFormat::Code | ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just,
+        ) => path::folder(file).split('/').any(is_suite) || name.contains(".test."),
         _ => false,
     }
 }

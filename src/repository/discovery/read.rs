@@ -12,10 +12,10 @@ use rustc_hash::FxHashMap;
 use crate::deployers::{DOKPLOY_NETWORK, Tool};
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::deployment::{LeftOut, Reason};
-use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::purpose::Purposes;
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::purpose::PathPurposes;
 use crate::repository::discovery::script::budget::MAX_SCRIPT;
-use crate::repository::discovery::script::{self, Script, read_script};
+use crate::repository::discovery::script::{self, ScriptFile, read_script};
 use crate::repository::discovery::skipped::{is_stack_template, may_be_template};
 use crate::repository::discovery::stack_file::{StackFile, resembles_stack};
 use crate::repository::discovery::tree::Tree;
@@ -33,9 +33,9 @@ pub(super) struct ClassifiedFiles {
     /// The texts of the stack files of ordinary size.
     pub(super) stack_texts: FxHashMap<String, Arc<str>>,
     /// The files that mention a deploy, sorted by path.
-    pub(super) scripts: Vec<Script>,
+    pub(super) scripts: Vec<ScriptFile>,
     /// The files that do not mention a deploy but may call a script that does, or write one of its files.
-    pub(super) possible_callers: Vec<Script>,
+    pub(super) possible_callers: Vec<ScriptFile>,
     /// The files that are named like stack files but have no services, and the templates that are not named like YAML.
     pub(super) set_aside: Vec<LeftOut>,
     /// The stack files whose content shows which tool deploys them.
@@ -45,10 +45,10 @@ pub(super) struct ClassifiedFiles {
 /// Reads the stack files of a tree, and its scripts and documents if the caller `needs_scripts`.
 pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
-    let mut wanted: Vec<(&String, Kind)> = Vec::new();
+    let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
     for path in &tree.files {
         match kind(path) {
-            Some(kind) if needs_scripts || kind == Kind::Yaml => {
+            Some(kind) if needs_scripts || kind == ScriptFormat::Yaml => {
                 debug_log::reads(path);
                 wanted.push((path, kind));
             }
@@ -78,8 +78,8 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
 }
 
 /// Returns the path and the class of each relevant file, in the given order.
-fn classify_all(tree: &Tree, files: &[(&String, Kind)]) -> Vec<(String, FileClass)> {
-    let classify_part = |part: &[(&String, Kind)]| -> Vec<_> {
+fn classify_all(tree: &Tree, files: &[(&String, ScriptFormat)]) -> Vec<(String, FileClass)> {
+    let classify_part = |part: &[(&String, ScriptFormat)]| -> Vec<_> {
         part.iter()
             .filter_map(|&(path, kind)| classify(tree, path, kind).map(|it| (path.clone(), it)))
             .collect()
@@ -100,39 +100,39 @@ fn classify_all(tree: &Tree, files: &[(&String, Kind)]) -> Vec<(String, FileClas
 /// Returns a file of no known kind as skipped, if it is the template of a stack.
 fn template(tree: &Tree, path: &str) -> Option<LeftOut> {
     let is_template = may_be_template(path)
-        && !Purposes::default().is_illustration(path)
+        && !PathPurposes::default().is_illustration(path)
         && is_stack_template(path, &tree.text_to_guess(path)?);
     is_template.then(|| LeftOut { path: path.to_owned(), reason: Reason::Template })
 }
 
 enum FileClass {
     StackFile(StackFile, Option<Arc<str>>),
-    Script(Script),
-    PossibleCaller(Script),
+    Script(ScriptFile),
+    PossibleCaller(ScriptFile),
     NoServices,
 }
 
 /// Reads a file. Returns `None` if it is unreadable, or has nothing to do with a deploy.
-fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<FileClass> {
+fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     let named = discover::kind_of(path::name(path).as_ref());
     let is_called_stack = named == Some(discover::Kind::Stack);
 
     // A large file is read only if its name shows that it is a script or a stack file.
-    let has_shell_ending = kind == Kind::Shell && path::name(path).contains('.');
-    let is_script = has_shell_ending || matches!(kind, Kind::Make | Kind::Just);
+    let has_shell_ending = kind == ScriptFormat::Shell && path::name(path).contains('.');
+    let is_script = has_shell_ending || matches!(kind, ScriptFormat::Make | ScriptFormat::Just);
     if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
         return large_stack_file(tree, path, named?).map(|it| FileClass::StackFile(it, None));
     }
 
-    let exact = if kind == Kind::Yaml { tree.text(path) } else { None };
+    let exact = if kind == ScriptFormat::Yaml { tree.text(path) } else { None };
     let text = exact.or_else(|| read_script(tree, path))?;
-    if kind == Kind::Yaml
+    if kind == ScriptFormat::Yaml
         && let Some(class) = as_stack_file(tree, path, &text, named.is_some())
     {
         return Some(class);
     }
 
-    let script = Script { path: path.to_owned(), kind, text };
+    let script = ScriptFile { path: path.to_owned(), kind, text };
     let is_relevant = has_relevant_command(&script);
     if !is_relevant && may_be_caller(&script, is_called_stack) {
         Some(FileClass::PossibleCaller(script))
@@ -165,7 +165,7 @@ fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> O
     let looks_like_stack =
         resembles_stack(path, text) || has_usual_name && text.contains("deploy:");
     let is_broken = looks_like_stack
-        && !script::lists(path, Kind::Yaml, text)
+        && !script::lists(path, ScriptFormat::Yaml, text)
         && StackFile::hides_services(text);
     is_broken.then(|| FileClass::StackFile(StackFile::broken(), None))
 }
@@ -173,23 +173,24 @@ fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> O
 /// Whether a script mentions a deploy, a build, a node that joins, or Compose.
 ///
 /// A file that Compose starts is not a stack, but one that it renders might be.
-fn has_relevant_command(Script { path, kind, text }: &Script) -> bool {
+fn has_relevant_command(ScriptFile { path, kind, text }: &ScriptFile) -> bool {
     let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
 
     script::mentions_deploy(text)
         || script::lists(path, *kind, text)
-        || matches!(kind, Kind::Shell | Kind::Make | Kind::Yaml) && mentions_build(text)
-        || *kind != Kind::Document && has("swarm join")
-        || !matches!(kind, Kind::Document | Kind::Data) && has("compose")
+        || matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml)
+            && mentions_build(text)
+        || *kind != ScriptFormat::Document && has("swarm join")
+        || !matches!(kind, ScriptFormat::Document | ScriptFormat::Data) && has("compose")
 }
 
 /// Whether a file might call a script that deploys, or write one of its files.
-fn may_be_caller(Script { path, kind, text }: &Script, is_called_stack: bool) -> bool {
+fn may_be_caller(ScriptFile { path, kind, text }: &ScriptFile, is_called_stack: bool) -> bool {
     match kind {
-        Kind::Yaml => path.starts_with('.') || text.contains(" dest:") && !is_called_stack,
-        Kind::Document => path::name(path).to_lowercase().starts_with("readme"),
-        Kind::Shell | Kind::Make | Kind::Just => true,
-        Kind::Terraform | Kind::Code | Kind::Data => false,
+        ScriptFormat::Yaml => path.starts_with('.') || text.contains(" dest:") && !is_called_stack,
+        ScriptFormat::Document => path::name(path).to_lowercase().starts_with("readme"),
+        ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just => true,
+        ScriptFormat::Terraform | ScriptFormat::Code | ScriptFormat::Data => false,
     }
 }
 

@@ -7,18 +7,18 @@ use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::stack::{self, Input};
 use swarm_plan_core::yaml;
 
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::heuristics::RepositoryContext;
 use crate::repository::discovery::role::is_named_for_swarm;
-use crate::repository::discovery::world::World;
-use crate::repository::discovery::{Evidence, LeftOut, Reason, path, script};
+use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::{DeployEvidence, LeftOut, Reason, path, script};
 use crate::rules;
 
 /// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
 pub(super) fn take(
-    world: &World,
+    world: &DiscoveryFiles,
     context: &RepositoryContext,
-    stacks: &mut Vec<Discovered>,
+    stacks: &mut Vec<DiscoveredStack>,
 ) -> Vec<LeftOut> {
     let is_for_swarm =
         |file: &String| world.stack_files.get(file).is_some_and(|it| it.is_for_swarm);
@@ -44,14 +44,14 @@ pub(super) fn take(
 }
 
 /// Returns the only file of a guessed stack, if nothing is known to change it before the deploy.
-fn guessed_file(Discovered { stack, facts, .. }: &Discovered) -> Option<&String> {
+fn guessed_file(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> Option<&String> {
     let [file] = &stack.files[..] else { return None };
     let is_unchanged = facts.method.pipeline.is_none() && facts.unknown.steps.is_empty();
-    (facts.evidence == Evidence::Resembles && is_unchanged).then_some(file)
+    (facts.evidence == DeployEvidence::Resembles && is_unchanged).then_some(file)
 }
 
 /// Whether the siblings of a file are `stacks`, other than its own version for Swarm.
-fn is_among_stacks(world: &World, file: &str, stacks: &[&String]) -> bool {
+fn is_among_stacks(world: &DiscoveryFiles, file: &str, stacks: &[&String]) -> bool {
     let services = service_names(world, file);
     let is_twin = |other: &str| {
         2 * service_names(world, other).intersection(&services).count() > services.len()
@@ -70,13 +70,13 @@ fn is_among_stacks(world: &World, file: &str, stacks: &[&String]) -> bool {
     })
 }
 
-fn service_names(world: &World, file: &str) -> BTreeSet<String> {
+fn service_names(world: &DiscoveryFiles, file: &str) -> BTreeSet<String> {
     let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
     script::entries(root.get("services")).iter().map(|it| it.key.text.clone()).collect()
 }
 
 /// Whether Docker refuses a file, and only for what Compose accepts.
-fn needs_compose(world: &World, file: &str) -> bool {
+fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
     let text = world.stack_text(file);
     if !rules::may_need_compose(&text) {
         return false;

@@ -4,30 +4,35 @@ use rustc_hash::FxHashSet;
 use std::rc::Rc;
 use std::sync::Arc;
 use swarm_plan_core::stack::environment::Given;
-use swarm_plan_core::stack::loader::{Loss, LostVariable};
-use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
+use swarm_plan_core::stack::unknown::PartialStack;
 
 use crate::deployers::Tool;
-use crate::deployers::loaded::{LoadedFile, Syntax};
+use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
 use crate::deployers::{env_file, shell_file};
 use crate::repository::discovery::deployment::{Deployment, Origin};
-use crate::repository::discovery::evidence::Evidence;
-use crate::repository::discovery::facts::{DeployFacts, Discovered};
+use crate::repository::discovery::evidence::DeployEvidence;
+use crate::repository::discovery::facts::{DeployFacts, DiscoveredStack};
 use crate::repository::discovery::forgotten::CommandVariables;
 use crate::repository::discovery::heuristics;
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::locate::{self, TEMPLATES};
 use crate::repository::discovery::path::{self, is_yaml};
-use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::purpose::is_retired;
-use crate::repository::discovery::route::Route;
-use crate::repository::discovery::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
+use crate::repository::discovery::route::DeployRoute;
+use crate::repository::discovery::script_facts::{
+    DeployCommand, GeneratedFile, ScriptFacts, WantedFile,
+};
 use crate::repository::discovery::shell::{
-    Exported, Output, Processing, Rendering, Source, bind_selection, is_name,
+    ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
+    bind_selection, is_name,
 };
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::steps::UnreadSteps;
-use crate::repository::discovery::world::{Among, Match, World, has_glob, is_specific};
+use crate::repository::discovery::world::{
+    DiscoveryFiles, PathMatch, SearchAmong, has_glob, is_specific,
+};
 use crate::repository::disk::discover::kind_of;
 
 /// The maximum number of file combinations for one command.
@@ -39,7 +44,7 @@ const MAX_DEPTH: usize = 6;
 /// The stacks that one command deploys.
 #[derive(Debug, Default)]
 pub(super) struct Resolved {
-    pub(super) deployments: Vec<Discovered>,
+    pub(super) deployments: Vec<DiscoveredStack>,
     /// The combinations that cannot be checked, each with the missing or generated file that it
     /// needs.
     pub(super) incomplete: Vec<(Vec<String>, String)>,
@@ -52,9 +57,9 @@ struct Reading {
     values: Vec<(String, String)>,
     env_files: Vec<String>,
     others: bool,
-    processing: Processing,
+    processing: OutputProcessing,
     /// The commands that replace variables, in order, each with the index of its file.
-    renderings: Vec<(usize, Rc<Rendering>)>,
+    renderings: Vec<(usize, Rc<RenderCommand>)>,
     /// The generated files that were followed to their sources.
     followed: Vec<String>,
     /// The first file that does not exist.
@@ -68,7 +73,7 @@ struct Reading {
 }
 
 pub(super) fn resolve(
-    world: &World,
+    world: &DiscoveryFiles,
     facts: &ScriptFacts,
     steps: &UnreadSteps,
     deploy: &DeployCommand,
@@ -93,18 +98,18 @@ pub(super) fn resolve(
 }
 
 struct Resolver<'r, 't> {
-    world: &'r World<'t>,
+    world: &'r DiscoveryFiles<'t>,
     facts: &'r ScriptFacts,
     deploy: &'r DeployCommand,
 }
 
 impl Resolver<'_, '_> {
     /// Extends each of the `readings` with one file argument of the command.
-    fn wanted(&self, readings: Vec<Reading>, wanted: &Wanted, depth: usize) -> Vec<Reading> {
+    fn wanted(&self, readings: Vec<Reading>, wanted: &WantedFile, depth: usize) -> Vec<Reading> {
         let all = readings.into_iter().flat_map(|reading| match wanted {
-            Wanted::File(source) => self.file(reading, source, depth),
-            Wanted::Printed(output) => self.printed(reading, output, depth),
-            Wanted::Exact(path) => {
+            WantedFile::File(source) => self.file(reading, source, depth),
+            WantedFile::Printed(output) => self.printed(reading, output, depth),
+            WantedFile::Exact(path) => {
                 let files = reading.files.iter().chain([path]).cloned().collect();
                 vec![Reading { files, ..reading }]
             }
@@ -113,7 +118,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Extends `reading` with each file that a path can mean, or records that the file is missing.
-    fn file(&self, mut reading: Reading, source: &Source, depth: usize) -> Vec<Reading> {
+    fn file(&self, mut reading: Reading, source: &ScriptPath, depth: usize) -> Vec<Reading> {
         let wanted = placeholder::bind(&source.path, &reading.values);
 
         // A script can replace a file with one that it made from it.
@@ -150,7 +155,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Adds a file to a reading. A template counts as missing, because Docker gets another text.
-    fn with_file(&self, mut reading: Reading, file: Match) -> Reading {
+    fn with_file(&self, mut reading: Reading, file: PathMatch) -> Reading {
         if self.world.stack_files.get(&file.path).is_some_and(|it| it.is_template) {
             reading.missing.get_or_insert_with(|| file.path.clone());
             reading.is_unusable = true;
@@ -162,17 +167,17 @@ impl Resolver<'_, '_> {
 
     /// Returns the stack files that a path can refer to. A file at exactly this path counts even if
     /// it is broken.
-    fn stack_files(&self, source: &Source, wanted: &str) -> Vec<Match> {
+    fn stack_files(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
         if let Some(path) = locate::exact(self.world, source, wanted)
             && (self.world.stack_files.contains_key(&path) || self.is_read_as_it_is(&path))
         {
-            return vec![Match { path, values: Vec::new() }];
+            return vec![PathMatch { path, values: Vec::new() }];
         }
         if is_arbitrary(wanted) {
             return Vec::new();
         }
 
-        let mut found = self.find(source, wanted, Among::StackFiles);
+        let mut found = self.find(source, wanted, SearchAmong::StackFiles);
         if let [only] = &found[..]
             && self.is_of_other_stack(source, wanted, &only.path)
         {
@@ -186,7 +191,7 @@ impl Resolver<'_, '_> {
         }
 
         // A variable in the path is unlikely to select a file that is retired, or only for development.
-        let is_deployable = |file: &Match| {
+        let is_deployable = |file: &PathMatch| {
             !heuristics::is_only_local(self.world, &file.path)
                 && (file.values.is_empty() || !is_retired(&file.path))
         };
@@ -199,7 +204,7 @@ impl Resolver<'_, '_> {
 
     /// Returns whether a file only has the name of the one that a command deploys: it is retired, or is in a
     /// sibling of the directory that the command names, and the script does not copy it there.
-    fn is_of_other_stack(&self, source: &Source, wanted: &str, file: &str) -> bool {
+    fn is_of_other_stack(&self, source: &ScriptPath, wanted: &str, file: &str) -> bool {
         let full = likely_path(source, wanted);
         let named = path::folder(&full);
         let actual = path::folder(file);
@@ -234,7 +239,7 @@ impl Resolver<'_, '_> {
             && StackFile::read(&text).map_or_else(|| !is_placeholder(), |it| !it.is_template)
     }
 
-    fn find(&self, source: &Source, wanted: &str, among: Among) -> Vec<Match> {
+    fn find(&self, source: &ScriptPath, wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
         locate::find(self.world, self.deploy, source, wanted, among)
     }
 
@@ -245,8 +250,8 @@ impl Resolver<'_, '_> {
     }
 
     /// Finds stack files that discovery did not read, such as those with an unusual extension.
-    fn other(&self, source: &Source, wanted: &str) -> Vec<Match> {
-        let mut found = self.find(source, wanted, Among::Files);
+    fn other(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
+        let mut found = self.find(source, wanted, SearchAmong::Files);
         found.truncate(20);
         found.retain(|it| !is_disabled(&it.path));
         found.retain(|file| {
@@ -258,7 +263,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns the last command of the deploying script that generates a file from others.
-    fn made_by_own_script(&self, source: &Source, wanted: &str) -> Option<&Made> {
+    fn made_by_own_script(&self, source: &ScriptPath, wanted: &str) -> Option<&GeneratedFile> {
         let target = likely_path(source, wanted);
 
         // Joining paths is slow, and changes the last component only if that is empty, `.` or `..`.
@@ -266,7 +271,7 @@ impl Resolver<'_, '_> {
         let may_be_target =
             |it: &str| it.ends_with(name) || it.is_empty() || it.ends_with(['/', '.']);
 
-        let last = self.facts.made.iter().rfind(|Made { by, file, .. }| {
+        let last = self.facts.made.iter().rfind(|GeneratedFile { by, file, .. }| {
             *by == self.deploy.path
                 && may_be_target(&file.path)
                 && likely_path(file, &file.path) == target
@@ -275,7 +280,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Like [`Self::made_by_own_script`], but searches all scripts, by the name of the file.
-    fn made_by_any_script(&self, source: &Source, wanted: &str) -> Option<&Made> {
+    fn made_by_any_script(&self, source: &ScriptPath, wanted: &str) -> Option<&GeneratedFile> {
         let target = likely_path(source, wanted);
         let folder = path::folder(&target);
         let name = path::name(wanted);
@@ -291,7 +296,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Whether another script generates its file in its own directory, and not in `folder`.
-    fn is_made_elsewhere(&self, made: &Made, folder: &str) -> bool {
+    fn is_made_elsewhere(&self, made: &GeneratedFile, folder: &str) -> bool {
         let own = path::folder(&made.by);
         own != path::folder(&self.deploy.path)
             && self.world.has_folder(folder)
@@ -301,7 +306,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Whether another script copies a file of this `name`, but never mentions the `folder` of the deploy.
-    fn is_copied_elsewhere(&self, made: &Made, folder: &str, name: &str) -> bool {
+    fn is_copied_elsewhere(&self, made: &GeneratedFile, folder: &str, name: &str) -> bool {
         let folder_name = path::name(folder);
         made.by != self.deploy.path
             && placeholder::is_known(folder_name)
@@ -311,14 +316,14 @@ impl Resolver<'_, '_> {
     }
 
     /// Extends `reading` with each version of a generated file.
-    fn generated(&self, reading: &Reading, made: &Made, depth: usize) -> Vec<Reading> {
+    fn generated(&self, reading: &Reading, made: &GeneratedFile, depth: usize) -> Vec<Reading> {
         let limit = if depth > 2 { 1 } else { usize::MAX };
         let versions = self.facts.versions(made, self.deploy).into_iter().take(limit);
         versions.flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
     }
 
     /// Returns the variables that the files of a reading get, from the deploy and from the commands that render them.
-    fn exported(&self, reading: &Reading) -> Exported {
+    fn exported(&self, reading: &Reading) -> ExportedEnvironment {
         let mut exported = self.deploy.exported();
         if !reading.renderings.is_empty() {
             let of_file = |index| {
@@ -335,14 +340,14 @@ impl Resolver<'_, '_> {
 
         for file in &reading.env_files {
             Arc::make_mut(&mut exported.loaded)
-                .add_files(&[LoadedFile::new(file, Syntax::Compose)]);
+                .add_files(&[LoadedFile::new(file, EnvFileSyntax::Compose)]);
             exported.env_files.push(file.clone());
         }
         exported
     }
 
     /// Extends `reading` with the stack files that a program's output is generated from.
-    fn printed(&self, reading: Reading, output: &Output, depth: usize) -> Vec<Reading> {
+    fn printed(&self, reading: Reading, output: &ProgramOutput, depth: usize) -> Vec<Reading> {
         let first = reading.files.len();
         let mut readings = vec![reading];
         for source in &output.sources {
@@ -368,12 +373,12 @@ impl Resolver<'_, '_> {
     fn program_input(
         &self,
         mut reading: Reading,
-        output: &Output,
-        source: &Source,
+        output: &ProgramOutput,
+        source: &ScriptPath,
         depth: usize,
     ) -> Vec<Reading> {
         let wanted = placeholder::bind(&source.path, &reading.values);
-        let is_stack = !self.find(source, &wanted, Among::StackFiles).is_empty()
+        let is_stack = !self.find(source, &wanted, SearchAmong::StackFiles).is_empty()
             || self.is_unlisted_stack(output, source, &wanted);
         let is_made = self.made_by_own_script(source, &wanted).is_some();
         if is_stack || is_made || is_yaml(&wanted) && self.is_absent(source, &wanted) {
@@ -387,13 +392,13 @@ impl Resolver<'_, '_> {
         vec![reading]
     }
 
-    fn is_absent(&self, source: &Source, wanted: &str) -> bool {
-        self.find(source, wanted, Among::Files).is_empty()
+    fn is_absent(&self, source: &ScriptPath, wanted: &str) -> bool {
+        self.find(source, wanted, SearchAmong::Files).is_empty()
             && locate::exact(self.world, source, wanted).is_none()
     }
 
     /// Returns whether an input of a program is a stack file that the search skipped or could not read.
-    fn is_unlisted_stack(&self, output: &Output, source: &Source, wanted: &str) -> bool {
+    fn is_unlisted_stack(&self, output: &ProgramOutput, source: &ScriptPath, wanted: &str) -> bool {
         let file = locate::exact(self.world, source, wanted).filter(|it| is_yaml(it));
         file.is_some_and(|file| {
             !output.is_changed && output.sources.len() == 1
@@ -403,20 +408,23 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns the evidence that the deploy reads more than the files of `reading`.
-    fn partial(&self, reading: &Reading) -> Option<Partial> {
+    fn partial(&self, reading: &Reading) -> Option<PartialStack> {
         if let Some(reason) = &self.deploy.partial {
-            return Some(Partial::Unread(reason.clone()));
+            return Some(PartialStack::Unread(reason.clone()));
         }
         if let Some(missing) = &reading.missing {
-            return Some(Partial::MissingFile(placeholder::shown(missing)));
+            return Some(PartialStack::MissingFile(placeholder::shown(missing)));
         }
 
         if !reading.values.is_empty() && self.lacks_images(&reading.files) {
             let reason = format!("a variable in `{}` selects the file", self.deploy.path);
-            return Some(Partial::Unread(reason));
+            return Some(PartialStack::Unread(reason));
         }
         (reading.is_printed && self.lacks_images(&reading.files)).then(|| {
-            Partial::Unread(format!("`{}` generates the file that it deploys", self.deploy.path))
+            PartialStack::Unread(format!(
+                "`{}` generates the file that it deploys",
+                self.deploy.path
+            ))
         })
     }
 
@@ -425,7 +433,7 @@ impl Resolver<'_, '_> {
     fn is_env_file(&self, file: &str) -> bool {
         let Some(text) = self.world.tree.text(file) else { return true };
         let file = env_file::parse(&text);
-        let assigns = |assignment: &env_file::Assignment| {
+        let assigns = |assignment: &env_file::EnvAssignment| {
             is_name(&assignment.name)
                 && text[assignment.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
         };
@@ -435,7 +443,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns what the command shows about the files of a reading, or `None` if it shows nothing.
-    fn evidence(&self, reading: &Reading) -> Option<Evidence> {
+    fn evidence(&self, reading: &Reading) -> Option<DeployEvidence> {
         if reading.files.is_empty() {
             return None;
         }
@@ -443,13 +451,13 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let is_literal =
             |text: &String| placeholder::settled(text).is_some_and(|it| !has_glob(&it));
-        if deploy.evidence == Evidence::Deployed {
+        if deploy.evidence == DeployEvidence::Deployed {
             // A loop over an unknown list may not deploy every file that its path matches.
             if deploy.has_unread_list && !deploy.paths().all(is_literal) {
-                return Some(Evidence::Resembles);
+                return Some(DeployEvidence::Resembles);
             }
             if !reading.is_elsewhere {
-                return Some(Evidence::Deployed);
+                return Some(DeployEvidence::Deployed);
             }
         }
 
@@ -460,25 +468,30 @@ impl Resolver<'_, '_> {
         if !deploy.paths().all(names_a_file) {
             return None;
         }
-        if deploy.evidence == Evidence::Described
+        if deploy.evidence == DeployEvidence::Described
             && !reading.is_elsewhere
             && deploy.name.iter().all(is_literal)
         {
-            return Some(Evidence::Described);
+            return Some(DeployEvidence::Described);
         }
 
         // The command still shows how files are combined that resemble a stack anyway.
         let has_signs =
             |file: &String| self.world.stack_files.get(file).is_some_and(|it| it.signs > 0);
-        reading.files.iter().any(has_signs).then_some(Evidence::Resembles)
+        reading.files.iter().any(has_signs).then_some(DeployEvidence::Resembles)
     }
 
     /// Turns a reading into a candidate for a stack.
-    fn deployment(&self, reading: Reading, evidence: Evidence, steps: &UnreadSteps) -> Discovered {
+    fn deployment(
+        &self,
+        reading: Reading,
+        evidence: DeployEvidence,
+        steps: &UnreadSteps,
+    ) -> DiscoveredStack {
         let deploy = self.deploy;
         let mut facts = self.deploy_facts(&reading, evidence, steps);
 
-        let Exported { values, loaded, given, others, mut env_files, absent_env_files } =
+        let ExportedEnvironment { values, loaded, given, others, mut env_files, absent_env_files } =
             self.exported(&reading);
         let given = Given { names: given, others: others || reading.others };
         facts.method.variables = values;
@@ -501,7 +514,7 @@ impl Resolver<'_, '_> {
         let mut commands = Vec::new();
         let is_direct =
             facts.method.tool == Some(Tool::Docker) && reading.processing.filters.is_empty();
-        if is_direct && evidence == Evidence::Deployed && shows_variables(deploy) {
+        if is_direct && evidence == DeployEvidence::Deployed && shows_variables(deploy) {
             commands.push(CommandVariables {
                 path: deploy.path.clone(),
                 line: deploy.line,
@@ -511,14 +524,14 @@ impl Resolver<'_, '_> {
             });
         }
 
-        Discovered { stack, facts, processing: reading.processing, commands }
+        DiscoveredStack { stack, facts, processing: reading.processing, commands }
     }
 
     /// Returns how the files of a reading reach Docker, without their variables.
     fn deploy_facts(
         &self,
         reading: &Reading,
-        evidence: Evidence,
+        evidence: DeployEvidence,
         steps: &UnreadSteps,
     ) -> DeployFacts {
         let deploy = self.deploy;
@@ -526,7 +539,7 @@ impl Resolver<'_, '_> {
         facts.unknown.partial = self.partial(reading);
 
         // The filters after Compose have a model of their own.
-        let none = Processing::default();
+        let none = OutputProcessing::default();
         let processing =
             if reading.processing.compose.is_some() { &none } else { &reading.processing };
         facts.unknown.steps = steps.before(deploy, &reading.files, processing);
@@ -540,7 +553,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns the way to the command, with the values that select the files of a reading.
-    fn route(&self, reading: &Reading) -> Route {
+    fn route(&self, reading: &Reading) -> DeployRoute {
         let mut trail = self.deploy.trail.clone();
         for (name, value) in &reading.values {
             trail.take(format_args!("${name}"), value);
@@ -549,7 +562,7 @@ impl Resolver<'_, '_> {
             *text = placeholder::bind(text, &reading.values);
         }
 
-        Route {
+        DeployRoute {
             target: trail.target(),
             environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),
             run: self.deploy.run.clone(),
@@ -559,10 +572,10 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns the name in the command, if it is known and valid, and the evidence is strong enough.
-    fn stack_name(&self, reading: &Reading, evidence: Evidence) -> Option<String> {
+    fn stack_name(&self, reading: &Reading, evidence: DeployEvidence) -> Option<String> {
         let written = placeholder::bind(self.deploy.name.as_ref()?, &reading.values);
         let name = placeholder::settled(&written)?;
-        let is_reliable = evidence > Evidence::Resembles || self.deploy.has_unread_list;
+        let is_reliable = evidence > DeployEvidence::Resembles || self.deploy.has_unread_list;
         (is_reliable && is_stack_name(&name)).then(|| name.into_owned())
     }
 
@@ -579,20 +592,20 @@ impl Resolver<'_, '_> {
         }
 
         let is_passed = |variable: &LostVariable| {
-            variable.cause == Loss::Sudo && !reading.renderings.is_empty()
-                || variable.cause == Loss::NotExported && given.holds(&variable.name)
+            variable.cause == VariableLoss::Sudo && !reading.renderings.is_empty()
+                || variable.cause == VariableLoss::NotExported && given.holds(&variable.name)
         };
         self.deploy.method.lost_variables.iter().filter(|it| !is_passed(it)).cloned().collect()
     }
 }
 
 /// Joins a path to the most likely working directory of a `source`.
-fn likely_path(source: &Source, written: &str) -> String {
+fn likely_path(source: &ScriptPath, written: &str) -> String {
     path::join(source.folders.first().map_or("", |it| it), written)
 }
 
 /// Whether `target` is generated from other files. One without sources is written inline or fetched.
-fn has_other_sources(made: &Made, target: &str) -> bool {
+fn has_other_sources(made: &GeneratedFile, target: &str) -> bool {
     let sources = &made.from.sources;
     !sources.is_empty() && sources.iter().all(|it| likely_path(it, &it.path) != target)
 }
@@ -608,7 +621,10 @@ fn remove_repeated(paths: &mut Vec<String>) {
 fn shows_variables(deploy: &DeployCommand) -> bool {
     let start = deploy.run.split(' ').next().unwrap_or_default();
     start.starts_with(".github/")
-        || matches!(kind(start), Some(Kind::Shell | Kind::Make | Kind::Just))
+        || matches!(
+            kind(start),
+            Some(ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just)
+        )
 }
 
 /// Returns whether Docker accepts `name` as a stack name.
@@ -619,7 +635,7 @@ pub(super) fn is_stack_name(name: &str) -> bool {
 
 /// Returns whether a path can name any file, as `$1` does.
 pub(super) fn is_arbitrary(wanted: &str) -> bool {
-    let is_unknown = |it: &Part| !matches!(it, Part::Known(_));
+    let is_unknown = |it: &StringPart| !matches!(it, StringPart::Known(_));
     placeholder::settled(wanted).is_none()
         && !is_specific(wanted)
         && placeholder::parts(path::name(wanted)).iter().all(is_unknown)

@@ -6,17 +6,17 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::deployers::Tool;
 use crate::repository::discovery::heuristics::{RepositoryContext, is_sample};
-use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::purpose::{Meaning, is_retired, is_test, means};
-use crate::repository::discovery::script::Script;
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, is_test, means};
+use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::words::{EnvironmentSet, GENERIC, stem_words, words};
-use crate::repository::discovery::world::World;
-use crate::repository::discovery::{DeployFacts, Deployment, Route, path};
+use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::{DeployFacts, DeployRoute, Deployment, path};
 
 /// What a file with services is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum FileRole {
     /// It is for a swarm, whether a command, a person or a UI deploys it.
     Deployed,
     /// It is for a swarm of one node on a developer's machine.
@@ -25,10 +25,10 @@ pub(super) enum Role {
     Compose,
 }
 
-impl Role {
+impl FileRole {
     /// Returns the role of a file that no command deploys, and that the user has not named.
     pub(super) fn of_file(
-        world: &World,
+        world: &DiscoveryFiles,
         file: &str,
         summary: &StackFile,
         context: &RepositoryContext,
@@ -47,10 +47,10 @@ impl Role {
     /// Returns the role of a stack that is checked. One that a pipeline or a tool deploys, or that goes to
     /// another machine, is deployed whatever its name.
     fn of_stack(stack: &Deployment, facts: &DeployFacts, has_production: bool) -> Self {
-        let is_remote = |route: &Route| {
+        let is_remote = |route: &DeployRoute| {
             let script = route.run.split([' ', ':']).next().unwrap_or_default();
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
-            route.target.is_given() || kind(script) == Some(Kind::Yaml) && !is_task
+            route.target.is_given() || kind(script) == Some(ScriptFormat::Yaml) && !is_task
         };
         let is_local = facts.method.tool.is_none_or(|it| it == Tool::Docker)
             && !facts.routes.iter().any(is_remote);
@@ -64,7 +64,7 @@ impl Role {
     /// Returns the role that the path of a stack file shows. Only in a repository that `has_production` is
     /// `dev/` or `dev.yml` an environment. Elsewhere, it often has tools for developers.
     fn of_path(file: &str, has_production: bool) -> Self {
-        let is_word = |it: &str| means(it, Meaning::Workstation);
+        let is_word = |it: &str| means(it, PathWordMeaning::Workstation);
         let name = stem_words(file);
         let has_suffix = matches!(&name[..], [_, .., last] if is_word(last));
         let mut own = name.iter().filter(|it| !GENERIC.contains(&it.as_str()));
@@ -82,7 +82,7 @@ impl Role {
 /// Whether a path can only mean a developer's machine, as `local-stack.yml`, `local/stack.yml` and
 /// `stack.dev.db.yml` do. `local-ai.yml` and `dev/gitea.yml` can be for a server.
 fn is_clearly_local(file: &str) -> bool {
-    let is_workstation = |word: &str| means(word, Meaning::Workstation);
+    let is_workstation = |word: &str| means(word, PathWordMeaning::Workstation);
     let only_says_local = |words: Vec<String>| {
         words.iter().any(|it| it.starts_with("local"))
             && words.iter().all(|it| is_workstation(it) || GENERIC.contains(&it.as_str()))
@@ -114,7 +114,7 @@ pub(super) fn needs_swarm(file: &str, summary: &StackFile) -> bool {
 
 /// Weighs the signs for Compose against those for Swarm.
 fn is_for_compose(
-    world: &World,
+    world: &DiscoveryFiles,
     file: &str,
     summary: &StackFile,
     context: &RepositoryContext,
@@ -122,7 +122,7 @@ fn is_for_compose(
     let is_among_stacks =
         summary.signs > 1 && path::folder(file).split('/').any(|it| it == "stacks");
     let is_local = summary.builds && !is_among_stacks
-        || stem_words(file).iter().any(|it| means(it, Meaning::Local));
+        || stem_words(file).iter().any(|it| means(it, PathWordMeaning::Local));
     let is_private = path::name(file).contains(".local.")
         && summary.comments.is_empty()
         && !is_named_for_swarm(file);
@@ -162,16 +162,20 @@ pub(super) struct NodesByEnvironment {
 
 impl NodesByEnvironment {
     /// Collects the signs in the stack files and in the scripts that join nodes.
-    pub(super) fn new(world: &World, scripts: &[&Script], context: &RepositoryContext) -> Self {
+    pub(super) fn new(
+        world: &DiscoveryFiles,
+        scripts: &[&ScriptFile],
+        context: &RepositoryContext,
+    ) -> Self {
         let has_production = context.has_production;
         let stacks = world.stack_files.iter().filter(|(file, summary)| {
             summary.shows_second_node
                 && !is_sample(file, summary, context)
                 && (!is_retired(file) || context.folders.contains(path::folder(file)))
-                && Role::of_path(file, has_production) == Role::Deployed
+                && FileRole::of_path(file, has_production) == FileRole::Deployed
         });
         let joining = scripts.iter().filter(|script| {
-            script.kind != Kind::Document
+            script.kind != ScriptFormat::Document
                 && script.text.contains("swarm join")
                 && !is_test(&script.path)
         });
@@ -186,8 +190,8 @@ impl NodesByEnvironment {
     /// Returns the signs that apply to one stack.
     pub(super) fn signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
         let is_for_development =
-            Role::of_stack(stack, facts, self.has_production) == Role::Development;
-        let targets: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+            FileRole::of_stack(stack, facts, self.has_production) == FileRole::Development;
+        let targets: Vec<_> = facts.routes.iter().filter_map(DeployRoute::destination).collect();
         let own = EnvironmentSet::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
 
         NodeSigns {

@@ -8,8 +8,8 @@ use crate::repository::discovery::words::EnvironmentSet;
 
 /// One way in which a stack is deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Route {
-    pub(crate) target: Target,
+pub(crate) struct DeployRoute {
+    pub(crate) target: DeployTarget,
     /// The `environment` of the CI job, if it is known.
     pub(super) environment: Option<String>,
     /// Identifies one run of a script, CI job or Make target, including everything that it calls, or a tool's
@@ -18,13 +18,13 @@ pub(crate) struct Route {
     /// Increases with each deploy of the run.
     pub(crate) position: usize,
     /// The alternatives that the run has taken on its way to the deploy.
-    pub(crate) branches: Vec<Branch>,
+    pub(crate) branches: Vec<ConditionBranch>,
 }
 
 /// Where a deploy goes. The default is wherever the Docker client points. An unknown part of a name is
 /// written as `${NAME}`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Target {
+pub(crate) struct DeployTarget {
     /// The `environment` of the CI job, unless the host or the context is known.
     pub(super) environment: Option<String>,
     /// The machine, or `TOOL/NAME` for a swarm that a tool knows by name.
@@ -32,7 +32,7 @@ pub(crate) struct Target {
     pub(super) context: Option<String>,
 }
 
-impl Target {
+impl DeployTarget {
     /// Whether the deploy says where it goes.
     pub(super) fn is_given(&self) -> bool {
         *self != Self::default()
@@ -74,13 +74,13 @@ impl Target {
 
 /// One alternative of a condition that cannot be decided, or one value of a matrix or of an unknown variable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Branch {
+pub(crate) struct ConditionBranch {
     /// Identifies the condition within its run.
     pub(super) condition: String,
     pub(super) arm: String,
 }
 
-impl Route {
+impl DeployRoute {
     /// Returns the name by which people know the place that the deploy goes to.
     pub(super) fn destination(&self) -> Option<String> {
         let names = [&self.environment, &self.target.context, &self.target.host];
@@ -108,7 +108,7 @@ impl Route {
 
     /// Returns whether both deploys belong to the same run, but no execution of it reaches both.
     pub(crate) fn excludes(&self, other: &Self) -> bool {
-        let differs = |own: &Branch| {
+        let differs = |own: &ConditionBranch| {
             other.branches.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
         self.run == other.run && self.branches.iter().any(differs)
@@ -117,16 +117,19 @@ impl Route {
 
 /// All that shows where a stack runs.
 #[derive(Clone, Copy)]
-pub(crate) struct Site<'a> {
+pub(crate) struct DeploySite<'a> {
     /// The path of its inventory.
     pub(crate) nodes: Option<&'a Path>,
-    pub(crate) routes: &'a [Route],
+    pub(crate) routes: &'a [DeployRoute],
     pub(crate) is_for_development: bool,
 }
 
-impl<'a> Site<'a> {
+impl<'a> DeploySite<'a> {
     /// Returns the pairs of routes on which both stacks can reach one swarm.
-    pub(super) fn meetings(self, other: Self) -> impl Iterator<Item = (&'a Route, &'a Route)> {
+    pub(super) fn meetings(
+        self,
+        other: Self,
+    ) -> impl Iterator<Item = (&'a DeployRoute, &'a DeployRoute)> {
         let pairs =
             self.routes.iter().flat_map(move |own| other.routes.iter().map(move |it| (own, it)));
         pairs.filter(|(own, other)| own.meets(other))

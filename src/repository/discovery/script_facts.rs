@@ -9,18 +9,18 @@ use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::stack::Object;
 
-use crate::analysis::not_checked::GivenUp;
-use crate::deployers::{Login, Method, Removal};
-use crate::repository::discovery::Evidence;
+use crate::analysis::not_checked::UnreadFilePart;
+use crate::deployers::{DeployMethod, DockerLogin, StackRemoval};
+use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::BuildFacts;
 use crate::repository::discovery::created::CreatedObject;
 use crate::repository::discovery::overview::ScriptReads;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::route::Branch;
-use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::repository::discovery::route::ConditionBranch;
+use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::shell::{
-    Exported, FileEdit, Output, ParsedScripts, Source, State, Trail,
+    ExportedEnvironment, FileEdit, ParsedScripts, ProgramOutput, RunState, ScriptPath, ShellState,
 };
 use crate::repository::discovery::steps::UnreadStep;
 
@@ -32,10 +32,10 @@ const MAX_VERSIONS: usize = 16;
 pub(super) struct ScriptFacts {
     pub(super) deploys: Vec<DeployCommand>,
     /// The files that scripts generate, with their sources.
-    pub(super) made: Vec<Made>,
+    pub(super) made: Vec<GeneratedFile>,
     /// The files that each script reads. It is set once all scripts have been followed.
     pub(super) reads: Arc<ScriptReads>,
-    /// The run that is being read. See [`crate::repository::discovery::Route::run`].
+    /// The run that is being read. See [`crate::repository::discovery::DeployRoute::run`].
     pub(super) run: String,
     /// The number of deploys before the current run.
     first_of_run: usize,
@@ -48,9 +48,9 @@ pub(super) struct ScriptFacts {
     /// Whether that file names no deploy and no script that leads to one.
     pub(super) is_auxiliary: bool,
     /// What a workflow step writes to `$GITHUB_ENV` for later steps.
-    pub(super) handed_on: Vec<Output>,
+    pub(super) handed_on: Vec<ProgramOutput>,
     /// Files that Compose starts.
-    pub(super) started: Vec<Source>,
+    pub(super) started: Vec<ScriptPath>,
     /// The builds and pushes of images.
     pub(super) builds: BuildFacts,
     /// Commands that can edit a YAML file in place.
@@ -60,20 +60,20 @@ pub(super) struct ScriptFacts {
     /// The number of running loops whose list could not be read.
     pub(super) unread_loops: usize,
     /// The logins so far in the file that is being read.
-    pub(super) logins: Vec<Login>,
+    pub(super) logins: Vec<DockerLogin>,
     /// The overlay networks, secrets and configs that this file has created so far.
     created: IndexSet<CreatedObject, FxBuildHasher>,
     /// The files of deploy tools that have a mistake, so that their deploys are unknown.
     pub(super) unreadable: Vec<String>,
     /// The scripts that were not followed to their end.
-    pub(super) given_up: Vec<GivenUp>,
-    pub(super) budget: Rc<Budget>,
+    pub(super) given_up: Vec<UnreadFilePart>,
+    pub(super) budget: Rc<ScriptBudget>,
     pub(super) parsed: ParsedScripts,
 }
 
 /// The text of a script, with a mapping to the lines of the file that contains it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Place {
+pub(super) struct ScriptSource {
     pub(super) path: String,
     /// Whether the text is documentation, of which a reader may run only some commands.
     pub(super) is_document: bool,
@@ -88,9 +88,9 @@ pub(super) struct DeployCommand {
     pub(super) path: String,
     pub(super) line: usize,
     pub(super) is_document: bool,
-    pub(super) evidence: Evidence,
+    pub(super) evidence: DeployEvidence,
     pub(super) name: Option<String>,
-    pub(super) files: Vec<Wanted>,
+    pub(super) files: Vec<WantedFile>,
     pub(super) env_files: Vec<String>,
     pub(super) given: BTreeSet<String>,
     pub(super) others: bool,
@@ -98,12 +98,12 @@ pub(super) struct DeployCommand {
     pub(super) is_opaque: bool,
     /// Whether a loop over a list that could not be read chooses its files.
     pub(super) has_unread_list: bool,
-    pub(super) method: Method,
+    pub(super) method: DeployMethod,
     /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
     pub(super) partial: Option<String>,
     pub(super) run: String,
     pub(super) position: usize,
-    pub(super) trail: Trail,
+    pub(super) trail: RunState,
     pub(super) reached: Reached,
 }
 
@@ -120,39 +120,39 @@ pub(super) enum Reached {
 
 /// One of the files that are deployed together.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Wanted {
-    File(Source),
+pub(super) enum WantedFile {
+    File(ScriptPath),
     /// The output of a program.
-    Printed(Output),
+    Printed(ProgramOutput),
     /// A path of the tree that need not look like a stack file, such as a playbook or a template.
     Exact(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Made {
+pub(super) struct GeneratedFile {
     /// The path of the script that generates the file.
     pub(super) by: String,
-    pub(super) file: Source,
-    pub(super) from: Output,
+    pub(super) file: ScriptPath,
+    pub(super) from: ProgramOutput,
     /// When the file is written, if its variables are replaced.
-    pub(super) moment: Option<Moment>,
+    pub(super) moment: Option<RunMoment>,
 }
 
 /// A point in a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Moment {
+pub(super) struct RunMoment {
     pub(super) run: String,
     /// The number of deploys of the run before it.
     position: usize,
     /// The conditions on the way, each with the alternative that is taken.
-    branches: Vec<Rc<Branch>>,
+    branches: Vec<Rc<ConditionBranch>>,
 }
 
-impl Moment {
+impl RunMoment {
     /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
     pub(super) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
         let taken = &deploy.trail.branches;
-        let differs = |own: &Rc<Branch>| {
+        let differs = |own: &Rc<ConditionBranch>| {
             taken.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
         let is_earlier = self.run == deploy.run && self.position <= deploy.position;
@@ -161,7 +161,7 @@ impl Moment {
     }
 }
 
-impl Place {
+impl ScriptSource {
     /// Creates the place for a whole file.
     pub(super) fn whole(path: &str, text: &str) -> Self {
         let lines = (1..=text.split('\n').count()).collect();
@@ -174,8 +174,8 @@ impl Place {
     }
 
     /// Describes a removal by the command at offset `at`.
-    pub(super) fn removal(&self, at: usize, waits: bool) -> Removal {
-        Removal { path: self.path.clone(), line: self.line(at), waits }
+    pub(super) fn removal(&self, at: usize, waits: bool) -> StackRemoval {
+        StackRemoval { path: self.path.clone(), line: self.line(at), waits }
     }
 
     /// Returns the line in the file of the command at offset `at`. For a command with several
@@ -209,14 +209,14 @@ impl DeployCommand {
     /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
     pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
         self.files.iter().flat_map(|it| match it {
-            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => vec![path],
-            Wanted::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
+            WantedFile::File(ScriptPath { path, .. }) | WantedFile::Exact(path) => vec![path],
+            WantedFile::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
         })
     }
 
     /// Returns the environment of the command.
-    pub(super) fn exported(&self) -> Exported {
-        Exported {
+    pub(super) fn exported(&self) -> ExportedEnvironment {
+        ExportedEnvironment {
             values: self.method.variables.clone(),
             loaded: self.method.loaded.clone(),
             given: self.given.clone(),
@@ -232,7 +232,7 @@ impl DeployCommand {
 }
 
 impl ScriptFacts {
-    pub(super) fn with_budget(budget: Rc<Budget>) -> Self {
+    pub(super) fn with_budget(budget: Rc<ScriptBudget>) -> Self {
         Self { budget, ..Self::default() }
     }
 
@@ -311,27 +311,27 @@ impl ScriptFacts {
     /// its own variables. `last` is the last of them in all scripts.
     pub(super) fn versions<'f>(
         &'f self,
-        last: &'f Made,
+        last: &'f GeneratedFile,
         deploy: &DeployCommand,
-    ) -> Vec<&'f Output> {
+    ) -> Vec<&'f ProgramOutput> {
         if last.moment.is_none() {
             return vec![&last.from];
         }
 
-        let is_same = |made: &&Made| {
+        let is_same = |made: &&GeneratedFile| {
             made.file.path == last.file.path
                 && made.moment.is_some()
                 && !made.from.sources.is_empty()
         };
-        let mut writes: Vec<&Made> = self.made.iter().filter(is_same).collect();
+        let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(is_same).collect();
 
         // The latest writes before the deploy replace earlier ones. If none precedes it, all stay.
-        let position = |it: &Made| it.moment.as_ref()?.before(deploy);
+        let position = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
         let latest = writes.iter().filter_map(|it| position(it)).max();
         writes.retain(|it| position(it) == latest);
 
         // Prefer the writes with the env files of the deploy, or else those with the sources of the last write.
-        let has_same_env_files = |made: &&Made| {
+        let has_same_env_files = |made: &&GeneratedFile| {
             !deploy.env_files.is_empty()
                 && made.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
         };
@@ -347,7 +347,13 @@ impl ScriptFacts {
     }
 
     /// Like [`Self::made`], for a command that runs in `state`.
-    pub(super) fn wrote(&mut self, place: &Place, state: &State, path: &str, from: Output) {
+    pub(super) fn wrote(
+        &mut self,
+        place: &ScriptSource,
+        state: &ShellState,
+        path: &str,
+        from: ProgramOutput,
+    ) {
         let count = self.made.len();
         self.made(place, state.source(path), from);
         if self.made.get(count).is_some_and(|it| !it.from.renderings.is_empty()) {
@@ -356,7 +362,7 @@ impl ScriptFacts {
     }
 
     /// Records that a command creates a network, a secret or a config in the swarm that `state` selects.
-    pub(super) fn create(&mut self, state: &State, object: Object, name: &str) {
+    pub(super) fn create(&mut self, state: &ShellState, object: Object, name: &str) {
         let name = match placeholder::settled(name) {
             Some(name) => name.into_owned(),
             None if object == Object::Network => return,
@@ -366,13 +372,13 @@ impl ScriptFacts {
         self.created.insert(CreatedObject { object, name, target, moment: self.moment(state) });
     }
 
-    fn moment(&self, state: &State) -> Moment {
+    fn moment(&self, state: &ShellState) -> RunMoment {
         let position = self.deploys.len() - self.first_of_run;
-        Moment { run: self.run.clone(), position, branches: state.trail.branches.clone() }
+        RunMoment { run: self.run.clone(), position, branches: state.trail.branches.clone() }
     }
 
     /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
-    pub(super) fn unread_step(&mut self, state: &State, program: &str, word: &str) {
+    pub(super) fn unread_step(&mut self, state: &ShellState, program: &str, word: &str) {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
         self.builds.rewrite(path);
 
@@ -387,7 +393,7 @@ impl ScriptFacts {
     }
 
     /// Records that a script writes a file.
-    pub(super) fn made(&mut self, place: &Place, file: Source, mut from: Output) {
+    pub(super) fn made(&mut self, place: &ScriptSource, file: ScriptPath, mut from: ProgramOutput) {
         if !self.budget.spend(256 + file.path.len() + from.size()) {
             return;
         }
@@ -401,26 +407,26 @@ impl ScriptFacts {
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             self.handed_on.push(from);
         } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {
-            self.made.push(Made { by: place.path.clone(), file, from, moment: None });
+            self.made.push(GeneratedFile { by: place.path.clone(), file, from, moment: None });
         }
     }
 
     /// Records a deploy whose command starts at the byte offset `at`, unless the budget is exceeded.
     pub(super) fn deploy(
         &mut self,
-        place: &Place,
+        place: &ScriptSource,
         at: usize,
-        state: &State,
+        state: &ShellState,
         name: Option<String>,
-        files: Vec<Wanted>,
-        mut method: Method,
+        files: Vec<WantedFile>,
+        mut method: DeployMethod,
     ) -> Option<&mut DeployCommand> {
         if !self.budget.spend(self.cost_of_deploy(at, state, &files)) {
             return None;
         }
 
-        let Exported { values, loaded, given, others, env_files, absent_env_files } =
-            Exported::of(state, place.is_document);
+        let ExportedEnvironment { values, loaded, given, others, env_files, absent_env_files } =
+            ExportedEnvironment::of(state, place.is_document);
         method.variables = values;
         method.loaded = loaded;
         method.absent_env_files = absent_env_files;
@@ -438,12 +444,16 @@ impl ScriptFacts {
         self.deploys.push(DeployCommand {
             run,
             position: self.deploys.len() - self.first_of_run,
-            trail: Trail::clone(&state.trail),
+            trail: RunState::clone(&state.trail),
             reached: self.reached(),
             path: place.path.clone(),
             line,
             is_document: place.is_document,
-            evidence: if is_described { Evidence::Described } else { Evidence::Deployed },
+            evidence: if is_described {
+                DeployEvidence::Described
+            } else {
+                DeployEvidence::Deployed
+            },
             name,
             files,
             env_files,
@@ -462,10 +472,12 @@ impl ScriptFacts {
     }
 
     /// Returns the units of the budget that a deploy at the byte offset `at` costs.
-    fn cost_of_deploy(&self, at: usize, state: &State, files: &[Wanted]) -> usize {
+    fn cost_of_deploy(&self, at: usize, state: &ShellState, files: &[WantedFile]) -> usize {
         let file_costs = files.iter().map(|file| match file {
-            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
-            Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
+            WantedFile::File(ScriptPath { path, .. }) | WantedFile::Exact(path) => {
+                SEARCH / 4 + 64 * path.len()
+            }
+            WantedFile::Printed(output) => SEARCH / 4 + 64 * output.size(),
         });
         let copies = state.size() / 2 + 64 * (self.logins.len() + self.created.len());
         SEARCH / 2 + at / 16 + copies + file_costs.sum::<usize>()

@@ -46,12 +46,12 @@ pub enum Unreadable {
 
 /// All that a settings file says. Commands use this type, which may grow; programs get its `file`.
 #[derive(Debug)]
-pub(crate) struct Configuration {
+pub(crate) struct ProjectSettings {
     pub file: Arc<SettingsFile>,
     pub deploys: DeploySettings,
 }
 
-impl Configuration {
+impl ProjectSettings {
     /// Returns the absolute path of the baseline, if the settings name one.
     pub(crate) fn baseline(&self) -> Option<PathBuf> {
         self.deploys.baseline.as_ref().filter(|it| !it.is_empty()).map(|it| self.file.path(it))
@@ -158,8 +158,8 @@ pub struct SettingsCache {
     /// The absolute path of a settings file that applies to all directories instead of the nearest
     /// one.
     only: Option<PathBuf>,
-    by_path: FxHashMap<PathBuf, Arc<Configuration>>,
-    by_folder: FxHashMap<OsString, Option<Arc<Configuration>>>,
+    by_path: FxHashMap<PathBuf, Arc<ProjectSettings>>,
+    by_folder: FxHashMap<OsString, Option<Arc<ProjectSettings>>>,
 }
 
 impl SettingsCache {
@@ -203,7 +203,7 @@ impl SettingsCache {
         &mut self,
         folder: &Path,
         files: &dyn Files,
-    ) -> Result<Option<Arc<Configuration>>, (PathBuf, Unreadable)> {
+    ) -> Result<Option<Arc<ProjectSettings>>, (PathBuf, Unreadable)> {
         if let Some(path) = self.only.clone() {
             return self.read(path, files).map(Some);
         }
@@ -228,14 +228,14 @@ impl SettingsCache {
         &mut self,
         path: PathBuf,
         files: &dyn Files,
-    ) -> Result<Arc<Configuration>, (PathBuf, Unreadable)> {
+    ) -> Result<Arc<ProjectSettings>, (PathBuf, Unreadable)> {
         if let Some(known) = self.by_path.get(&path) {
             return Ok(known.clone());
         }
 
         let (file, deploys) =
             SettingsFile::read_all(path.clone(), files).map_err(|it| (path.clone(), it))?;
-        let configuration = Arc::new(Configuration { file: Arc::new(file), deploys });
+        let configuration = Arc::new(ProjectSettings { file: Arc::new(file), deploys });
         self.by_path.insert(path, configuration.clone());
         Ok(configuration)
     }

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::repository::discovery::declared::Declarations;
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::declared::StackDeclarations;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::heuristics::RepositoryContext;
-use crate::repository::discovery::purpose::{Meaning, means};
+use crate::repository::discovery::purpose::{PathWordMeaning, means};
 use crate::repository::discovery::role::{is_for_production, needs_swarm};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{
-    DeployGap, Evidence, LeftOut, Project, Reason, path, resembles_stack, words,
+    DeployEvidence, DeployGap, LeftOut, Project, Reason, path, resembles_stack, words,
 };
 
 /// A file that resembles a stack file, but belongs to no stack.
@@ -49,21 +49,21 @@ impl Project {
 }
 
 /// The results of discovery that decide whether a skipped file is known not to be deployed.
-pub(super) struct Surroundings<'a, 't> {
-    pub(super) world: &'a World<'t>,
+pub(super) struct DiscoveryResults<'a, 't> {
+    pub(super) world: &'a DiscoveryFiles<'t>,
     pub(super) context: &'a RepositoryContext,
-    pub(super) declarations: &'a Declarations,
-    pub(super) stacks: &'a [Discovered],
+    pub(super) declarations: &'a StackDeclarations,
+    pub(super) stacks: &'a [DiscoveredStack],
     pub(super) gaps: &'a [DeployGap],
 }
 
-impl Surroundings<'_, '_> {
+impl DiscoveryResults<'_, '_> {
     /// Returns the paths of the skipped files that are not known to be undeployed.
     pub(super) fn possibly_deployed(&self, left_out: &[LeftOut]) -> BTreeSet<String> {
         let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
         let knows_all_deploys = !has_unknown_source
             && !self.stacks.is_empty()
-            && self.stacks.iter().all(|it| it.facts.evidence > Evidence::Resembles);
+            && self.stacks.iter().all(|it| it.facts.evidence > DeployEvidence::Resembles);
         // The base of an overlay is in its directory, or in one above it.
         let above_overlays: BTreeSet<String> = left_out
             .iter()
@@ -118,7 +118,7 @@ impl Surroundings<'_, '_> {
 }
 
 fn is_named_local(file: &str) -> bool {
-    words::words(file).iter().any(|it| means(it, Meaning::Local))
+    words::words(file).iter().any(|it| means(it, PathWordMeaning::Local))
 }
 
 /// Whether Compose reads a file without being given its name.

@@ -2,12 +2,12 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::programs::Action;
-use crate::repository::discovery::script_facts::{DeployCommand, Moment, ScriptFacts};
-use crate::repository::discovery::shell::{Processing, Source, substitutions};
-use crate::repository::discovery::world::{World, is_specific};
-use crate::repository::discovery::writes::ByFile;
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::script_facts::{DeployCommand, RunMoment, ScriptFacts};
+use crate::repository::discovery::shell::{OutputProcessing, ScriptPath, substitutions};
+use crate::repository::discovery::world::{DiscoveryFiles, is_specific};
+use crate::repository::discovery::writes::CommandsByFile;
 use crate::repository::discovery::{path, placeholder};
 
 /// The most deploys without a stack whose steps are searched.
@@ -17,8 +17,8 @@ const MAX_GAPS: usize = 16;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct UnreadStep {
     pub(super) program: String,
-    pub(super) file: Source,
-    pub(super) moment: Moment,
+    pub(super) file: ScriptPath,
+    pub(super) moment: RunMoment,
 }
 
 /// Whether the effect of a filter on a stack file is known: it has none, or replaces marks or variables.
@@ -27,9 +27,12 @@ pub(super) fn is_understood(words: &[String]) -> bool {
     let mut scripts =
         arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
 
-    match Action::of(program) {
-        Action::Renders | Action::FillsMarks | Action::Recodes | Action::RunsRemotely => true,
-        Action::Edits
+    match ProgramAction::of(program) {
+        ProgramAction::Renders
+        | ProgramAction::FillsMarks
+        | ProgramAction::Recodes
+        | ProgramAction::RunsRemotely => true,
+        ProgramAction::Edits
             if program == "sed"
                 && scripts.clone().next().is_some()
                 && scripts.clone().all(|it| replaces_marks(it)) =>
@@ -53,7 +56,8 @@ fn replaces_marks(script: &str) -> bool {
         let mut rest = command.chars();
         let (Some('s'), Some(delimiter)) = (rest.next(), rest.next()) else { return false };
         let pattern = rest.as_str().split(delimiter).next().unwrap_or_default();
-        let is_mark = matches!(placeholder::parts(pattern)[..], [placeholder::Part::Variable(..)]);
+        let is_mark =
+            matches!(placeholder::parts(pattern)[..], [placeholder::StringPart::Variable(..)]);
         delimiter.is_ascii_punctuation()
             && (is_mark || pattern.chars().all(|it| it.is_alphanumeric() || it == '_'))
     })
@@ -61,20 +65,23 @@ fn replaces_marks(script: &str) -> bool {
 
 /// The steps of the runs that deploy. One run can have a step for each of a thousand stacks.
 pub(super) struct UnreadSteps<'f> {
-    by_file: ByFile<'f, UnreadStep>,
+    by_file: CommandsByFile<'f, UnreadStep>,
     /// By the last part of their paths, as it is written.
     by_name: FxHashMap<&'f str, Vec<&'f UnreadStep>>,
 }
 
 impl<'f> UnreadSteps<'f> {
-    pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
+    pub(super) fn of(world: &DiscoveryFiles, facts: &'f ScriptFacts) -> Self {
         let runs: FxHashSet<_> = facts.deploys.iter().map(|it| &it.run).collect();
         let steps = facts.steps.iter().filter(|it| runs.contains(&it.moment.run));
         let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for step in steps.clone() {
             by_name.entry(path::name(&step.file.path)).or_default().push(step);
         }
-        Self { by_file: ByFile::new(world, steps, |it| std::slice::from_ref(&it.file)), by_name }
+        Self {
+            by_file: CommandsByFile::new(world, steps, |it| std::slice::from_ref(&it.file)),
+            by_name,
+        }
     }
 
     /// Returns the programs that may change the `files` of a deploy, or their copies, earlier in its run.
@@ -82,7 +89,7 @@ impl<'f> UnreadSteps<'f> {
         &self,
         deploy: &DeployCommand,
         files: &[String],
-        processing: &Processing,
+        processing: &OutputProcessing,
     ) -> Vec<String> {
         let named = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
         let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| named(it)).collect();
@@ -116,8 +123,8 @@ impl<'f> UnreadSteps<'f> {
     }
 
     /// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
-    pub(super) fn add_to_guesses(&self, gaps: &[&DeployCommand], stacks: &mut [Discovered]) {
-        for Discovered { stack, facts, processing, .. } in
+    pub(super) fn add_to_guesses(&self, gaps: &[&DeployCommand], stacks: &mut [DiscoveredStack]) {
+        for DiscoveredStack { stack, facts, processing, .. } in
             stacks.iter_mut().filter(|it| it.facts.routes.is_empty())
         {
             let all = gaps.iter().map(|it| self.before(it, &stack.files, processing));

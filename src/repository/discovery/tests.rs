@@ -5,8 +5,8 @@ use std::path::Path;
 
 use swarm_plan_core::source::Files;
 
-use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::{Route, Tree, discover};
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::{DeployRoute, Tree, discover};
 
 const STACK: &str = "services:\n  web:\n    image: example/web:${TAG}\n";
 const WORKFLOW: &str = ".github/workflows/deploy.yml";
@@ -25,7 +25,7 @@ impl Files for Memory<'_> {
 }
 
 /// Returns the stacks that `files` deploy. `a.yml` and `b.yml` exist, and `A` and `B` after `@` are their deploys.
-pub(super) fn deployed(files: &[(&str, &str)]) -> Vec<Discovered> {
+pub(super) fn deployed(files: &[(&str, &str)]) -> Vec<DiscoveredStack> {
     let expand = |text: &str| {
         text.replace("@A", "docker stack deploy -c a.yml a")
             .replace("@B", "docker stack deploy -c b.yml b")
@@ -38,7 +38,7 @@ pub(super) fn deployed(files: &[(&str, &str)]) -> Vec<Discovered> {
     paths.dedup();
     let mut stacks = discover(
         &Tree::new("/repository".into(), paths, &memory),
-        &super::Declarations::default(),
+        &super::StackDeclarations::default(),
         Vec::new(),
     )
     .stacks;
@@ -149,8 +149,9 @@ fn targets_are_normalized() {
 fn are_in_order(files: &[(&str, &str)]) -> bool {
     let stacks = deployed(files);
     assert_eq!(stacks.len(), 2, "{files:?}");
-    let follows =
-        |a: &Route, b: &Route| a.run == b.run && !a.excludes(b) && a.position < b.position;
+    let follows = |a: &DeployRoute, b: &DeployRoute| {
+        a.run == b.run && !a.excludes(b) && a.position < b.position
+    };
     stacks[0].facts.routes.iter().any(|a| stacks[1].facts.routes.iter().any(|b| follows(a, b)))
 }
 
@@ -345,7 +346,8 @@ fn reads_the_stacks_of_portainer_in_terraform() {
              deployment_type = \"{kind}\"\n  prune = true\n  stack_file_path = \"${{path.module}}/a.yml\"\n}}\n"
         )
     };
-    let Discovered { stack, facts, .. } = deployed(&[("main.tf", &resource("swarm"))]).remove(0);
+    let DiscoveredStack { stack, facts, .. } =
+        deployed(&[("main.tf", &resource("swarm"))]).remove(0);
     assert_eq!((stack.name.as_deref(), stack.files[0].as_str()), (Some("shop"), "a.yml"));
     assert_eq!((facts.method.tool().name(), facts.method.flags.prune), ("portainer", Some(true)));
     assert!(deployed(&[("main.tf", &resource("standalone"))]).is_empty());
@@ -372,7 +374,7 @@ fn finds_the_variables_that_do_not_reach_docker() {
     }
 }
 
-fn target(stack: &super::Discovered) -> Option<String> {
+fn target(stack: &super::DiscoveredStack) -> Option<String> {
     let target = &stack.facts.routes[0].target;
     let parts = [
         ("environment", &target.environment),

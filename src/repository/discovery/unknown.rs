@@ -6,22 +6,22 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial, Unknown};
+use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, PartialStack, Unknown};
 
 use crate::models::words::is_misspelling;
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::gather::{has_sample, missing_files};
-use crate::repository::discovery::kind::Kind;
+use crate::repository::discovery::kind::ScriptFormat;
 use crate::repository::discovery::locate::{copied_paths, is_download};
 use crate::repository::discovery::marks;
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::is_own_program;
 use crate::repository::discovery::resolve::is_template;
-use crate::repository::discovery::script::Script;
+use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_facts::ScriptFacts;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::writes;
 use crate::repository::discovery::writes::Rewrites;
 
@@ -30,15 +30,17 @@ const MAX_COMMANDS: usize = 64;
 
 /// Records the unknown inputs of each stack.
 pub(super) fn record(
-    world: &World,
-    scripts: &[&Script],
+    world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
     script_facts: &ScriptFacts,
     left_out: &[LeftOut],
-    stacks: &mut [Discovered],
+    stacks: &mut [DiscoveredStack],
 ) {
     // This matches both `replace(` and `Replace(`.
-    let programs: Vec<_> =
-        scripts.iter().filter(|it| it.kind == Kind::Code && it.text.contains("eplace(")).collect();
+    let programs: Vec<_> = scripts
+        .iter()
+        .filter(|it| it.kind == ScriptFormat::Code && it.text.contains("eplace("))
+        .collect();
     let submodules = submodules(world);
     let (candidates, candidate_count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
@@ -54,11 +56,11 @@ pub(super) fn record(
             files_elsewhere(world, scripts, &submodules, found, &mut downloads);
 
         let may_be_part = may_be_part(found);
-        let Discovered { stack, facts, .. } = found;
+        let DiscoveredStack { stack, facts, .. } = found;
         let unknown = &mut facts.unknown;
         unknown.variables = true;
         unknown.name = stack.name.is_none();
-        unknown.is_undeployed = facts.evidence != Evidence::Deployed;
+        unknown.is_undeployed = facts.evidence != DeployEvidence::Deployed;
 
         if may_be_part {
             if candidate_count > stack.files.len() {
@@ -72,17 +74,17 @@ pub(super) fn record(
 }
 
 /// Whether the real deploy might have more files. A program that generates the deployed file can join it with any other.
-fn may_be_part(found: &Discovered) -> bool {
+fn may_be_part(found: &DiscoveredStack) -> bool {
     let mut programs = found.processing.filters.iter().filter_map(|it| it.first());
     found.stack.from == Origin::Look || programs.any(|it| is_own_program(it))
 }
 
 /// Returns the paths that the repository lacks, but that might exist during the deploy.
 fn files_elsewhere<'s>(
-    world: &World,
-    scripts: &[&'s Script],
+    world: &DiscoveryFiles,
+    scripts: &[&'s ScriptFile],
     submodules: &[PathBuf],
-    found: &Discovered,
+    found: &DiscoveredStack,
     downloads: &mut Downloads<'s>,
 ) -> Elsewhere {
     let tree = world.tree;
@@ -106,12 +108,17 @@ fn files_elsewhere<'s>(
 }
 
 /// Adds the placeholders that a step might replace although none is seen to, and decides whether the stack is a template.
-fn add_suspected_marks(world: &World, scripts: &[&Script], found: &mut Discovered) {
-    let Discovered { stack, facts, .. } = found;
+fn add_suspected_marks(
+    world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
+    found: &mut DiscoveredStack,
+) {
+    let DiscoveredStack { stack, facts, .. } = found;
     let unknown = &mut facts.unknown;
 
     // A document can leave out the step that renders a template.
-    let knows_all_steps = facts.evidence == Evidence::Deployed && !renders_in_loop(scripts, stack);
+    let knows_all_steps =
+        facts.evidence == DeployEvidence::Deployed && !renders_in_loop(scripts, stack);
     let mut suspected =
         if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
     let is_guessed = stack.from == Origin::Look;
@@ -124,7 +131,7 @@ fn add_suspected_marks(world: &World, scripts: &[&Script], found: &mut Discovere
 
 /// Records the aliases whose anchors are in another file. YAML has no such aliases, so a tool has to concatenate the files.
 fn record_foreign_aliases(
-    world: &World,
+    world: &DiscoveryFiles,
     anchors: &OnceCell<FxHashMap<String, String>>,
     stack: &Deployment,
     unknown: &mut Unknown,
@@ -137,7 +144,7 @@ fn record_foreign_aliases(
         let own: FxHashSet<_> = names_after('&', &text).collect();
         for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
             if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
-                unknown.partial.get_or_insert_with(|| Partial::SuppliedBy(path.clone()));
+                unknown.partial.get_or_insert_with(|| PartialStack::SuppliedBy(path.clone()));
                 unknown.marks.push(format!("*{alias}"));
             }
         }
@@ -147,10 +154,10 @@ fn record_foreign_aliases(
 /// Returns the strings in the stack's files that are replaced before Docker reads them. `programs` are the
 /// scripts in other languages that replace text.
 fn replaced_marks(
-    world: &World,
+    world: &DiscoveryFiles,
     rewrites: &Rewrites,
-    programs: &[&&Script],
-    found: &Discovered,
+    programs: &[&&ScriptFile],
+    found: &DiscoveredStack,
 ) -> Vec<String> {
     let mut found_marks = BTreeSet::new();
     for file in &found.stack.files {
@@ -176,7 +183,7 @@ fn replaced_marks(
 }
 
 /// Whether a file of a stack is a template that is rendered before the deploy tool gets it.
-fn is_rendered_elsewhere(world: &World, found: &Discovered, file: &str) -> bool {
+fn is_rendered_elsewhere(world: &DiscoveryFiles, found: &DiscoveredStack, file: &str) -> bool {
     let method = &found.facts.method;
     let summary = world.stack_files.get(file);
     let needs_rendering =
@@ -190,7 +197,7 @@ type Downloads<'s> = FxHashMap<&'s str, Vec<&'s str>>;
 
 /// Returns whether the deploy downloads the stack file, and so does not run in this repository.
 fn runs_elsewhere<'s>(
-    scripts: &[&'s Script],
+    scripts: &[&'s ScriptFile],
     stack: &Deployment,
     known: &mut Downloads<'s>,
 ) -> bool {
@@ -203,15 +210,19 @@ fn runs_elsewhere<'s>(
 }
 
 /// Returns whether the playbook that deploys a stack renders templates in a loop, which may include its files.
-fn renders_in_loop(scripts: &[&Script], stack: &Deployment) -> bool {
+fn renders_in_loop(scripts: &[&ScriptFile], stack: &Deployment) -> bool {
     let Origin::Deployed { path, .. } = &stack.from else { return false };
-    let playbook = scripts.iter().find(|it| it.kind == Kind::Yaml && it.path == *path);
+    let playbook = scripts.iter().find(|it| it.kind == ScriptFormat::Yaml && it.path == *path);
     let mut tasks = playbook.into_iter().flat_map(|it| it.text.split("template:").skip(1));
     tasks.any(|task| task.lines().take(4).any(|it| it.contains("src:") && it.contains("{{ item")))
 }
 
 /// Returns the strings in the stack's files that a deploy outside the repository may replace.
-fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<String> {
+fn suspected_marks(
+    world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
+    stack: &Deployment,
+) -> Vec<String> {
     let mut found = Vec::new();
     for file in &stack.files {
         let text = world.stack_text(file);
@@ -230,7 +241,7 @@ fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Ve
 /// Returns the absolute paths of the missing files that exist if their paths start in a directory above the
 /// stack file, as they do for some tools. If no command deploys the stack, a path that starts with a tool's
 /// placeholder can lead anywhere.
-fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
+fn files_in_other_directory(world: &DiscoveryFiles, stack: &Deployment) -> Vec<PathBuf> {
     let tree = world.tree;
     let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
     let directory = stack.files.first().map_or("", |it| path::folder(it));
@@ -272,7 +283,7 @@ fn without_root_sign(path: &str) -> Option<&str> {
 /// Returns the absolute paths of the missing files whose path is right if it starts at the root, and not in the
 /// directory of the stack file. No copy of the tree puts them where Docker looks.
 fn written_from_root(
-    world: &World,
+    world: &DiscoveryFiles,
     stack: &Deployment,
     missing: &BTreeSet<String>,
 ) -> BTreeSet<PathBuf> {
@@ -288,8 +299,8 @@ fn written_from_root(
 /// A file is left out if the script also copies one of its directories, since it should then be here, or
 /// a file of nearly its name.
 fn files_beside_copy(
-    world: &World,
-    scripts: &[&Script],
+    world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
     stack: &Deployment,
     mut missing: BTreeSet<String>,
 ) -> Vec<PathBuf> {
@@ -298,11 +309,11 @@ fn files_beside_copy(
     }
     let Some(first) = stack.files.first() else { return Vec::new() };
 
-    let may_deploy = |script: &Script| match &stack.from {
+    let may_deploy = |script: &ScriptFile| match &stack.from {
         Origin::Deployed { path, .. } => *path == script.path,
-        _ => script.kind != Kind::Document,
+        _ => script.kind != ScriptFormat::Document,
     };
-    let copies = |script: &Script, file: &str| {
+    let copies = |script: &ScriptFile, file: &str| {
         let mut paths = script.text.lines().flat_map(copied_paths);
         paths.any(|it| Path::new(file).ends_with(it))
     };
@@ -325,7 +336,7 @@ fn files_beside_copy(
 }
 
 /// Returns the anchors of the YAML files, each with its file.
-fn shared_anchors(world: &World) -> FxHashMap<String, String> {
+fn shared_anchors(world: &DiscoveryFiles) -> FxHashMap<String, String> {
     let mut anchors = FxHashMap::default();
     for file in &world.tree.files {
         let is_yaml = matches!(file.rsplit_once('.'), Some((_, "yml" | "yaml")));
@@ -346,7 +357,7 @@ fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the stack files that are not samples, and their number.
-fn candidates(world: &World, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
+fn candidates(world: &DiscoveryFiles, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
     let samples = left_out.iter().filter(|it| it.reason == Reason::Sample);
     let samples: FxHashSet<&String> = samples.map(|it| &it.path).collect();
     let paths: Vec<_> =
@@ -357,14 +368,14 @@ fn candidates(world: &World, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
 
 /// Returns the files that are deployed in several combinations, or are in the same directory as an
 /// overlay.
-fn shared_files(stacks: &[Discovered], left_out: &[LeftOut]) -> FxHashSet<String> {
+fn shared_files(stacks: &[DiscoveredStack], left_out: &[LeftOut]) -> FxHashSet<String> {
     let overlays =
         left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
     let directories: FxHashSet<&str> = overlays.map(|it| path::folder(&it.path)).collect();
 
     let mut combinations: FxHashMap<&String, &[String]> = FxHashMap::default();
     let mut shared = FxHashSet::default();
-    for Discovered { stack, .. } in stacks {
+    for DiscoveredStack { stack, .. } in stacks {
         for file in &stack.files {
             let first = *combinations.entry(file).or_insert(&stack.files);
             if first != stack.files || directories.contains(path::folder(file)) {
@@ -376,7 +387,7 @@ fn shared_files(stacks: &[Discovered], left_out: &[LeftOut]) -> FxHashSet<String
 }
 
 /// Returns the absolute paths of the submodules that are not fetched.
-fn submodules(world: &World) -> Vec<PathBuf> {
+fn submodules(world: &DiscoveryFiles) -> Vec<PathBuf> {
     let text = world.tree.text(".gitmodules").unwrap_or_default();
     let entries = text.lines().filter_map(|it| it.split_once('='));
     let paths = entries.filter(|(key, _)| key.trim() == "path");
@@ -385,17 +396,17 @@ fn submodules(world: &World) -> Vec<PathBuf> {
 }
 
 /// Tells each stack of a file that it lacks, and that is deployed under its name.
-fn record_namesakes(stacks: &mut [Discovered]) {
+fn record_namesakes(stacks: &mut [DiscoveredStack]) {
     let mut files: FxHashMap<String, BTreeSet<String>> = FxHashMap::default();
-    for Discovered { stack, facts, .. } in &*stacks {
+    for DiscoveredStack { stack, facts, .. } in &*stacks {
         if let Some(name) = &stack.name
-            && facts.evidence != Evidence::Resembles
+            && facts.evidence != DeployEvidence::Resembles
         {
             files.entry(name.clone()).or_default().extend(stack.files.iter().cloned());
         }
     }
 
-    for Discovered { stack, facts, .. } in stacks {
+    for DiscoveredStack { stack, facts, .. } in stacks {
         let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
         facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();
     }

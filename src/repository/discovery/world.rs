@@ -11,20 +11,20 @@ use regex::Regex;
 use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::path;
 use crate::repository::discovery::pattern::compiled;
-use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::script::command_name;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::disk;
 
-pub(super) struct World<'t> {
-    /// Scripts must not use its list of files directly, because [`World::lookups`] would miss that.
+pub(super) struct DiscoveryFiles<'t> {
+    /// Scripts must not use its list of files directly, because [`DiscoveryFiles::lookups`] would miss that.
     pub(super) tree: &'t Tree<'t>,
     /// The stack files and their override files, by path.
     pub(super) stack_files: BTreeMap<String, StackFile>,
     /// The texts of those that are already in memory.
     pub(super) stack_texts: FxHashMap<String, Arc<str>>,
-    /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`World::script`].
+    /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`DiscoveryFiles::script`].
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
     commands: BTreeSet<String>,
@@ -36,16 +36,16 @@ pub(super) struct World<'t> {
     /// The paths of the files, indexed by file name.
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
     /// The results of earlier searches. Scripts often name the same files repeatedly.
-    cache: Mutex<HashMap<Query, Vec<Match>>>,
+    cache: Mutex<HashMap<Query, Vec<PathMatch>>>,
     /// All that was asked, if the caller wants to know.
-    pub(super) lookups: Option<Mutex<FxHashSet<Lookup>>>,
+    pub(super) lookups: Option<Mutex<FxHashSet<FileLookup>>>,
 }
 
 /// A question about the list of files, or about a script.
 #[derive(Debug, PartialEq, Eq, Hash)]
-pub(super) enum Lookup {
-    Has(String, Among),
-    Matching(String, Among),
+pub(super) enum FileLookup {
+    Has(String, SearchAmong),
+    Matching(String, SearchAmong),
     Below(String, bool),
     Find(Query),
     Script(String),
@@ -57,11 +57,11 @@ pub(super) enum Lookup {
 }
 
 /// The arguments of a search: the working directories, the path, and the kind of entry.
-type Query = (Vec<String>, String, Among);
+type Query = (Vec<String>, String, SearchAmong);
 
 /// The kind of entry that a search can match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Among {
+pub(super) enum SearchAmong {
     StackFiles,
     Files,
     Folders,
@@ -69,12 +69,12 @@ pub(super) enum Among {
 
 /// A matching path, with the values that the variables in the pattern must have to match it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Match {
+pub(super) struct PathMatch {
     pub(super) path: String,
     pub(super) values: Vec<(String, String)>,
 }
 
-impl<'t> World<'t> {
+impl<'t> DiscoveryFiles<'t> {
     pub(super) fn new(
         tree: &'t Tree<'t>,
         stack_files: BTreeMap<String, StackFile>,
@@ -97,28 +97,28 @@ impl<'t> World<'t> {
     }
 
     /// Returns whether another world gives the same answer.
-    pub(super) fn agrees_with(&self, other: &World, lookup: &Lookup) -> bool {
+    pub(super) fn agrees_with(&self, other: &DiscoveryFiles, lookup: &FileLookup) -> bool {
         match lookup {
-            Lookup::Has(path, among) => self.has(path, *among) == other.has(path, *among),
-            Lookup::Matching(path, among) => {
+            FileLookup::Has(path, among) => self.has(path, *among) == other.has(path, *among),
+            FileLookup::Matching(path, among) => {
                 self.matching(path, *among) == other.matching(path, *among)
             }
-            Lookup::Below(path, folders) => {
+            FileLookup::Below(path, folders) => {
                 self.below(path, *folders).eq(other.below(path, *folders))
             }
-            Lookup::Find((folders, path, among)) => {
+            FileLookup::Find((folders, path, among)) => {
                 self.find(folders, path, *among) == other.find(folders, path, *among)
             }
-            Lookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
-            Lookup::Command(word) => self.is_command(word) == other.is_command(word),
-            Lookup::Call(text) => self.has_call(text) == other.has_call(text),
-            Lookup::Missing => {
+            FileLookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
+            FileLookup::Command(word) => self.is_command(word) == other.is_command(word),
+            FileLookup::Call(text) => self.has_call(text) == other.has_call(text),
+            FileLookup::Missing => {
                 self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
             }
         }
     }
 
-    fn note(&self, lookup: impl FnOnce() -> Lookup) {
+    fn note(&self, lookup: impl FnOnce() -> FileLookup) {
         if let Some(lookups) = &self.lookups {
             lookups.lock().unwrap_or_else(PoisonError::into_inner).insert(lookup());
         }
@@ -149,19 +149,19 @@ impl<'t> World<'t> {
 
     /// Returns the text of a script whose calls are followed.
     pub(super) fn script(&self, path: &str) -> Option<&str> {
-        self.note(|| Lookup::Script(path.to_owned()));
+        self.note(|| FileLookup::Script(path.to_owned()));
         self.scripts.get(path).map(String::as_str)
     }
 
     /// Whether a word calls one of the scripts that are followed.
     pub(super) fn is_command(&self, word: &str) -> bool {
-        self.note(|| Lookup::Command(word.to_owned()));
+        self.note(|| FileLookup::Command(word.to_owned()));
         self.commands.contains(word)
     }
 
     /// Whether a text has a word that calls one of them.
     pub(super) fn has_call(&self, text: &str) -> bool {
-        self.note(|| Lookup::Call(text.to_owned()));
+        self.note(|| FileLookup::Call(text.to_owned()));
         let build = || CommandNames::new(self.commands.iter().map(String::as_str));
         self.command_names.get_or_init(build).are_called_in(text)
     }
@@ -184,7 +184,7 @@ impl<'t> World<'t> {
 
     /// Returns whether `text` names a file or directory that a stack file needs and the tree lacks.
     pub(super) fn mentions_missing(&self, text: &str) -> bool {
-        self.note(|| Lookup::Missing);
+        self.note(|| FileLookup::Missing);
         self.missing().is_some_and(|it| it.is_match(text))
     }
 
@@ -242,18 +242,23 @@ impl<'t> World<'t> {
     }
 
     pub(super) fn has_file(&self, path: &str) -> bool {
-        self.has(path, Among::Files)
+        self.has(path, SearchAmong::Files)
     }
 
     pub(super) fn has_folder(&self, path: &str) -> bool {
-        self.has(path, Among::Folders)
+        self.has(path, SearchAmong::Folders)
     }
 
     /// Returns the entries that `wanted` can refer to, relative to one of `folders`. Falls back to
     /// matching the end of the path, because scripts often run where the files were copied to.
-    pub(super) fn find(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+    pub(super) fn find(
+        &self,
+        folders: &[String],
+        wanted: &str,
+        among: SearchAmong,
+    ) -> Vec<PathMatch> {
         let query = (folders.to_vec(), wanted.to_owned(), among);
-        self.note(|| Lookup::Find(query.clone()));
+        self.note(|| FileLookup::Find(query.clone()));
 
         let cache = || self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(found) = cache().get(&query) {
@@ -265,8 +270,12 @@ impl<'t> World<'t> {
     }
 
     /// Like [`Self::find`] for a file. If the path is one of the repository, no file elsewhere takes its place.
-    pub(super) fn find_without_namesakes(&self, folders: &[String], wanted: &str) -> Vec<Match> {
-        let mut found = self.find(folders, wanted, Among::Files);
+    pub(super) fn find_without_namesakes(
+        &self,
+        folders: &[String],
+        wanted: &str,
+    ) -> Vec<PathMatch> {
+        let mut found = self.find(folders, wanted, SearchAmong::Files);
         if !placeholder::is_known(wanted) || has_glob(wanted) {
             return found;
         }
@@ -299,10 +308,10 @@ impl<'t> World<'t> {
     }
 
     /// Tries the path with its defaults, without its unknown base, as a pattern, and then by its end.
-    fn search(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+    fn search(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
         let defaults = placeholder::settled(wanted);
         // A completely unknown path could be anywhere, so do not match every file of the directory.
-        if among == Among::Files && defaults.is_none() && !is_specific(wanted) {
+        if among == SearchAmong::Files && defaults.is_none() && !is_specific(wanted) {
             return Vec::new();
         }
 
@@ -326,17 +335,17 @@ impl<'t> World<'t> {
         self.by_end(folders, wanted, among)
     }
 
-    fn exact(&self, folders: &[String], wanted: &str, among: Among) -> Option<Match> {
+    fn exact(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Option<PathMatch> {
         let path = folders.iter().map(|it| path::join(it, wanted)).find(|it| self.has(it, among));
-        Some(Match { path: path?, values: Vec::new() })
+        Some(PathMatch { path: path?, values: Vec::new() })
     }
 
-    fn has(&self, path: &str, among: Among) -> bool {
-        self.note(|| Lookup::Has(path.to_owned(), among));
+    fn has(&self, path: &str, among: SearchAmong) -> bool {
+        self.note(|| FileLookup::Has(path.to_owned(), among));
         match among {
-            Among::StackFiles => self.stack_files.contains_key(path),
-            Among::Files => self.tree.has(path) || self.tree.has_link(path),
-            Among::Folders => {
+            SearchAmong::StackFiles => self.stack_files.contains_key(path),
+            SearchAmong::Files => self.tree.has(path) || self.tree.has_link(path),
+            SearchAmong::Folders => {
                 path.is_empty()
                     || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()
             }
@@ -345,7 +354,7 @@ impl<'t> World<'t> {
 
     /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
     /// `web/stack.yml` before `stack.yml`.
-    fn by_end(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+    fn by_end(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
         let joined = path::join(folders.first().map_or("", String::as_str), wanted);
         if disk::is_left_out(&self.tree.path(&joined)) {
             return Vec::new();
@@ -383,7 +392,7 @@ impl<'t> World<'t> {
     /// Returns the files under `folder`, or the directories if `folders` is set, relative to
     /// `folder`.
     pub(super) fn below(&self, folder: &str, folders: bool) -> impl Iterator<Item = &str> {
-        self.note(|| Lookup::Below(folder.to_owned(), folders));
+        self.note(|| FileLookup::Below(folder.to_owned(), folders));
         let all = if folders { self.folders() } else { &self.tree.files };
         let start = if folder.is_empty() { String::new() } else { format!("{folder}/") };
         let first = all.partition_point(|it| it.as_str() < start.as_str());
@@ -391,16 +400,16 @@ impl<'t> World<'t> {
     }
 
     /// Returns all entries that match a path with unknown parts or glob characters.
-    pub(super) fn matching(&self, wanted: &str, among: Among) -> Vec<Match> {
+    pub(super) fn matching(&self, wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
         if placeholder::is_known(wanted) && !has_glob(wanted) {
             let found = self.has(wanted, among);
-            let only = Match { path: wanted.to_owned(), values: Vec::new() };
+            let only = PathMatch { path: wanted.to_owned(), values: Vec::new() };
             return if found { vec![only] } else { Vec::new() };
         }
         if wanted.starts_with('/') {
             return Vec::new();
         }
-        self.note(|| Lookup::Matching(wanted.to_owned(), among));
+        self.note(|| FileLookup::Matching(wanted.to_owned(), among));
 
         // Few paths have the right ends, and without one the regular expression need not be compiled.
         let near = self.with_ends_of(wanted, among);
@@ -411,35 +420,39 @@ impl<'t> World<'t> {
         let Some((pattern, names)) = compile(wanted) else { return Vec::new() };
         let found = near.into_iter().filter_map(|file| {
             let values = values(&pattern, &names, file)?;
-            Some(Match { path: file.clone(), values })
+            Some(PathMatch { path: file.clone(), values })
         });
         found.collect()
     }
 
     /// Returns the entries that have the literal prefix and suffix of a pattern.
-    fn with_ends_of(&self, wanted: &str, among: Among) -> Vec<&String> {
+    fn with_ends_of(&self, wanted: &str, among: SearchAmong) -> Vec<&String> {
         let (start, end) = ends(wanted);
         // `**/` also matches zero directories.
         let tail = end.trim_start_matches('/');
         let has_ends = |it: &&String| it.starts_with(start) && it.ends_with(tail);
 
         match (among, end.rsplit_once('/')) {
-            (Among::StackFiles | Among::Files, Some((_, name))) if !name.is_empty() => {
+            (SearchAmong::StackFiles | SearchAmong::Files, Some((_, name))) if !name.is_empty() => {
                 let is_wanted = |file: &&String| {
-                    among == Among::Files
+                    among == SearchAmong::Files
                         || self.stack_files.get(*file).is_some_and(|it| it.has_services)
                 };
                 self.named(name).iter().copied().filter(has_ends).filter(is_wanted).collect()
             }
-            (Among::StackFiles, _) => self
+            (SearchAmong::StackFiles, _) => self
                 .stack_files
                 .range::<str, _>((Bound::Included(start), Bound::Unbounded))
                 .take_while(|(file, _)| file.starts_with(start))
                 .filter(|(file, summary)| summary.has_services && has_ends(file))
                 .map(|(file, _)| file)
                 .collect(),
-            (Among::Files, _) => beginning(&self.tree.files, start).filter(has_ends).collect(),
-            (Among::Folders, _) => beginning(self.folders(), start).filter(has_ends).collect(),
+            (SearchAmong::Files, _) => {
+                beginning(&self.tree.files, start).filter(has_ends).collect()
+            }
+            (SearchAmong::Folders, _) => {
+                beginning(self.folders(), start).filter(has_ends).collect()
+            }
         }
     }
 }
@@ -453,7 +466,8 @@ fn beginning<'p>(paths: &'p [String], start: &str) -> impl Iterator<Item = &'p S
 /// Returns the literal prefix and suffix that every match of `wanted` must have.
 fn ends<'w>(wanted: &'w str) -> (&'w str, &'w str) {
     let parts = placeholder::parts(wanted);
-    let known = |it: Option<&Part<'w>>| if let Some(Part::Known(it)) = it { *it } else { "" };
+    let known =
+        |it: Option<&StringPart<'w>>| if let Some(StringPart::Known(it)) = it { *it } else { "" };
     let first = known(parts.first());
     let last = known(parts.last());
     let start = first.find(['*', '?', '[']).map_or(first, |it| &first[..it]);
@@ -470,7 +484,7 @@ fn below_unknown(wanted: &str) -> Option<&str> {
 
     let (first, rest) = wanted.split_once('/')?;
     let parts = placeholder::parts(first);
-    let [Part::Variable(name, _)] = parts.as_slice() else { return None };
+    let [StringPart::Variable(name, _)] = parts.as_slice() else { return None };
     let name = name.to_lowercase();
     let names = ["dir", "path", "root", "home", "base", "folder", "prefix"];
     (names.iter().any(|it| name.contains(it)) && placeholder::is_known(rest)).then_some(rest)
@@ -496,10 +510,10 @@ pub(super) fn has_glob(text: &str) -> bool {
 pub(crate) fn is_specific(path: &str) -> bool {
     let mut names = FxHashSet::default();
     placeholder::parts(path).iter().any(|part| match part {
-        Part::Known(text) => {
+        StringPart::Known(text) => {
             text.trim_end_matches(".yaml").trim_end_matches(".yml").contains(char::is_alphabetic)
         }
-        Part::Variable(name, _) => !name.is_empty() && !names.insert(*name),
+        StringPart::Variable(name, _) => !name.is_empty() && !names.insert(*name),
         _ => false,
     })
 }
@@ -510,13 +524,16 @@ fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
     let mut names = Vec::new();
     for part in placeholder::parts(wanted) {
         match part {
-            Part::Known(it) => glob(it, &mut pattern),
-            Part::Variable("", _) | Part::Content(_) | Part::Excerpt(_) | Part::Stream(_) => {
+            StringPart::Known(it) => glob(it, &mut pattern),
+            StringPart::Variable("", _)
+            | StringPart::Content(_)
+            | StringPart::Excerpt(_)
+            | StringPart::Stream(_) => {
                 // At the start, an unknown part can span directories. Elsewhere it is part of one
                 // name.
                 pattern.push_str(if pattern == "^" { ".+" } else { "[^/]+" });
             }
-            Part::Variable(name, _) => {
+            StringPart::Variable(name, _) => {
                 pattern.push_str("([^/]+)");
                 names.push(name.to_owned());
             }

@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script_facts::{Made, ScriptFacts};
-use crate::repository::discovery::shell::{FileEdit, Source};
-use crate::repository::discovery::world::{World, has_glob, is_match, is_specific};
+use crate::repository::discovery::script_facts::{GeneratedFile, ScriptFacts};
+use crate::repository::discovery::shell::{FileEdit, ScriptPath};
+use crate::repository::discovery::world::{DiscoveryFiles, has_glob, is_match, is_specific};
 
 /// Returns whether a path is absolute, or in a directory that is not known.
 pub(super) fn is_outside(path: &str) -> bool {
     path.starts_with(['/', '~']) || !placeholder::is_known(path::folder(path))
 }
 
-fn written(source: &Source) -> String {
+fn written(source: &ScriptPath) -> String {
     placeholder::settled(&source.path).map_or_else(|| source.path.clone(), Into::into)
 }
 
@@ -31,7 +31,7 @@ enum Referent {
 
 impl Referent {
     /// A path outside the repository, such as one on a server, refers to a file that ends in the same way.
-    fn of(world: &World, source: &Source) -> Self {
+    fn of(world: &DiscoveryFiles, source: &ScriptPath) -> Self {
         let written = written(source);
         let paths: Vec<String> = source.folders.iter().map(|it| path::join(it, &written)).collect();
         if let Some(existing) = paths.iter().find(|it| world.tree.has(it)) {
@@ -60,7 +60,7 @@ impl Referent {
 }
 
 /// The commands that name each file, so that a stack need not ask all commands of a loop.
-pub(super) struct ByFile<'f, T> {
+pub(super) struct CommandsByFile<'f, T> {
     /// By the path of an existing file, or else by the name for the paths that spell it out.
     named: FxHashMap<String, Vec<Naming<'f, T>>>,
     others: Vec<Naming<'f, T>>,
@@ -69,13 +69,13 @@ pub(super) struct ByFile<'f, T> {
 /// The commands that have the same path.
 type Naming<'f, T> = (Referent, Vec<&'f T>);
 
-impl<'f, T> ByFile<'f, T> {
+impl<'f, T> CommandsByFile<'f, T> {
     pub(super) fn new(
-        world: &World,
+        world: &DiscoveryFiles,
         all: impl Iterator<Item = &'f T>,
-        sources: fn(&T) -> &[Source],
+        sources: fn(&T) -> &[ScriptPath],
     ) -> Self {
-        let mut by_path: IndexMap<&Source, Vec<&T>> = IndexMap::new();
+        let mut by_path: IndexMap<&ScriptPath, Vec<&T>> = IndexMap::new();
         for command in all {
             for source in sources(command) {
                 by_path.entry(source).or_default().push(command);
@@ -106,7 +106,7 @@ impl<'f, T> ByFile<'f, T> {
 }
 
 /// Returns the name of the file in a path, unless it has a glob or an unknown part.
-fn literal_name(source: &Source) -> Option<String> {
+fn literal_name(source: &ScriptPath) -> Option<String> {
     let written = written(source);
     let name = path::name(&written);
     (placeholder::is_known(name) && !has_glob(name)).then(|| name.to_owned())
@@ -115,17 +115,17 @@ fn literal_name(source: &Source) -> Option<String> {
 /// The commands of all scripts that edit or filter files.
 pub(super) struct Rewrites<'f> {
     facts: &'f ScriptFacts,
-    in_place: ByFile<'f, FileEdit>,
+    in_place: CommandsByFile<'f, FileEdit>,
     /// The edits in place of a file with an unknown name, by their run.
     unnamed: FxHashMap<&'f str, Vec<&'f FileEdit>>,
     /// The edits in place, by the name of their file.
     by_name: FxHashMap<&'f str, Vec<&'f FileEdit>>,
-    filtered: ByFile<'f, Made>,
+    filtered: CommandsByFile<'f, GeneratedFile>,
 }
 
 impl<'f> Rewrites<'f> {
     /// Indexes the in-place edits and the filtered copies that the scripts make.
-    pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
+    pub(super) fn of(world: &DiscoveryFiles, facts: &'f ScriptFacts) -> Self {
         let edits = || facts.edits.iter().filter(|it| it.is_in_place);
         let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
         let mut unnamed: FxHashMap<_, Vec<_>> = FxHashMap::default();
@@ -146,27 +146,27 @@ impl<'f> Rewrites<'f> {
         let filtered = facts.made.iter().filter(|it| !it.from.processing.filters.is_empty());
         Self {
             facts,
-            in_place: ByFile::new(world, edits(), |it| std::slice::from_ref(&it.file)),
+            in_place: CommandsByFile::new(world, edits(), |it| std::slice::from_ref(&it.file)),
             unnamed,
             by_name,
-            filtered: ByFile::new(world, filtered, |it| &it.from.sources),
+            filtered: CommandsByFile::new(world, filtered, |it| &it.from.sources),
         }
     }
 }
 
 /// Returns whether a path in a script refers to `file`, which is relative to the root.
-pub(super) fn refers_to(world: &World, source: &Source, file: &str) -> bool {
+pub(super) fn refers_to(world: &DiscoveryFiles, source: &ScriptPath, file: &str) -> bool {
     literal_name(source).is_none_or(|it| it == path::name(file))
         && Referent::of(world, source).includes(file)
 }
 
 /// Returns whether a command writes `file`, which the repository lacks, or a directory that has it.
-pub(super) fn is_written(world: &World, facts: &ScriptFacts, file: &str) -> bool {
+pub(super) fn is_written(world: &DiscoveryFiles, facts: &ScriptFacts, file: &str) -> bool {
     let absent = path::ancestors(file).into_iter().take_while(|it| !world.has_folder(it));
     absent.into_iter().any(|wanted| {
         facts.made.iter().any(|made| {
             // A copy of the file needs the file.
-            let is_read = |source: &Source| {
+            let is_read = |source: &ScriptPath| {
                 !source.path.contains(':')
                     && source.folders.iter().any(|at| path::join(at, &source.path) == wanted)
             };
@@ -178,9 +178,9 @@ pub(super) fn is_written(world: &World, facts: &ScriptFacts, file: &str) -> bool
 /// Returns the commands that change `file`, or what the stack deploys from it. Each is a program with its
 /// arguments, and has whether it is a part of the deploy.
 pub(super) fn rewriters<'f>(
-    world: &World,
+    world: &DiscoveryFiles,
     Rewrites { facts, in_place, unnamed, by_name, filtered }: &Rewrites<'f>,
-    found: &'f Discovered,
+    found: &'f DiscoveredStack,
     file: &str,
 ) -> BTreeSet<(&'f Vec<String>, bool)> {
     // Filters that follow Compose in a pipeline are modeled separately and do not replace marks.
@@ -198,7 +198,7 @@ pub(super) fn rewriters<'f>(
     commands.extend(processing.iter().flat_map(|it| &it.filters).map(|it| (it, true)));
 
     for made in filtered.of(file) {
-        let is_moved_back = |later: &Made| {
+        let is_moved_back = |later: &GeneratedFile| {
             later.from.sources.contains(&made.file) && refers_to(world, &later.file, file)
         };
         // Without a deploy command, any YAML that is made from the file can be the one that is deployed.

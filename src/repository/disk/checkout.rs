@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 
-use crate::repository::disk::listing::Staged;
+use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Disk, absolute, git, walk};
 
@@ -78,10 +78,10 @@ impl Checkout {
     }
 
     /// Returns the differences between a commit and this tree. The index stands for the work tree.
-    pub(crate) fn since(&self, root: &Path, commit: &str) -> Arc<Staged> {
+    pub(crate) fn since(&self, root: &Path, commit: &str) -> Arc<TreeChanges> {
         match self.tree_of(root) {
             Some(tree) => tree.since(commit),
-            None => Arc::new(Staged::of_git(root, &["diff-index", "--cached", commit])),
+            None => Arc::new(TreeChanges::of_git(root, &["diff-index", "--cached", commit])),
         }
     }
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use swarm_plan_core::value::shell;
 
 use crate::repository::disk::git::{answer, command, folder};
-use crate::repository::disk::listing::Staged;
+use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::{git_process, read_regular};
 use crate::rules;
 
@@ -16,16 +16,16 @@ use crate::rules;
 pub(crate) const MAX_LOOK_BACK: usize = 120;
 
 /// A commit, and what it changes.
-pub(crate) struct Step {
+pub(crate) struct CommitChanges {
     /// The full hashes of the commit and of its first parent.
     pub commit: String,
     pub parent: String,
-    pub difference: Arc<Staged>,
+    pub difference: Arc<TreeChanges>,
     /// The absolute paths of the changed files.
     paths: BTreeSet<PathBuf>,
 }
 
-impl Step {
+impl CommitChanges {
     /// Whether the commit changes one of the files at these absolute paths.
     pub(crate) fn touches(&self, files: &BTreeSet<PathBuf>) -> bool {
         !self.paths.is_disjoint(files)
@@ -38,7 +38,7 @@ impl Step {
 }
 
 /// Returns the last [`MAX_LOOK_BACK`] commits of a branch up to `tip`, newest first, as far as the clone has their parents.
-pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<Step> {
+pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<CommitChanges> {
     const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false log --first-parent -m --no-renames \
         --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
 
@@ -50,9 +50,9 @@ pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<Step> {
     let steps = log.split("/commit//").skip(1).map_while(|entry| {
         let (hashes, changes) = entry.split_once('\0')?;
         let mut hashes = hashes.split_whitespace().map(str::to_owned);
-        let difference = Arc::new(Staged::parse(changes.trim_start_matches('\n'))?);
+        let difference = Arc::new(TreeChanges::parse(changes.trim_start_matches('\n'))?);
         let paths = difference.changed.iter().map(|it| root.join(it)).collect();
-        Some(Step { commit: hashes.next()?, parent: hashes.next()?, difference, paths })
+        Some(CommitChanges { commit: hashes.next()?, parent: hashes.next()?, difference, paths })
     });
     steps.collect()
 }

@@ -112,7 +112,7 @@ fn verdict<T>(found: &Match<T>) -> Option<bool> {
 
 /// The non-empty lists that apply in a directory, nearest first.
 #[derive(Clone, Default)]
-pub(super) struct Lists {
+pub(super) struct IgnoreLists {
     /// From `.ignore` files, which take precedence.
     own: Vec<Arc<Gitignore>>,
     /// From `.gitignore` files up to the root of the repository, and from `info/exclude`.
@@ -121,7 +121,7 @@ pub(super) struct Lists {
     pub is_linked_work_tree: bool,
 }
 
-impl Lists {
+impl IgnoreLists {
     /// Returns the lists that an absolute directory inherits.
     pub(super) fn above(directory: &Path) -> Arc<Self> {
         directory.parent().map(|it| Cache::default().lists(it)).unwrap_or_default()
@@ -155,7 +155,7 @@ impl Lists {
 
 /// The lists of each directory, by its absolute path.
 #[derive(Default)]
-struct Cache(RwLock<FxHashMap<OsString, Arc<Lists>>>);
+struct Cache(RwLock<FxHashMap<OsString, Arc<IgnoreLists>>>);
 
 impl Cache {
     fn excludes(&self, path: &Path, is_directory: bool, global: &Gitignore) -> bool {
@@ -163,7 +163,7 @@ impl Cache {
         lists.exclude(path, is_directory, global)
     }
 
-    fn lists(&self, directory: &Path) -> Arc<Lists> {
+    fn lists(&self, directory: &Path) -> Arc<IgnoreLists> {
         let key = directory.as_os_str();
         if let Some(lists) = self.0.read().unwrap_or_else(PoisonError::into_inner).get(key) {
             return lists.clone();

@@ -9,11 +9,11 @@ use swarm_plan_core::source::Files;
 use crate::repository::disk::{git, git_process, is_yaml};
 
 /// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
-pub(super) type Listing = BTreeMap<String, Entry>;
+pub(super) type TreeListing = BTreeMap<String, TreeEntry>;
 
 /// What a tree has at one path.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Entry {
+pub(super) struct TreeEntry {
     pub kind: EntryKind,
     /// The hash of the content, or of the commit of a submodule, in hexadecimal. Empty outside Git.
     pub hash: String,
@@ -26,7 +26,7 @@ pub(super) enum EntryKind {
     Submodule,
 }
 
-impl Entry {
+impl TreeEntry {
     /// Returns `None` for the mode of an absent file.
     fn new(mode: &str, hash: &str) -> Option<Self> {
         let kind = match mode.get(..2)? {
@@ -40,13 +40,13 @@ impl Entry {
 }
 
 /// Lists a commit. Returns `None` if Git fails.
-pub(super) fn of_commit(root: &Path, commit: &str) -> Option<Listing> {
+pub(super) fn of_commit(root: &Path, commit: &str) -> Option<TreeListing> {
     // `100644 blob <hash>\t<path>`
     list(root, &["ls-tree", "-r", "-z", "--full-tree", commit], 2)
 }
 
 /// Lists what a commit of the index would have. Returns `None` if Git fails.
-pub(super) fn of_index(root: &Path) -> Option<Listing> {
+pub(super) fn of_index(root: &Path) -> Option<TreeListing> {
     // `100644 <hash> 0\t<path>`
     let mut listing = list(root, &["ls-files", "--stage", "-z"], 1)?;
     for path in git::only_announced(root) {
@@ -56,28 +56,28 @@ pub(super) fn of_index(root: &Path) -> Option<Listing> {
 }
 
 /// Reads the output of `git ls-files --stage -z`. Returns `None` if it has a conflict.
-pub(super) fn of_merged_index(output: &[u8]) -> Option<Listing> {
+pub(super) fn of_merged_index(output: &[u8]) -> Option<TreeListing> {
     let is_merged = memchr::memchr_iter(b'\t', output).all(|at| output[..at].ends_with(b" 0"));
     is_merged.then(|| parse(output, 1))
 }
 
-fn list(root: &Path, args: &[&str], hash_column: usize) -> Option<Listing> {
+fn list(root: &Path, args: &[&str], hash_column: usize) -> Option<TreeListing> {
     let output =
         git_process::output(git::command(root).args(args)).ok().filter(|it| it.status.success())?;
     Some(parse(&output.stdout, hash_column))
 }
 
-fn parse(output: &[u8], hash_column: usize) -> Listing {
+fn parse(output: &[u8], hash_column: usize) -> TreeListing {
     let entries = output.split(|byte| *byte == 0).filter_map(|line| {
         let (head, path) = str::from_utf8(line).ok()?.split_once('\t')?;
-        Some((path.to_owned(), Entry::new(head, head.split(' ').nth(hash_column)?)?))
+        Some((path.to_owned(), TreeEntry::new(head, head.split(' ').nth(hash_column)?)?))
     });
     entries.collect()
 }
 
 /// The differences between a tree and a later one, such as the index. Paths start at the root of the repository.
 #[derive(Debug, Default)]
-pub(crate) struct Staged {
+pub(crate) struct TreeChanges {
     /// All paths that differ, with both names of a renamed file.
     pub changed: BTreeSet<String>,
     /// The changed paths that pre-commit does not pass to a hook: deleted files, links and submodules.
@@ -85,10 +85,10 @@ pub(crate) struct Staged {
     /// The old path of each renamed file, by its new one.
     pub renamed: BTreeMap<String, String>,
     /// The earlier entries of the changed paths; `None` unless Git has compared the trees.
-    replaced: Option<Listing>,
+    replaced: Option<TreeListing>,
 }
 
-impl Staged {
+impl TreeChanges {
     /// Runs a `command` of Git that compares two trees. This runs no filter.
     pub(super) fn of_git(root: &Path, command: &[&str]) -> Self {
         const LISTS: [&str; 4] =
@@ -111,7 +111,7 @@ impl Staged {
     /// Reads the raw format of a diff, with NUL after each field.
     pub(super) fn parse(output: &str) -> Option<Self> {
         let mut staged = Self::default();
-        let mut replaced = Listing::new();
+        let mut replaced = TreeListing::new();
 
         // `:100644 100644 <hash> <hash> M`, the path, and the new path of a renamed file.
         let mut fields = output.split('\0');
@@ -133,7 +133,7 @@ impl Staged {
 
             let was_utf8 = !path.contains(char::REPLACEMENT_CHARACTER);
             if was_utf8 {
-                replaced.extend(Entry::new(old_mode, old_hash).map(|it| (path.to_owned(), it)));
+                replaced.extend(TreeEntry::new(old_mode, old_hash).map(|it| (path.to_owned(), it)));
             }
         }
         Some(Self { replaced: Some(replaced), ..staged })
@@ -171,12 +171,12 @@ impl Staged {
     }
 
     /// Returns the entry that the earlier tree has for a changed path.
-    pub(super) fn earlier_entry(&self, path: &str) -> Option<&Entry> {
+    pub(super) fn earlier_entry(&self, path: &str) -> Option<&TreeEntry> {
         self.replaced.as_ref()?.get(path)
     }
 
     /// Derives the listing of the earlier tree from that of the `later` one, which saves a run of Git.
-    pub(super) fn undo(&self, mut later: Listing) -> Option<Listing> {
+    pub(super) fn undo(&self, mut later: TreeListing) -> Option<TreeListing> {
         for path in &self.changed {
             later.remove(path);
         }

@@ -39,9 +39,9 @@ pub(crate) use git::{
     run as run_git,
 };
 pub use head::Head;
-pub(crate) use overlay::Overlay;
+pub(crate) use overlay::DirectoryOverlay;
 pub(crate) use path::{absolute, below, is_tidy};
-pub(crate) use recorded::{Question, Record, Recorded};
+pub(crate) use recorded::{AccessRecord, FileAccess, RecordingFiles};
 pub use remembered::Remembered;
 pub use swarm_plan_core::source::clean;
 

@@ -11,12 +11,12 @@ use sha1::{Digest, Sha1};
 
 use crate::repository::disk::{LARGEST, git, git_process, too_large};
 
-/// The attributes that decide a [`Conversion`].
+/// The attributes that decide a [`CheckoutConversion`].
 const ATTRIBUTES: [&str; 5] = ["text", "filter", "eol", "ident", "working-tree-encoding"];
 
 /// The database of a repository. Each process starts on first use.
 #[derive(Default)]
-pub(super) struct Objects {
+pub(super) struct GitObjects {
     root: PathBuf,
     /// `git cat-file --batch`.
     contents: Mutex<Option<Process>>,
@@ -37,7 +37,7 @@ pub(super) struct Object {
 
 /// What Git does to a file when it checks it out.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Conversion {
+pub(super) struct CheckoutConversion {
     /// Whether a program, such as git-crypt or Git LFS, makes the content.
     pub is_filtered: bool,
     /// Whether its attributes change its line ends or its encoding.
@@ -66,7 +66,7 @@ fn read_attribute_value(responses: &mut impl BufRead) -> io::Result<Vec<u8>> {
     Ok(value)
 }
 
-impl Objects {
+impl GitObjects {
     pub(super) fn new(root: &Path) -> Self {
         Self { root: root.to_owned(), ..Self::default() }
     }
@@ -149,7 +149,7 @@ impl Objects {
     }
 
     /// Whether Git stores LF for CRLF in a file with this conversion.
-    pub(super) fn normalizes(&self, conversion: Conversion) -> bool {
+    pub(super) fn normalizes(&self, conversion: CheckoutConversion) -> bool {
         let by_default =
             || *self.converts_line_ends.get_or_init(|| git::converts_line_ends(&self.root));
         conversion.normalizes.unwrap_or_else(by_default)
@@ -164,10 +164,10 @@ impl Objects {
     }
 
     /// Asks for the attributes of a path from the root. Fails if Git cannot be run.
-    pub(super) fn conversion(&self, path: &str) -> io::Result<Conversion> {
+    pub(super) fn conversion(&self, path: &str) -> io::Result<CheckoutConversion> {
         // Git would wait forever for a named pipe.
         if self.has_irregular_attribute_file(path) {
-            return Ok(Conversion { is_unknown: true, ..Conversion::default() });
+            return Ok(CheckoutConversion { is_unknown: true, ..CheckoutConversion::default() });
         }
 
         let mut slot = locked(&self.attributes);
@@ -175,7 +175,7 @@ impl Objects {
         let git = self.started(&mut slot, &args)?;
         git.requests.write_all(format!("{path}\0").as_bytes())?;
 
-        let mut conversion = Conversion::default();
+        let mut conversion = CheckoutConversion::default();
         for attribute in ATTRIBUTES {
             let value = read_attribute_value(&mut git.responses)?;
             let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");

@@ -7,14 +7,14 @@ use crate::repository::disk::{git, walk};
 /// The files of one directory under the paths of another. Both sides of a comparison then have the same paths, and so
 /// the same guessed names and sources of bind mounts.
 #[derive(Clone, Debug)]
-pub(crate) struct Overlay {
+pub(crate) struct DirectoryOverlay {
     /// The absolute path of the directory that has the files.
     source: PathBuf,
     /// The absolute path at which they appear.
     target: PathBuf,
 }
 
-impl Overlay {
+impl DirectoryOverlay {
     /// Puts `source` at `target`. For `old/shop` and `new/shop`, all of `old` replaces `new`, because a stack can
     /// read the files above it.
     pub(crate) fn new(mut source: &Path, mut target: &Path) -> Self {

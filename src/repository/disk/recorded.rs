@@ -11,7 +11,7 @@ use swarm_plan_core::source::Files;
 
 /// A call of a method of [`Files`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Question {
+pub(crate) enum FileAccess {
     Content,
     /// The content of a file that is no input, but can explain a finding. The answer is not kept.
     Hint,
@@ -32,7 +32,7 @@ enum Answer {
     NotKept,
 }
 
-impl Question {
+impl FileAccess {
     fn ask(self, files: &(impl Files + ?Sized), path: &Path) -> Answer {
         match self {
             Self::Content => Answer::Content(files.read(path).ok().map(Arc::new)),
@@ -47,11 +47,11 @@ impl Question {
 
 /// The questions about absolute paths that some work has asked, with their answers.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Record(FxHashMap<(Question, OsString), Answer>);
+pub(crate) struct AccessRecord(FxHashMap<(FileAccess, OsString), Answer>);
 
-impl Record {
+impl AccessRecord {
     /// Returns the questions in no order, also those about missing files.
-    pub(crate) fn questions(&self) -> impl Iterator<Item = (Question, &Path)> {
+    pub(crate) fn questions(&self) -> impl Iterator<Item = (FileAccess, &Path)> {
         self.0.keys().map(|(question, path)| (*question, Path::new(path)))
     }
 
@@ -64,7 +64,7 @@ impl Record {
     pub(crate) fn holds_where(
         &self,
         files: &dyn Files,
-        matter: impl Fn(Question, &Path) -> bool,
+        matter: impl Fn(FileAccess, &Path) -> bool,
     ) -> bool {
         self.0.iter().all(|((question, path), it)| {
             let path = Path::new(path);
@@ -83,9 +83,9 @@ impl Record {
     }
 }
 
-/// A tree of files that keeps a [`Record`], and answers a repeated question from it.
+/// A tree of files that keeps an [`AccessRecord`], and answers a repeated question from it.
 #[derive(Debug, Default)]
-pub(crate) struct Recorded<F> {
+pub(crate) struct RecordingFiles<F> {
     files: F,
     records: Mutex<Records>,
 }
@@ -93,29 +93,29 @@ pub(crate) struct Recorded<F> {
 #[derive(Debug, Default)]
 struct Records {
     /// All answers.
-    known: Record,
-    /// Those since the last call of [`Recorded::take_record`].
-    recent: Record,
+    known: AccessRecord,
+    /// Those since the last call of [`RecordingFiles::take_record`].
+    recent: AccessRecord,
 }
 
-impl<F: Deref<Target: Files>> Recorded<F> {
+impl<F: Deref<Target: Files>> RecordingFiles<F> {
     /// Takes the answers that `files` are `known` to give.
-    pub(crate) fn new(files: F, known: Record) -> Self {
-        Self { files, records: Mutex::new(Records { known, recent: Record::default() }) }
+    pub(crate) fn new(files: F, known: AccessRecord) -> Self {
+        Self { files, records: Mutex::new(Records { known, recent: AccessRecord::default() }) }
     }
 
     /// Returns what was asked since the last call.
-    pub(crate) fn take_record(&self) -> Record {
+    pub(crate) fn take_record(&self) -> AccessRecord {
         std::mem::take(&mut self.records().recent)
     }
 
     /// Passes all answers so far to `read`, which must not ask these files.
-    pub(crate) fn with_known<T>(&self, read: impl FnOnce(&Record) -> T) -> T {
+    pub(crate) fn with_known<T>(&self, read: impl FnOnce(&AccessRecord) -> T) -> T {
         read(&self.records().known)
     }
 
     /// Returns all answers so far.
-    pub(crate) fn into_known(self) -> Record {
+    pub(crate) fn into_known(self) -> AccessRecord {
         std::mem::take(&mut self.records().known)
     }
 
@@ -123,8 +123,9 @@ impl<F: Deref<Target: Files>> Recorded<F> {
         self.records.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn ask(&self, question: Question, path: &Path) -> Answer {
-        let Records { known: Record(known), recent: Record(recent) } = &mut *self.records();
+    fn ask(&self, question: FileAccess, path: &Path) -> Answer {
+        let Records { known: AccessRecord(known), recent: AccessRecord(recent) } =
+            &mut *self.records();
         let key = (question, path.as_os_str().to_owned());
         let answer = known.entry(key.clone()).or_insert_with(|| question.ask(&*self.files, path));
         recent.entry(key).or_insert_with(|| answer.clone()).clone()
@@ -132,28 +133,28 @@ impl<F: Deref<Target: Files>> Recorded<F> {
 }
 
 // An error cannot be copied, so the files are asked for it again.
-impl<F: Deref<Target: Files>> Files for Recorded<F> {
+impl<F: Deref<Target: Files>> Files for RecordingFiles<F> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        match self.ask(Question::Content, path) {
+        match self.ask(FileAccess::Content, path) {
             Answer::Content(Some(content)) => Ok(content.to_vec()),
             _ => self.files.read(path),
         }
     }
 
     fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
-        self.ask(Question::Hint, path);
+        self.ask(FileAccess::Hint, path);
         self.files.read_hint(path)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        match self.ask(Question::Size, path) {
+        match self.ask(FileAccess::Size, path) {
             Answer::Size(Some(size)) => Ok(size),
             _ => self.files.size(path),
         }
     }
 
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        match self.ask(Question::Names, directory) {
+        match self.ask(FileAccess::Names, directory) {
             Answer::Names(names) => names,
             _ => Vec::new(),
         }
@@ -168,10 +169,10 @@ impl<F: Deref<Target: Files>> Files for Recorded<F> {
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        self.ask(Question::IsTracked, path) == Answer::Flag(true)
+        self.ask(FileAccess::IsTracked, path) == Answer::Flag(true)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        self.ask(Question::IsIgnored, path) == Answer::Flag(true)
+        self.ask(FileAccess::IsIgnored, path) == Answer::Flag(true)
     }
 }

@@ -11,11 +11,11 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 
 use crate::repository::disk::git::{self, command as git};
-use crate::repository::disk::history::Step;
-use crate::repository::disk::listing::{self, Entry, EntryKind, Listing, Staged};
-use crate::repository::disk::objects::{Conversion, Objects, has_hash, locked};
+use crate::repository::disk::history::CommitChanges;
+use crate::repository::disk::listing::{self, EntryKind, TreeChanges, TreeEntry, TreeListing};
+use crate::repository::disk::objects::{CheckoutConversion, GitObjects, has_hash, locked};
 use crate::repository::disk::{
-    Checkout, Disk, Overlay, clean, git_process, ignores, read_regular, touched,
+    Checkout, DirectoryOverlay, Disk, clean, git_process, ignores, read_regular, touched,
 };
 
 /// The most symbolic links that one path can lead through, as on Linux.
@@ -31,7 +31,7 @@ pub(crate) enum TreeSource {
     /// Holds the name of a revision. In an open [`Revision`], that is the full hash.
     Commit(String),
     Index,
-    Directory(Overlay),
+    Directory(DirectoryOverlay),
 }
 
 /// A revision of a repository.
@@ -43,11 +43,11 @@ pub struct Revision {
     is_shown: bool,
     /// The tree that it is compared with. That also provides the files that Git does not store.
     later: Checkout,
-    objects: Arc<Objects>,
+    objects: Arc<GitObjects>,
     /// The path of the first file that matters, and whose content Git could not give.
     pub(crate) lost: OnceLock<String>,
     /// Listed on first use.
-    entries: OnceLock<Listing>,
+    entries: OnceLock<TreeListing>,
     /// A later commit from which the entries can be derived.
     descendant: Option<Descendant>,
     /// The paths of the entries, by their forms in lower case.
@@ -57,15 +57,15 @@ pub struct Revision {
     /// The content of files that were read and are the same in `later`, by their paths from the root.
     unchanged: Mutex<FxHashMap<String, Vec<u8>>>,
     /// The stored content of the other files that were read, and what a checkout does to it.
-    changed: Mutex<FxHashMap<String, (Vec<u8>, Conversion)>>,
+    changed: Mutex<FxHashMap<String, (Vec<u8>, CheckoutConversion)>>,
     /// The size of the content in `unchanged` and `changed`.
     kept_bytes: AtomicUsize,
     /// The differences to `later`, listed on first use.
-    staged: OnceLock<Arc<Staged>>,
+    staged: OnceLock<Arc<TreeChanges>>,
     /// The listing of the index that `staged` leads to, as Git has printed it, if that was at hand.
     compared_index: OnceLock<Arc<Vec<u8>>>,
     /// The differences since earlier commits, by their hashes.
-    differences: Mutex<FxHashMap<String, Arc<Staged>>>,
+    differences: Mutex<FxHashMap<String, Arc<TreeChanges>>>,
     /// The absolute paths of the untracked files that count as they are today, like ignored ones.
     unversioned: BTreeSet<PathBuf>,
 }
@@ -75,18 +75,18 @@ pub struct Revision {
 struct Descendant {
     tree: Arc<Revision>,
     /// Newest first.
-    differences: Vec<Arc<Staged>>,
+    differences: Vec<Arc<TreeChanges>>,
 }
 
 impl Descendant {
-    fn earlier_entry(&self, name: &str) -> Option<&Entry> {
+    fn earlier_entry(&self, name: &str) -> Option<&TreeEntry> {
         match self.differences.iter().rfind(|it| it.changed.contains(name)) {
             Some(first_change) => first_change.earlier_entry(name),
             None => self.tree.entry(name),
         }
     }
 
-    fn earlier_entries(&self) -> Option<Listing> {
+    fn earlier_entries(&self) -> Option<TreeListing> {
         let later = self.tree.entries().ok()?.clone();
         self.differences.iter().try_fold(later, |listing, it| it.undo(listing))
     }
@@ -137,7 +137,7 @@ impl Revision {
     ) -> io::Result<Option<Self>> {
         let objects = match later.tree_of(root) {
             Some(tree) => Arc::clone(&tree.objects),
-            None => Arc::new(Objects::new(root)),
+            None => Arc::new(GitObjects::new(root)),
         };
         let mut revision = Self::new(later, root, source, objects);
 
@@ -149,7 +149,7 @@ impl Revision {
     }
 
     /// Returns the tree before some `steps`, newest first, that lead to this commit. No further process of Git starts.
-    pub(crate) fn before_steps(self: &Arc<Self>, steps: &[Step]) -> Option<Self> {
+    pub(crate) fn before_steps(self: &Arc<Self>, steps: &[CommitChanges]) -> Option<Self> {
         self.entries().ok()?;
         let differences = steps.iter().map(|it| Arc::clone(&it.difference)).collect();
 
@@ -178,7 +178,7 @@ impl Revision {
             .collect()
     }
 
-    fn new(later: &Checkout, root: &Path, source: TreeSource, objects: Arc<Objects>) -> Self {
+    fn new(later: &Checkout, root: &Path, source: TreeSource, objects: Arc<GitObjects>) -> Self {
         Self {
             root: root.to_owned(),
             source,
@@ -225,7 +225,7 @@ impl Revision {
         git::slashed(clean(path).strip_prefix(&self.root).ok()?)
     }
 
-    fn entry(&self, name: &str) -> Option<&Entry> {
+    fn entry(&self, name: &str) -> Option<&TreeEntry> {
         match &self.descendant {
             Some(descendant) if self.entries.get().is_none() => descendant.earlier_entry(name),
             _ => self.entries().ok()?.get(name),
@@ -324,7 +324,7 @@ impl Revision {
     }
 
     /// Opens the commit that an entry names, if its submodule is checked out.
-    fn open_submodule(&self, path: &str, entry: &Entry) -> Option<Self> {
+    fn open_submodule(&self, path: &str, entry: &TreeEntry) -> Option<Self> {
         let root = self.root.join(path);
         git::folder(&root)?;
         let mut submodule =
@@ -341,7 +341,7 @@ impl Revision {
 
     /// Returns the differences between this tree and the later one, or between `HEAD` and a shown tree. The index
     /// stands for the work tree.
-    pub(crate) fn staged(&self) -> &Staged {
+    pub(crate) fn staged(&self) -> &TreeChanges {
         self.staged.get_or_init(|| {
             if self.is_shown {
                 return self.since("HEAD");
@@ -354,7 +354,7 @@ impl Revision {
 
             let (later_paths, _) = self.later.files(&self.root);
             let paths = self.files().into_iter().flatten().chain(later_paths).collect();
-            Arc::new(Staged::of_contents(&self.root, paths, self, &self.later))
+            Arc::new(TreeChanges::of_contents(&self.root, paths, self, &self.later))
         })
     }
 
@@ -372,14 +372,14 @@ impl Revision {
     }
 
     /// Returns the differences between a revision and this tree, and asks Git only once for them.
-    pub(super) fn since(&self, revision: &str) -> Arc<Staged> {
+    pub(super) fn since(&self, revision: &str) -> Arc<TreeChanges> {
         let Ok(Some(base)) = self.objects.commit(revision) else { return Arc::default() };
         let command = match &self.source {
             TreeSource::Commit(own) => vec!["diff-tree", &base, own],
             TreeSource::Index => vec!["diff-index", "--cached", "--ita-invisible-in-index", &base],
             TreeSource::Directory(_) => return Arc::default(),
         };
-        let compare = || Arc::new(Staged::of_git(&self.root, &command));
+        let compare = || Arc::new(TreeChanges::of_git(&self.root, &command));
         Arc::clone(locked(&self.differences).entry(base.clone()).or_insert_with(compare))
     }
 
@@ -391,7 +391,7 @@ impl Revision {
         self.read(path).ok() != self.later.read(path).ok() || self.hides_change(path)
     }
 
-    fn entries(&self) -> io::Result<&Listing> {
+    fn entries(&self) -> io::Result<&TreeListing> {
         if let Some(entries) = self.entries.get() {
             return Ok(entries);
         }
@@ -406,7 +406,7 @@ impl Revision {
                 if let Some(reason) = unreadable.first() {
                     return Err(io::Error::other(format!("cannot read {reason}")));
                 }
-                let entry = Entry { kind: EntryKind::File, hash: String::new() };
+                let entry = TreeEntry { kind: EntryKind::File, hash: String::new() };
                 Some(files.into_iter().map(|path| (path, entry.clone())).collect())
             }
         };
@@ -415,7 +415,7 @@ impl Revision {
     }
 
     /// Derives the entries of this `commit` from a later listing, which saves a run of Git.
-    fn derived_entries(&self, commit: &str) -> Option<Listing> {
+    fn derived_entries(&self, commit: &str) -> Option<TreeListing> {
         if let Some(descendant) = &self.descendant {
             return descendant.earlier_entries();
         }
@@ -436,7 +436,7 @@ impl Revision {
     }
 
     /// Asks Git for the differences between a commit and the later tree, and remembers the index that they lead to.
-    fn compare_by_git(&self, commit: &str) -> Arc<Staged> {
+    fn compare_by_git(&self, commit: &str) -> Arc<TreeChanges> {
         let index = git::listed_index(&self.root);
         let staged = self.later.since(&self.root, commit);
 
@@ -528,7 +528,7 @@ impl Revision {
     }
 
     /// Returns what a checkout does to the file with this path from the root.
-    fn conversion(&self, path: &str) -> io::Result<Conversion> {
+    fn conversion(&self, path: &str) -> io::Result<CheckoutConversion> {
         let known = locked(&self.changed).get(path).map(|(_, conversion)| *conversion);
         match (known, &self.descendant) {
             (Some(known), _) => Ok(known),
@@ -605,7 +605,7 @@ impl Revision {
         &self,
         path: &str,
         blob: Vec<u8>,
-        conversion: Conversion,
+        conversion: CheckoutConversion,
         today: io::Result<Vec<u8>>,
     ) -> io::Result<Vec<u8>> {
         if self.is_shown && !conversion.is_filtered && !conversion.is_converted {
@@ -630,7 +630,7 @@ impl Revision {
     }
 
     /// Returns the stored content of a file with its conversion, and asks Git only once for a small one.
-    fn stored(&self, path: &str) -> io::Result<(Vec<u8>, Conversion)> {
+    fn stored(&self, path: &str) -> io::Result<(Vec<u8>, CheckoutConversion)> {
         if let Some(known) = locked(&self.changed).get(path) {
             return Ok(known.clone());
         }

@@ -9,7 +9,7 @@ use ignore::gitignore::Gitignore;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::without_number;
 
-use crate::repository::disk::ignores::{self, Lists};
+use crate::repository::disk::ignores::{self, IgnoreLists};
 use crate::repository::disk::{absolute, clean, git};
 
 /// The file with patterns to skip. Unlike `.gitignore`, it also applies outside a repository.
@@ -23,7 +23,8 @@ const MAX_IN_SEQUENCE: usize = 128;
 /// Git's own files, and names that are not UTF-8.
 pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
     let top = absolute(folder).map(|it| clean(&it)).unwrap_or_default();
-    let mut pending = vec![Directory { prefix: String::new(), inherited: Lists::above(&top) }];
+    let mut pending =
+        vec![Directory { prefix: String::new(), inherited: IgnoreLists::above(&top) }];
     let walk = Walk { start: folder, global: ignores::global_list(&top), top };
 
     let mut found = Vec::new();
@@ -64,7 +65,7 @@ struct Walk<'a> {
 struct Directory {
     /// Its path from the start with a slash at the end, or nothing for the start itself.
     prefix: String,
-    inherited: Arc<Lists>,
+    inherited: Arc<IgnoreLists>,
 }
 
 /// The entries of one directory that are not skipped.

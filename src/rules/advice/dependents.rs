@@ -9,7 +9,7 @@ use swarm_plan_core::plural::{few, plural};
 pub(crate) struct Dependents<'a> {
     pub callers: BTreeMap<&'a str, Vec<Caller<'a>>>,
     /// The addresses that end at a service, or that it forwards.
-    pub routes: BTreeMap<&'a str, Vec<Address<'a>>>,
+    pub routes: BTreeMap<&'a str, Vec<PublicRoute<'a>>>,
 }
 
 /// A service that calls another.
@@ -22,13 +22,13 @@ pub(crate) struct Caller<'a> {
 
 /// A public address, and the service that answers it.
 #[derive(Debug)]
-pub(crate) struct Address<'a> {
+pub(crate) struct PublicRoute<'a> {
     pub text: String,
     pub service: &'a str,
 }
 
 /// Who notices that a service is down.
-pub(crate) struct Affected<'a> {
+pub(crate) struct AffectedDependents<'a> {
     /// The services that call it themselves.
     pub callers: BTreeSet<&'a str>,
     /// The addresses of the routes that lead to it, also through other services. The nearest come first.
@@ -37,9 +37,9 @@ pub(crate) struct Affected<'a> {
 
 impl<'a> Dependents<'a> {
     /// Returns who depends on the service with this name in the swarm.
-    pub(crate) fn of(&self, service: &str) -> Affected<'a> {
+    pub(crate) fn of(&self, service: &str) -> AffectedDependents<'a> {
         let callers = self.calls_to(service).map(|it| it.name).collect();
-        Affected { callers, routes: self.routes_to(service) }
+        AffectedDependents { callers, routes: self.routes_to(service) }
     }
 
     fn calls_to(&self, service: &str) -> impl Iterator<Item = Caller<'a>> {
@@ -71,7 +71,7 @@ impl<'a> Dependents<'a> {
     }
 }
 
-impl Affected<'_> {
+impl AffectedDependents<'_> {
     /// Returns a line such as `Affects shop_api, which calls it, and the route shop.example.org.`, or
     /// `None` if nothing is known to depend on the service.
     pub(crate) fn sentence(&self) -> Option<String> {

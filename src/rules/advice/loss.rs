@@ -10,7 +10,7 @@ use crate::rules::advice::dependents;
 
 /// One cost of an action. It is displayed as a clause that follows the advice.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Loss {
+pub(crate) enum ActionCost {
     /// This service has no task until the next deploy.
     DownUntilDeploy(String),
     /// The service has to be removed, because Swarm cannot change its mode.
@@ -84,7 +84,7 @@ pub(crate) enum Loss {
     Swarm,
 }
 
-impl Loss {
+impl ActionCost {
     /// Whether it lasts after a drained node is back. The nodes may share a directory, but not a volume.
     pub(crate) fn outlasts_drain(&self) -> bool {
         match self {
@@ -105,7 +105,7 @@ impl Loss {
     }
 }
 
-impl fmt::Display for Loss {
+impl fmt::Display for ActionCost {
     #[expect(clippy::too_many_lines, reason = "a table with one sentence for each variant")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = |names: &[String]| together(names.iter().map(String::as_str));

@@ -1,7 +1,7 @@
 //! Advice that removes, restarts or moves something.
 //!
-//! Such advice is an [`Action`], and [`Action::losses`] says what following it would cost. [`Action::advise`] prints it
-//! with that cost, and [`Action::offer`] withholds it unless it costs nothing. `tests/advice.rs` fails for a help that
+//! Such advice is a [`SuggestedAction`], and [`SuggestedAction::losses`] says what following it would cost. [`SuggestedAction::advise`] prints it
+//! with that cost, and [`SuggestedAction::offer`] withholds it unless it costs nothing. `tests/advice.rs` fails for a help that
 //! goes around them.
 
 pub(crate) mod dependents;
@@ -12,7 +12,7 @@ mod rename;
 mod routes;
 mod workload;
 
-pub(crate) use loss::Loss;
+pub(crate) use loss::ActionCost;
 pub(crate) use nodes::{Drain, NodeChange, label_command, misspelled_label};
 pub(crate) use rename::{ObjectRename, new_name};
 pub(crate) use workload::Workload;
@@ -24,24 +24,24 @@ use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Quorum};
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, Port};
 use swarm_plan_core::stack::{Object, Service, Stack};
 use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
-use swarm_plan_core::unused::{Unused, Users};
-use swarm_plan_core::watch::{Details, Progress};
+use swarm_plan_core::unused::{ObjectUsers, Unused};
+use swarm_plan_core::watch::{Progress, ProgressDetails};
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::models::calls::broken::lost_names;
 use crate::models::calls::published::PublishedPort;
-use crate::models::calls::{Call, incoming};
+use crate::models::calls::{ServiceCall, incoming};
 use crate::models::services::{may_be_global, replicas};
 use crate::rules::framework::rule::Findings;
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
 #[derive(Debug)]
-pub(crate) enum Action<'a> {
+pub(crate) enum SuggestedAction<'a> {
     /// Remove a service. Holds the services of its stack that can take over its routes.
     Remove(&'a ServiceSpec, &'a Specs),
     /// Like `Remove`, for a service that has left its file, and that others may still call.
@@ -54,7 +54,7 @@ pub(crate) enum Action<'a> {
     /// Remove a service, which the next deploy creates again.
     Recreate(&'a ServiceSpec),
     /// Remove a config, a secret or a network.
-    RemoveObject(&'a Unused, &'a Users<'a>),
+    RemoveObject(&'a Unused, &'a ObjectUsers<'a>),
     /// Remove a stack.
     RemoveStack,
     /// Like `RemoveStack`, for one whose services are known, as are the `others` of its swarm.
@@ -75,7 +75,7 @@ pub(crate) enum Action<'a> {
     /// Run a newer major version of this image.
     Upgrade(&'a str),
     /// Return a service to its previous spec.
-    RollBack(&'a Progress, &'a Details),
+    RollBack(&'a Progress, &'a ProgressDetails),
     /// Give a service a constraint that may exclude its node.
     Move(Workload),
     /// Run fewer tasks of a service.
@@ -93,7 +93,7 @@ pub(crate) enum Action<'a> {
     /// Change the options of a network, which Docker does not update.
     EditNetwork,
     /// Add a network to a service, or to the one that it calls.
-    JoinNetwork { service: &'a Service, call: Option<&'a Call>, stack: &'a Stack },
+    JoinNetwork { service: &'a Service, call: Option<&'a ServiceCall>, stack: &'a Stack },
     /// Change the options of a volume whose files are on a server or in a directory.
     EditVolume,
     /// Change a file that may be a config.
@@ -131,9 +131,9 @@ pub(crate) enum Action<'a> {
     },
 }
 
-impl Action<'_> {
+impl SuggestedAction<'_> {
     /// Returns what the action would cost, as far as the model shows it.
-    pub(crate) fn losses(&self) -> Vec<Loss> {
+    pub(crate) fn losses(&self) -> Vec<ActionCost> {
         let mut losses = Vec::new();
         match self {
             Self::Remove(spec, others) => {
@@ -142,80 +142,83 @@ impl Action<'_> {
             }
             Self::RemoveOrphan { spec, others, diff, found } => {
                 losses.extend(callers_of_orphan(spec, diff, found));
-                losses.extend(Action::Remove(spec, others).losses());
+                losses.extend(SuggestedAction::Remove(spec, others).losses());
             }
             Self::Recreate(spec) => {
                 let service = Workload::of_spec(spec);
-                losses.push(Loss::DownUntilDeploy(spec.name.clone()));
+                losses.push(ActionCost::DownUntilDeploy(spec.name.clone()));
                 losses.extend(routes::of_service(spec));
                 losses.extend(service.data_in_task().or_else(|| service.data_of_unpinned()));
             }
             Self::RemoveObject(object, users) => {
-                losses.extend(users.need(object).then_some(Loss::Object));
+                losses.extend(users.need(object).then_some(ActionCost::Object));
             }
 
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
             Self::Spread(service, moves) => losses = of_spread(service, moves),
             Self::Drain(drain) => losses = drain.losses(),
             Self::Reboot(node, quorum) => losses.extend(of_reboot(*node, quorum)),
-            Self::UpdateDocker => losses.push(Loss::TasksOfNode),
-            Self::RecreateSwarm => losses.push(Loss::Swarm),
-            Self::Upgrade(image) => losses.extend(major_of_data(image).map(Loss::DataOfVersion)),
+            Self::UpdateDocker => losses.push(ActionCost::TasksOfNode),
+            Self::RecreateSwarm => losses.push(ActionCost::Swarm),
+            Self::Upgrade(image) => {
+                losses.extend(major_of_data(image).map(ActionCost::DataOfVersion))
+            }
             Self::RollBack(progress, details) => losses.extend(of_rollback(progress, details)),
             Self::Move(service) => {
-                let on_node = || service.local_data.clone().map(Loss::DataOnNode);
+                let on_node = || service.local_data.clone().map(ActionCost::DataOnNode);
                 losses.extend(service.data_in_task().or_else(on_node));
-                losses.extend(service.host_port.map(Loss::Address));
+                losses.extend(service.host_port.map(ActionCost::Address));
             }
 
-            Self::SwitchVolume => losses.push(Loss::FilesOfOldVolume),
+            Self::SwitchVolume => losses.push(ActionCost::FilesOfOldVolume),
             Self::ScaleDown(service) => losses.extend(service.data_of_replicas()),
             Self::RunOne(service, stack) => {
-                losses.extend(may_be_global(service).then_some(Loss::Mode));
+                losses.extend(may_be_global(service).then_some(ActionCost::Mode));
                 losses.extend(Workload::of(service, stack).data_of_replicas());
             }
             Self::JoinNetwork { service, call, stack } => {
                 losses.extend(of_joining(service, *call, stack));
             }
 
-            Self::EditNetwork => losses.push(Loss::Name(Object::Network)),
-            Self::EditVolume => losses.push(Loss::Name(Object::Volume)),
-            Self::EditConfig => losses.push(Loss::Name(Object::Config)),
+            Self::EditNetwork => losses.push(ActionCost::Name(Object::Network)),
+            Self::EditVolume => losses.push(ActionCost::Name(Object::Volume)),
+            Self::EditConfig => losses.push(ActionCost::Name(Object::Config)),
             Self::EditFile(path, stack) => losses.extend(rename::of_edit(path, stack)),
-            Self::EditContent(object) => losses.push(Loss::Name(*object)),
-            Self::ChangeMode => losses.push(Loss::Mode),
+            Self::EditContent(object) => losses.push(ActionCost::Name(*object)),
+            Self::ChangeMode => losses.push(ActionCost::Mode),
             Self::RunEverywhere(service) => {
-                losses.extend((!may_be_global(service)).then_some(Loss::Mode));
+                losses.extend((!may_be_global(service)).then_some(ActionCost::Mode));
             }
 
-            Self::LeaveStack => losses.push(Loss::Orphan),
-            Self::LeaveSwarm => losses.extend([Loss::PartsOfStack, Loss::Orphan]),
+            Self::LeaveStack => losses.push(ActionCost::Orphan),
+            Self::LeaveSwarm => losses.extend([ActionCost::PartsOfStack, ActionCost::Orphan]),
             Self::UseHostPorts(service) => {
                 losses.extend(needs::of_host_ports(service));
-                losses.extend(Action::RunEverywhere(service).losses());
+                losses.extend(SuggestedAction::RunEverywhere(service).losses());
             }
-            Self::RequireLogin => losses.push(Loss::AnonymousClients),
-            Self::RemoveStack => losses.push(Loss::Stack),
+            Self::RequireLogin => losses.push(ActionCost::AnonymousClients),
+            Self::RemoveStack => losses.push(ActionCost::Stack),
             Self::RemoveOrphanedStack { specs, others } => losses = of_stack(specs, others),
-            Self::FreePort => losses.push(Loss::PortUntilDeploy),
+            Self::FreePort => losses.push(ActionCost::PortUntilDeploy),
 
             Self::AddVolume(service, stack) => {
-                losses.push(Loss::FilesOfTask);
+                losses.push(ActionCost::FilesOfTask);
                 losses.extend(needs::of_volume(service, stack));
             }
-            Self::ReplaceMount => losses.push(Loss::FilesOfMount),
+            Self::ReplaceMount => losses.push(ActionCost::FilesOfMount),
             Self::RecreateVolume(mount, stack) => {
-                losses.extend(workload::owns_files(mount, stack).then_some(Loss::FilesOfMount));
+                losses
+                    .extend(workload::owns_files(mount, stack).then_some(ActionCost::FilesOfMount));
             }
 
             Self::ClosePort(port, found) => {
-                losses.push(Loss::Callers(callers(port, found)));
+                losses.push(ActionCost::Callers(callers(port, found)));
                 losses.extend(found.stack().and_then(|it| routes::of_port(port, it)));
             }
             Self::StopFirst(order, service) => {
                 losses.extend(of_anchor(*order, "update_config"));
                 losses.extend(needs::of_stop_first(service));
-                losses.extend((replicas(service) == Some(1)).then_some(Loss::DownInUpdate));
+                losses.extend((replicas(service) == Some(1)).then_some(ActionCost::DownInUpdate));
             }
             Self::RestartAlways(place) => losses.extend(of_anchor(*place, "restart_policy")),
             Self::ChangeNodes { change, nodes, cluster, services } => {
@@ -247,43 +250,44 @@ pub(crate) fn stack_placeholder_hint(guessed_stack: Option<&str>) -> &'static st
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.
 pub(crate) fn try_again(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
     // Docker's own waiting takes the end of a migration for a failure.
-    let command = Command::docker(swarm, "service update --force --detach").argument(&spec.name);
-    Action::Restart(Workload::of_spec(spec))
+    let command =
+        SuggestedCommand::docker(swarm, "service update --force --detach").argument(&spec.name);
+    SuggestedAction::Restart(Workload::of_spec(spec))
         .advise(format!("once the cause is fixed, run `{command}`"))
 }
 
 /// Returns the loss of the quorum, if the managers cannot do without a node.
-fn of_reboot(node: u32, quorum: &Quorum) -> Option<Loss> {
+fn of_reboot(node: u32, quorum: &Quorum) -> Option<ActionCost> {
     if quorum.survives(&[node]) {
         return None;
     }
-    Some(Loss::Quorum { left: quorum.without(&[node]), managers: quorum.managers.len() })
+    Some(ActionCost::Quorum { left: quorum.without(&[node]), managers: quorum.managers.len() })
 }
 
 /// Returns the loss of the default network, if a service or the one that it calls lists no network yet.
-fn of_joining(service: &Service, call: Option<&Call>, stack: &Stack) -> Option<Loss> {
+fn of_joining(service: &Service, call: Option<&ServiceCall>, stack: &Stack) -> Option<ActionCost> {
     let called = call.and_then(|it| it.target()?.service.find(stack));
     let has_none = service.networks.is_empty() || called.is_some_and(|it| it.networks.is_empty());
-    (has_none && stack.services.len() > 1).then_some(Loss::DefaultNetwork)
+    (has_none && stack.services.len() > 1).then_some(ActionCost::DefaultNetwork)
 }
 
 /// Returns the cost of replacing the tasks of a healthy service.
-fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<Loss> {
+fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<ActionCost> {
     let workload = Workload::of_spec(service.spec);
     let update = service.spec.update_config.as_ref().filter(|it| !it.starts_first());
     let at_once = update.map_or(1, |it| it.parallelism);
 
     let losses = [
-        (at_once == 0 || service.wanted() <= at_once).then_some(Loss::AllTasks),
-        moves.iter().find_map(|it| it.left_behind.first()).cloned().map(Loss::DataOnNode),
+        (at_once == 0 || service.wanted() <= at_once).then_some(ActionCost::AllTasks),
+        moves.iter().find_map(|it| it.left_behind.first()).cloned().map(ActionCost::DataOnNode),
         workload.data_in_task(),
-        workload.host_port.map(Loss::Address),
+        workload.host_port.map(ActionCost::Address),
     ];
     losses.into_iter().flatten().collect()
 }
 
 /// Returns the services of all stacks that call a name which only `spec` still answers to.
-fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Option<Loss> {
+fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Option<ActionCost> {
     let stack = found.stack()?;
     let mut callers = BTreeSet::new();
     for name in lost_names(diff).iter().filter(|it| it.service == spec.name) {
@@ -294,11 +298,11 @@ fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Optio
         );
     }
 
-    (!callers.is_empty()).then(|| Loss::CallersOfName(callers.into_iter().collect()))
+    (!callers.is_empty()).then(|| ActionCost::CallersOfName(callers.into_iter().collect()))
 }
 
 /// Returns the cost of removing a stack, next to the `others` of its swarm.
-fn of_stack(specs: &Specs, others: &Specs) -> Vec<Loss> {
+fn of_stack(specs: &Specs, others: &Specs) -> Vec<ActionCost> {
     let mut callers = BTreeSet::new();
     for (key, removed) in &specs.services {
         // The service may have moved to another stack.
@@ -311,9 +315,9 @@ fn of_stack(specs: &Specs, others: &Specs) -> Vec<Loss> {
         callers.extend(others.services.values().filter(is_cut_off).map(|it| it.name.clone()));
     }
 
-    let mut losses = vec![Loss::Stack];
+    let mut losses = vec![ActionCost::Stack];
     if !callers.is_empty() {
-        losses.push(Loss::CallersOfName(callers.into_iter().collect()));
+        losses.push(ActionCost::CallersOfName(callers.into_iter().collect()));
     }
     losses.extend(routes::of_removed(specs.services.values(), others));
     losses
@@ -322,7 +326,7 @@ fn of_stack(specs: &Specs, others: &Specs) -> Vec<Loss> {
 /// Returns the services that call a published port at a node.
 fn callers(port: &Port, found: &Findings) -> Vec<String> {
     let Some(stack) = found.stack() else { return Vec::new() };
-    let Field::Known(published) = Field::of(&port.published) else { return Vec::new() };
+    let FieldValue::Known(published) = FieldValue::of(&port.published) else { return Vec::new() };
     let Some(target) = &port.target else { return Vec::new() };
 
     let port = PublishedPort { published: published.value, target: target.value, nodes: &[] };
@@ -332,25 +336,25 @@ fn callers(port: &Port, found: &Findings) -> Vec<String> {
 }
 
 /// Returns `help`, which changes the address of a call, with the cost of editing the file that has it.
-pub(crate) fn for_call(call: &Call, stack: &Stack, help: impl Into<String>) -> String {
+pub(crate) fn for_call(call: &ServiceCall, stack: &Stack, help: impl Into<String>) -> String {
     match &call.file {
-        Some(file) => Action::EditFile(&file.path, stack).advise(help),
+        Some(file) => SuggestedAction::EditFile(&file.path, stack).advise(help),
         None => help.into(),
     }
 }
 
 /// Returns the cost of editing a value under `key`, if it comes from an anchor.
-fn of_anchor(place: Place, key: &'static str) -> Option<Loss> {
-    place.via.map(|_| Loss::SharedAnchor(key))
+fn of_anchor(place: Place, key: &'static str) -> Option<ActionCost> {
+    place.via.map(|_| ActionCost::SharedAnchor(key))
 }
 
 /// Returns the downtime of a rollback that is stop-first although updates are not.
-fn of_rollback(progress: &Progress, details: &Details) -> Option<Loss> {
+fn of_rollback(progress: &Progress, details: &ProgressDetails) -> Option<ActionCost> {
     // A rollback keeps the tasks of the previous spec.
     if progress.done == 0 || !details.rollback.changes_order {
         return None;
     }
-    Some(Loss::StopsFirst {
+    Some(ActionCost::StopsFirst {
         service: progress.service.clone(),
         is_down: details.rollback.stops_all_tasks,
     })

@@ -5,11 +5,11 @@ use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::models::constraints::constraints;
 use crate::models::words::{nearest, path};
-use crate::rules::advice::dependents::{Affected, Dependents};
-use crate::rules::advice::{Loss, Workload};
+use crate::rules::advice::dependents::{AffectedDependents, Dependents};
+use crate::rules::advice::{ActionCost, Workload};
 
 /// A change of a node, after which Swarm stops the tasks whose constraints it no longer meets.
 #[derive(Clone, Copy, Debug)]
@@ -27,7 +27,7 @@ impl NodeChange<'_> {
         nodes: &[u32],
         cluster: &Cluster,
         services: &[&ServiceSpec],
-    ) -> Option<Loss> {
+    ) -> Option<ActionCost> {
         let ready = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
         let (chosen, others): (Vec<_>, Vec<_>) =
             ready.partition(|(_, index)| nodes.contains(index));
@@ -53,7 +53,11 @@ impl NodeChange<'_> {
             }
         }
 
-        if stopped.is_empty() { data.map(Loss::DataOnNode) } else { Some(Loss::Tasks(stopped)) }
+        if stopped.is_empty() {
+            data.map(ActionCost::DataOnNode)
+        } else {
+            Some(ActionCost::Tasks(stopped))
+        }
     }
 
     fn applied_to(self, node: &Node) -> Node {
@@ -79,13 +83,13 @@ pub(crate) struct Drain<'a> {
 
 impl Drain<'_> {
     /// Returns what draining the nodes costs one service.
-    pub(super) fn losses(self) -> Vec<Loss> {
+    pub(super) fn losses(self) -> Vec<ActionCost> {
         let Self { plan, hit, moves, restored, dependents } = self;
         let mut losses = Vec::new();
 
         let mut replaced = moves.iter().filter(|it| matches!(it.outcome, Outcome::To(_)));
         if let Some(task) = replaced.find(|it| !it.left_behind.is_empty()) {
-            losses.push(Loss::DataOnDrained {
+            losses.push(ActionCost::DataOnDrained {
                 node: plan.node(task.from).to_owned(),
                 places: task.left_behind.clone(),
             });
@@ -93,15 +97,16 @@ impl Drain<'_> {
         losses.extend(Workload::of_spec(plan.services[hit.service].spec).data_in_task());
 
         if restored < hit.before {
-            losses.push(Loss::TasksForGood(hit.before - restored));
+            losses.push(ActionCost::TasksForGood(hit.before - restored));
         }
-        losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(Loss::Address));
+        losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(ActionCost::Address));
 
         let goes_down = hit.at_once == 0;
         if goes_down {
-            let Affected { callers, routes } = dependents.of(plan.services[hit.service].name);
+            let AffectedDependents { callers, routes } =
+                dependents.of(plan.services[hit.service].name);
             if !callers.is_empty() || !routes.is_empty() {
-                losses.push(Loss::Dependents {
+                losses.push(ActionCost::Dependents {
                     callers: callers.into_iter().map(str::to_owned).collect(),
                     routes,
                 });
@@ -123,8 +128,11 @@ impl Workload {
 }
 
 /// Starts the command that gives labels to a node. The name of the node comes next.
-pub(crate) fn label_command(swarm: &SwarmSelection, labels: &[(String, String)]) -> Command {
-    labels.iter().fold(Command::docker(swarm, "node update"), |it, (name, value)| {
+pub(crate) fn label_command(
+    swarm: &SwarmSelection,
+    labels: &[(String, String)],
+) -> SuggestedCommand {
+    labels.iter().fold(SuggestedCommand::docker(swarm, "node update"), |it, (name, value)| {
         it.option("--label-add", &format!("{name}={value}"))
     })
 }

@@ -6,7 +6,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::mounts::{bind_source, holds};
 use crate::models::words::advice;
-use crate::rules::advice::Loss;
+use crate::rules::advice::ActionCost;
 
 /// The edit that gives a config or secret a name that the swarm does not have yet.
 pub(crate) enum ObjectRename {
@@ -47,12 +47,12 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> Stri
 }
 
 /// Returns what it takes to deploy an edit of the file with this absolute path.
-pub(super) fn of_edit(path: &str, stack: &Stack) -> Option<Loss> {
+pub(super) fn of_edit(path: &str, stack: &Stack) -> Option<ActionCost> {
     if is_fixed_config(path, stack) {
-        return Some(Loss::Name(Object::Config));
+        return Some(ActionCost::Name(Object::Config));
     }
     let mut sources = stack.services.iter().flat_map(|it| &it.volumes).filter_map(bind_source);
-    sources.any(|it| it.value != "/" && holds(it, path)).then_some(Loss::NeedsRestart)
+    sources.any(|it| it.value != "/" && holds(it, path)).then_some(ActionCost::NeedsRestart)
 }
 
 /// Whether the file with this absolute path is a config whose name no variable changes.

@@ -8,10 +8,10 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 use crate::models::traefik::route::{self, Route};
 use crate::models::traefik::route_change::public_name;
-use crate::rules::advice::Loss;
+use crate::rules::advice::ActionCost;
 
 /// Returns the routes in the labels of a service.
-pub(super) fn of_service(spec: &ServiceSpec) -> Option<Loss> {
+pub(super) fn of_service(spec: &ServiceSpec) -> Option<ActionCost> {
     loss(route::of_spec(spec).iter().map(public_name))
 }
 
@@ -20,7 +20,7 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Option<Loss> {
 pub(super) fn of_removed<'a>(
     specs: impl IntoIterator<Item = &'a ServiceSpec>,
     others: &Specs,
-) -> Option<Loss> {
+) -> Option<ActionCost> {
     let is_lost = |lost: &Route| {
         let host = lost.requests.host.as_ref().unwrap_or(&lost.rule);
         let heirs =
@@ -32,7 +32,7 @@ pub(super) fn of_removed<'a>(
 }
 
 /// Returns the routes that a proxy in `stack` serves on this port alone.
-pub(super) fn of_port(port: &Port, stack: &Stack) -> Option<Loss> {
+pub(super) fn of_port(port: &Port, stack: &Stack) -> Option<ActionCost> {
     let service =
         stack.services.iter().find(|it| it.ports.iter().any(|it| std::ptr::eq(it, port)))?;
     let routes = route::on_port(service, port.target.as_ref()?.value, stack);
@@ -40,7 +40,7 @@ pub(super) fn of_port(port: &Port, stack: &Stack) -> Option<Loss> {
     loss(routes.into_iter().map(|it| it.router))
 }
 
-fn loss(names: impl Iterator<Item = String>) -> Option<Loss> {
+fn loss(names: impl Iterator<Item = String>) -> Option<ActionCost> {
     let names: BTreeSet<_> = names.collect();
-    (!names.is_empty()).then(|| Loss::Routes(names.into_iter().collect()))
+    (!names.is_empty()).then(|| ActionCost::Routes(names.into_iter().collect()))
 }

@@ -3,9 +3,9 @@
 use swarm_plan_core::image::Known;
 use swarm_plan_core::plan::{host_directory, is_system_path, left_behind};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, text};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{self, Mode, ServiceSpec};
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -15,7 +15,7 @@ use crate::models::mounts::{
     ending, host_path, is_read_only, volume, volume_option, volume_source,
 };
 use crate::models::services::{host_port, known};
-use crate::rules::advice::Loss;
+use crate::rules::advice::ActionCost;
 use crate::rules::shared::data::{DataDirectory, storage};
 
 /// A service, as far as it decides the cost of an action.
@@ -45,10 +45,10 @@ impl Workload {
             local_data: written.find_map(|it| local_storage(it, stack)),
             has_data_in_task: service.volumes.iter().all(|it| is_read_only(it, stack))
                 && known(service).as_ref().is_some_and(Known::is_keeper),
-            has_several_nodes: nodes.let_move(service) != Holds::No,
+            has_several_nodes: nodes.let_move(service) != HoldsOnNodes::No,
             is_global: service.is_global(),
-            host_port: host_ports.find_map(|port| match Field::of(&port.published) {
-                Field::Known(published) => Some(published.value),
+            host_port: host_ports.find_map(|port| match FieldValue::of(&port.published) {
+                FieldValue::Known(published) => Some(published.value),
                 _ => None,
             }),
         }
@@ -89,18 +89,18 @@ impl Workload {
         Self { host_port: None, ..self }
     }
 
-    pub(super) fn data_in_task(&self) -> Option<Loss> {
-        self.has_data_in_task.then(|| Loss::DataInTask(self.name.clone()))
+    pub(super) fn data_in_task(&self) -> Option<ActionCost> {
+        self.has_data_in_task.then(|| ActionCost::DataInTask(self.name.clone()))
     }
 
-    pub(super) fn data_of_unpinned(&self) -> Option<Loss> {
+    pub(super) fn data_of_unpinned(&self) -> Option<ActionCost> {
         let storage = self.local_data.clone()?;
-        (self.has_several_nodes && !self.is_global).then_some(Loss::DataOfUnpinned(storage))
+        (self.has_several_nodes && !self.is_global).then_some(ActionCost::DataOfUnpinned(storage))
     }
 
-    pub(super) fn data_of_replicas(&self) -> Option<Loss> {
+    pub(super) fn data_of_replicas(&self) -> Option<ActionCost> {
         (self.has_data_in_task || self.has_several_nodes && self.local_data.is_some())
-            .then_some(Loss::DataOfReplicas)
+            .then_some(ActionCost::DataOfReplicas)
     }
 }
 

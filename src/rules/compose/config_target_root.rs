@@ -33,7 +33,7 @@
 //! Docker manual, "Store configuration data using Docker Configs". Reported in moby/moby#42436.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -57,7 +57,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for config in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
-        let Field::Known(source) = Field::of(&config.source) else { continue };
+        let FieldValue::Known(source) = FieldValue::of(&config.source) else { continue };
         let path = config_path(config);
         // If the command or a variable mentions the default path, the user intends it.
         let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();

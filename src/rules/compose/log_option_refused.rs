@@ -41,7 +41,7 @@
 //! notes up to 29.9. For a newer Docker, an unknown option or value is a warning.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
@@ -194,7 +194,7 @@ fn check_spelling(options: &[Named<Text>], found: &mut Findings) {
 /// Checks the options of a built-in driver.
 fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut Findings) {
     let Some(driver) =
-        DRIVERS.iter().find(|it| it.name == name.value && !Field::of(name).is_unknown())
+        DRIVERS.iter().find(|it| it.name == name.value && !FieldValue::of(name).is_unknown())
     else {
         return;
     };
@@ -218,7 +218,7 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
         }
     }
 
-    if !has_unknown && options.iter().all(|it| !Field::of(&it.value).is_unknown()) {
+    if !has_unknown && options.iter().all(|it| !FieldValue::of(&it.value).is_unknown()) {
         check_together(name, options, driver, found);
         check_conflicts(options, stack, found);
     }
@@ -314,7 +314,7 @@ fn report_unknown(
 
 /// Describes the valid values of an option if `value` is not one of them.
 fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'static str> {
-    if Field::of(value).is_unknown() {
+    if FieldValue::of(value).is_unknown() {
         return None;
     }
 

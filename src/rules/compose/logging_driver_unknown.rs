@@ -33,7 +33,7 @@
 //! Docker Engine, the built-in logging drivers. Reported in moby/moby#35093.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
@@ -74,7 +74,7 @@ const KNOWN: &[&str] = &[
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
-    if Field::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
+    if FieldValue::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
         return;
     }
     let Some(near) = nearest(&driver.value, KNOWN.iter().copied()) else { return };

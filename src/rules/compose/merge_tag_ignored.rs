@@ -35,7 +35,7 @@ use swarm_plan_core::yaml::Value;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-tag-ignored",
@@ -58,7 +58,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |_, item| {
-        let Item::Key(entry) = item else { return };
+        let KeyOrText::Key(entry) = item else { return };
         let written = entry.key.tag(found.whole_text(entry.key.span));
         let Some(tag) = TAGS.iter().find(|it| written.starts_with(*it)) else { return };
 

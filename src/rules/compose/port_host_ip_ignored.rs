@@ -36,7 +36,7 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 
@@ -63,7 +63,10 @@ fn check(problem: &Problem, found: &mut Findings) {
         .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
     let help = port.map_or_else(
         || firewall.to_owned(),
-        |port| Action::ClosePort(port, found).advise(format!("remove the port, or {firewall}")),
+        |port| {
+            SuggestedAction::ClosePort(port, found)
+                .advise(format!("remove the port, or {firewall}"))
+        },
     );
 
     let message =

@@ -45,7 +45,7 @@ use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quotes-in-value",
@@ -65,7 +65,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |path, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         let Some((name, plain)) = without_quotes(path, text) else { return };
         if !is_literal(path, name, stack) {
             return;

@@ -39,7 +39,7 @@
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: `convertRestartPolicy`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -65,7 +65,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let (Some(restart), Some(key)) = (&service.restart, service.key("restart")) else { return };
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
     let Some(policy) = policy else { return };
-    if Field::of(restart).is_unknown() {
+    if FieldValue::of(restart).is_unknown() {
         return;
     }
 
@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         "no" => "none",
         it => it,
     };
-    if meant == condition || Field::of(&policy.condition).is_unknown() {
+    if meant == condition || FieldValue::of(&policy.condition).is_unknown() {
         return;
     }
 

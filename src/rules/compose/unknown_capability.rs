@@ -31,7 +31,7 @@
 //! bubuntux/nordvpn#331.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::capability::{KNOWN, normalize};
 
@@ -57,7 +57,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for capability in service.cap_add.iter().chain(&service.cap_drop) {
         let full = normalize(&capability.value);
         let name = full.strip_prefix("CAP_").unwrap_or(&full);
-        if Field::of(capability).is_unknown() || KNOWN.split_whitespace().any(|known| known == name)
+        if FieldValue::of(capability).is_unknown()
+            || KNOWN.split_whitespace().any(|known| known == name)
         {
             continue;
         }

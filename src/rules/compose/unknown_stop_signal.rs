@@ -30,7 +30,7 @@
 //! Moby, `daemon/container.go`: `validateContainerConfig`; moby/sys, `signal/signal_linux.go`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::signal::{KNOWN, is_known};
 
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(signal) = Field::of(&service.stop_signal) else {
+    let FieldValue::Known(signal) = FieldValue::of(&service.stop_signal) else {
         return;
     };
     if is_known(&signal.value) {

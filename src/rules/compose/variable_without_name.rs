@@ -32,7 +32,7 @@
 //! moby/moby, `daemon/pkg/opts/env.go`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -57,7 +57,8 @@ const LONGEST_WORD: usize = 12;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let nameless = service.environment.iter().filter(|it| it.name.value.is_empty());
-    for variable in nameless.filter(|it| !it.place.is_unset() && !Field::of(&it.name).is_unknown())
+    for variable in
+        nameless.filter(|it| !it.place.is_unset() && !FieldValue::of(&it.name).is_unknown())
     {
         // Without a name, anything but a plain word in the stack file could be a secret.
         let value = text(variable.value.as_ref());

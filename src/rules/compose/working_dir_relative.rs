@@ -31,7 +31,7 @@
 //! path`. Reported in docker/cli#2204.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path::is_windows_absolute;
 
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(directory) = Field::of(&service.working_dir) else {
+    let FieldValue::Known(directory) = FieldValue::of(&service.working_dir) else {
         return;
     };
     let path = directory.value.as_str();

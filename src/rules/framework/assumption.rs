@@ -1,9 +1,9 @@
 //! What must be true for a finding to hold, and the one function that decides its level from that.
 
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Stops, Traits};
 
 /// Something that a finding rests on, and that the files do not prove.
@@ -53,7 +53,7 @@ pub(crate) enum Assumption {
 
 /// What the level of a finding depends on in its rule.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Standing {
+pub(crate) struct SeverityFactors {
     pub traits: Traits,
     /// The level that the rule has without settings.
     pub usual: Severity,
@@ -64,7 +64,7 @@ pub(crate) struct Standing {
 
 /// Whether a finding is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Decision {
+pub(crate) enum FindingVisibility {
     Shown,
     /// It rests on too much, or the settings turn its rule off.
     Hidden,
@@ -72,15 +72,15 @@ pub(crate) enum Decision {
 
 impl Assumption {
     /// Returns what a finding assumes whose condition `holds` in this way.
-    pub(crate) fn of_nodes(holds: Holds) -> Option<Self> {
+    pub(crate) fn of_nodes(holds: HoldsOnNodes) -> Option<Self> {
         match holds {
-            Holds::WithMoreNodes(assumed) => Some(Self::MoreNodes(assumed)),
-            Holds::No | Holds::Yes => None,
+            HoldsOnNodes::WithMoreNodes(assumed) => Some(Self::MoreNodes(assumed)),
+            HoldsOnNodes::No | HoldsOnNodes::Yes => None,
         }
     }
 
     /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
-    fn limit(&self, finding: &Finding, rule: Option<Standing>) -> Option<Severity> {
+    fn limit(&self, finding: &Finding, rule: Option<SeverityFactors>) -> Option<Severity> {
         match self {
             Self::MoreNodes(_)
             | Self::Possible
@@ -98,7 +98,7 @@ impl Assumption {
                 let rule = rule?;
                 // No other file takes a secret back, and one rarely closes a page or undoes what a change does.
                 let can_be_repaired = finding.severity == Severity::Error
-                    && finding.origin != Origin::Change
+                    && finding.origin != FindingOrigin::Change
                     && !rule.is_of_secrets
                     && !rule.traits.needs_visitors;
                 (!rule.is_of_absence && !can_be_repaired).then_some(Severity::Warning)
@@ -204,9 +204,9 @@ impl Assumption {
 /// settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
     finding: &mut Finding,
-    rule: Option<Standing>,
+    rule: Option<SeverityFactors>,
     configured: impl Fn(Severity, Severity) -> Option<Severity>,
-) -> Decision {
+) -> FindingVisibility {
     let mut usual = rule.map_or(finding.severity, |it| it.usual);
     let traits = rule.map_or(Traits::STOPS_NOTHING, |it| it.traits);
     finding.harm = traits.harm;
@@ -242,8 +242,8 @@ pub(crate) fn decide(
         Some(level) if !is_hidden => {
             finding.severity = level;
             finding.is_error_in_diff &= level == Severity::Warning;
-            Decision::Shown
+            FindingVisibility::Shown
         }
-        _ => Decision::Hidden,
+        _ => FindingVisibility::Hidden,
     }
 }

@@ -9,7 +9,7 @@ use crate::deployers::command::SwarmSelection;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::{self, Found, MOST, Unlisted, place};
 use crate::rules::framework::shared_cause;
 
@@ -18,7 +18,7 @@ const MAX_RELATED: usize = 5;
 
 /// The findings that rules have reported about one stack.
 #[derive(Debug, Default)]
-pub(crate) struct Collected {
+pub(crate) struct CollectedFindings {
     pub listed: Vec<Finding>,
     /// The findings beyond the limit of their rule.
     unlisted: Vec<Finding>,
@@ -28,7 +28,7 @@ pub(crate) struct Collected {
     pub change: Option<Arc<ChangeFacts>>,
 }
 
-impl Collected {
+impl CollectedFindings {
     /// Starts the findings about a stack that is deployed to `swarm`.
     pub(crate) fn for_swarm(swarm: Option<&Arc<SwarmSelection>>) -> Self {
         Self { swarm: swarm.cloned(), ..Self::default() }
@@ -118,7 +118,7 @@ pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
 
         share_fix(first, other);
         // A rule can report a standing fault again for the deploy that runs into it.
-        if other.origin == Origin::Change {
+        if other.origin == FindingOrigin::Change {
             first.origin = other.origin;
         }
 

@@ -4,16 +4,16 @@ use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The keys that a finding shares with its copies in other stacks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Copies {
+pub(crate) struct CopyKeys {
     /// Stacks that use the same file have the finding at the same place, and for the same values.
     pub in_file: InFile,
     /// Each side of a conflict has it in its own file.
-    pub conflict: Option<(&'static str, Severity, Subject)>,
+    pub conflict: Option<(&'static str, Severity, FindingSubject)>,
 }
 
 /// What a finding is about, and where it is in its file.
@@ -21,7 +21,7 @@ pub(crate) struct Copies {
 pub(crate) struct InFile {
     pub rule: &'static str,
     pub severity: Severity,
-    pub subject: Option<Subject>,
+    pub subject: Option<FindingSubject>,
     pub file: String,
     /// In bytes.
     pub range: Range<usize>,
@@ -35,7 +35,7 @@ pub(crate) struct InFile {
 /// Each finding comes with the index of its stack, and whether it is such another side. The findings of one stack
 /// are never copies of each other.
 pub(crate) fn first_holders<'a>(
-    findings: impl Iterator<Item = (usize, &'a Copies, bool)>,
+    findings: impl Iterator<Item = (usize, &'a CopyKeys, bool)>,
 ) -> Vec<usize> {
     // The other sides come last, so that they hold a finding only if nothing else does.
     let mut findings: Vec<_> = findings.enumerate().collect();

@@ -8,7 +8,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Place, Span, Spanned};
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::calls::{Call, Source};
+use crate::models::calls::{CallSource, ServiceCall};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::shortened;
@@ -286,10 +286,10 @@ impl<T> From<&Spanned<T>> for Spot {
     }
 }
 
-impl From<&Call> for Spot {
+impl From<&ServiceCall> for Spot {
     /// Points at the value, or only at the host if the value is a script or has unknown parts.
-    fn from(call: &Call) -> Self {
-        let is_narrow = call.place.is_unset() || call.source == Source::Script;
+    fn from(call: &ServiceCall) -> Self {
+        let is_narrow = call.place.is_unset() || call.source == CallSource::Script;
         let span = if is_narrow { call.span.unwrap_or(call.place.span) } else { call.place.span };
         Self { span, via: call.place.via }
     }

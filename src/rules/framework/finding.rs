@@ -6,14 +6,14 @@ use std::ops::{Deref, DerefMut};
 use swarm_plan_core::source::Sources;
 
 use crate::models::calls::route::RouteFault;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::{Age, WhyNew};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::copies::{Copies, InFile};
+use crate::rules::framework::copies::{CopyKeys, InFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, docker_note};
-use crate::rules::framework::identity::Identity;
-use crate::rules::framework::rule::{Harm, Stops};
+use crate::rules::framework::identity::FindingIdentity;
+use crate::rules::framework::rule::{Impact, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
 
 /// A finding of a rule. Its rule and its identities tell it from others, and no code depends on its wording.
@@ -22,9 +22,9 @@ pub(crate) struct Finding {
     pub diagnostic: Diagnostic,
     /// What it is about. Unless its rule says so, this is empty until the subject is derived from the span. A
     /// finding that stands for several places, such as the uses of an anchor, has the subject of each.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<FindingSubject>,
     /// Its identity at each of these subjects.
-    pub identities: Vec<Identity>,
+    pub identities: Vec<FindingIdentity>,
     /// A hash of the values behind its text. Stacks that give a shared line different values have different findings.
     pub values: u64,
     /// What must be true for it to hold.
@@ -34,8 +34,8 @@ pub(crate) struct Finding {
     /// What does not work if it holds.
     pub stops: Stops,
     /// What it costs if it stops nothing.
-    pub harm: Harm,
-    pub origin: Origin,
+    pub harm: Impact,
+    pub origin: FindingOrigin,
     /// The full name of the service whose removal causes it. All findings with one such cause become one.
     pub removed_service: Option<String>,
     /// Its cause, if other findings of its rule can have the same one.
@@ -73,12 +73,12 @@ pub(crate) struct Finding {
     /// Why the effect of a change is unknown, if that is what it reports.
     pub doubt: ChangeDoubt,
     /// How a report lists it; `None` if a copy in another stack stands for it.
-    pub listing: Option<Listing>,
+    pub listing: Option<ListingFacts>,
 }
 
 /// The facts about a listed finding and its copies.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Listing {
+pub(crate) struct ListingFacts {
     /// The labels of the stacks that have it.
     pub labels: Vec<String>,
     /// Whether other stacks use its file without having it.
@@ -100,7 +100,7 @@ pub(crate) enum NoteRole {
 
 /// How a rule has come to a finding.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Origin {
+pub(crate) enum FindingOrigin {
     /// It follows from the files and the nodes.
     #[default]
     State,
@@ -123,8 +123,8 @@ impl Finding {
             assumptions: Vec::new(),
             stated_stops: None,
             stops: Stops::Nothing,
-            harm: Harm::Other,
-            origin: Origin::State,
+            harm: Impact::Other,
+            origin: FindingOrigin::State,
             removed_service: None,
             shared_cause: None,
             losses: Vec::new(),
@@ -177,7 +177,9 @@ impl Finding {
     /// Returns its age. A finding of a rule that compares two versions is new without a further comparison.
     pub(crate) fn final_age(&self) -> Age {
         match self.age {
-            Age::Undecided if self.origin == Origin::Change => Age::New(WhyNew::CausedByUpdate),
+            Age::Undecided if self.origin == FindingOrigin::Change => {
+                Age::New(WhyNew::CausedByUpdate)
+            }
             age => age,
         }
     }
@@ -203,23 +205,23 @@ impl Finding {
     }
 
     /// Returns how bad it is, for the order of a report.
-    pub(crate) fn harm(&self) -> Harm {
+    pub(crate) fn harm(&self) -> Impact {
         self.stops.harm().unwrap_or(self.harm)
     }
 
     /// Returns the conflict between stacks that it is about, if any.
-    pub(crate) fn conflict(&self) -> Option<&Subject> {
-        self.subjects.iter().find(|it| matches!(it, Subject::Shared { .. }))
+    pub(crate) fn conflict(&self) -> Option<&FindingSubject> {
+        self.subjects.iter().find(|it| matches!(it, FindingSubject::Shared { .. }))
     }
 
     /// Returns what its copies in other stacks have in common with it. `sources` are those of its stack.
-    pub(crate) fn copies(&self, sources: &Sources) -> Copies {
+    pub(crate) fn copies(&self, sources: &Sources) -> CopyKeys {
         let rule = self.rule;
         let severity = self.severity;
         let conflict = self.conflict().map(|it| (rule, severity, it.clone()));
-        let subject = self.subjects.first().map(Subject::without_stacks);
+        let subject = self.subjects.first().map(FindingSubject::without_stacks);
         let file = sources.get(self.span.source).name.clone();
-        Copies {
+        CopyKeys {
             in_file: InFile {
                 rule,
                 severity,

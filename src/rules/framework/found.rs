@@ -5,7 +5,7 @@ use std::hash::Hasher;
 use rustc_hash::FxHasher;
 use swarm_plan_core::source::Span;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::collected;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
@@ -132,7 +132,7 @@ pub fn joined(diagnostics: Vec<Diagnostic>, rules: &[&str]) -> Vec<Diagnostic> {
     as_findings(diagnostics, |mut findings| {
         // A `Diagnostic` has no subject.
         for finding in &mut findings {
-            finding.subjects.push(Subject::Named(digest(finding.message())));
+            finding.subjects.push(FindingSubject::Named(digest(finding.message())));
         }
         collected::joined(findings, rules)
     })

@@ -2,11 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::subject::{Subject, step};
+use crate::models::subject::{FindingSubject, step};
 
 /// The hashes that identify a finding of a rule at one of its subjects. They are the same on every machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Identity {
+pub(crate) struct FindingIdentity {
     pub subject: u64,
     /// The password, the host path or the like. If it is `None`, any value is the same fault.
     pub value: Option<u64>,
@@ -17,12 +17,12 @@ pub(crate) struct Identity {
     /// Identifies its config or secret by the target or the file, which stay the same if the key is rotated. It is not
     /// saved.
     pub mounted_file: Option<u64>,
-    pub privacy: Privacy,
+    pub privacy: IdentityPrivacy,
 }
 
 /// Which hashes of an identity may have been computed from a secret, so that no output may have them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Privacy {
+pub(crate) enum IdentityPrivacy {
     #[default]
     None,
     Value,
@@ -45,21 +45,21 @@ pub(crate) struct SavedSubject {
 
 /// What is written at the place of a finding.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Marked {
-    /// See [`Identity::value`].
+pub(crate) struct MarkedText {
+    /// See [`FindingIdentity::value`].
     pub value: Option<u64>,
     /// A hash of the value or else of the text, or 0 for a key.
     pub text: u64,
-    pub privacy: Privacy,
+    pub privacy: IdentityPrivacy,
     /// Whether the value is a secret, which is the same leak wherever it is written.
     pub is_secret: bool,
 }
 
-impl Identity {
+impl FindingIdentity {
     /// Returns the identity of a finding about `subject`. Its parts are hashes, and [`step`] adds a text to a hash.
-    pub(crate) fn of(subject: &Subject, marked: Marked) -> Self {
+    pub(crate) fn of(subject: &FindingSubject, marked: MarkedText) -> Self {
         // A name can be a part of a password that Docker takes for a variable.
-        let of_name = if marked.is_secret { Privacy::All } else { Privacy::None };
+        let of_name = if marked.is_secret { IdentityPrivacy::All } else { IdentityPrivacy::None };
         let named = |subject, content| Self {
             subject,
             value: None,
@@ -70,7 +70,7 @@ impl Identity {
         };
 
         match subject {
-            Subject::Key { service, path } => {
+            FindingSubject::Key { service, path } => {
                 // The content mixes the path with the text. That of a secret is the same under any key.
                 let place = if marked.is_secret { 0 } else { *path };
                 Self {
@@ -82,8 +82,8 @@ impl Identity {
                     privacy: marked.privacy,
                 }
             }
-            Subject::Named(name) => named(*name, *name),
-            Subject::Shared { claim, stacks } => {
+            FindingSubject::Named(name) => named(*name, *name),
+            FindingSubject::Shared { claim, stacks } => {
                 let claim = step(0, claim);
                 named(stacks.iter().fold(claim, |hash, it| step(hash, it)), claim)
             }
@@ -96,28 +96,28 @@ impl Identity {
         let hex = |it: u64| format!("{it:016x}");
         let subject = SavedSubject { id: hex(self.subject), value: None, content: None };
         match self.privacy {
-            Privacy::None if !is_masked => Some(SavedSubject {
+            IdentityPrivacy::None if !is_masked => Some(SavedSubject {
                 value: self.value.map(hex),
                 content: self.content.map(hex),
                 ..subject
             }),
-            Privacy::None | Privacy::Value => Some(subject),
-            Privacy::All => None,
+            IdentityPrivacy::None | IdentityPrivacy::Value => Some(subject),
+            IdentityPrivacy::All => None,
         }
     }
 }
 
 impl SavedSubject {
     /// Returns the identity that was saved, or `None` if its `id` is no hash.
-    pub(crate) fn identity(&self) -> Option<Identity> {
+    pub(crate) fn identity(&self) -> Option<FindingIdentity> {
         let hash = |it: &String| u64::from_str_radix(it, 16).ok();
-        Some(Identity {
+        Some(FindingIdentity {
             subject: hash(&self.id)?,
             value: self.value.as_ref().and_then(hash),
             content: self.content.as_ref().and_then(hash),
             image: None,
             mounted_file: None,
-            privacy: Privacy::None,
+            privacy: IdentityPrivacy::None,
         })
     }
 }

@@ -12,13 +12,13 @@ const MAX_LINE_LENGTH: usize = 2_000;
 
 /// An invisible character in a source file. It displays like `a no-break space (U+00A0)`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Invisible {
+pub(crate) struct InvisibleCharacter {
     /// The location of the character.
     pub(crate) span: Span,
     character: char,
 }
 
-impl Invisible {
+impl InvisibleCharacter {
     /// Finds the first invisible character that explains an error at `place`. It must be in the
     /// line's indentation or in the first line of the span. A special space between two words is
     /// assumed to be intentional.
@@ -55,7 +55,7 @@ impl Invisible {
     }
 }
 
-impl fmt::Display for Invisible {
+impl fmt::Display for InvisibleCharacter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = match self.character {
             '\u{a0}' | '\u{202f}' => "a no-break space",
@@ -68,8 +68,8 @@ impl fmt::Display for Invisible {
 
 /// Points an error to the invisible character that causes it, if there is one, and returns it. The
 /// original help and fix are dropped, because they would remove a correct key or keep the character.
-pub(crate) fn explain(error: &mut Diagnostic, sources: &Sources) -> Option<Invisible> {
-    let invisible = Invisible::at(sources, error.span)?;
+pub(crate) fn explain(error: &mut Diagnostic, sources: &Sources) -> Option<InvisibleCharacter> {
+    let invisible = InvisibleCharacter::at(sources, error.span)?;
     error.related(invisible.span, format!("this is {invisible}")).help(invisible.help());
     error.fix = None;
     Some(invisible)

@@ -8,10 +8,10 @@ use swarm_plan_core::stack::{File, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::models::subject::step;
-use crate::rules::framework::identity::{Marked, Privacy};
+use crate::rules::framework::identity::{IdentityPrivacy, MarkedText};
 
 /// Finds the paths of spans in the files of one stack.
-pub(crate) struct Paths<'a> {
+pub(crate) struct SpanPaths<'a> {
     files: &'a [File],
     texts: Texts<'a>,
     /// The sorted starts of the spans that will be asked for, if they are known.
@@ -59,7 +59,7 @@ impl<'a> Texts<'a> {
     }
 }
 
-impl<'a> Paths<'a> {
+impl<'a> SpanPaths<'a> {
     /// Takes a stack that was loaded from these sources, and all spans that will be located.
     pub(crate) fn new(
         stack: &'a Stack,
@@ -97,15 +97,18 @@ impl<'a> Paths<'a> {
 
     /// Returns the hash of the path of a span, and what the span marks. Outside the stack files, as in an env file
     /// or the inventory, the name at the start of the line takes the place of the path.
-    pub(crate) fn locate(&mut self, span: Span, service: Option<&str>) -> (u64, Marked) {
+    pub(crate) fn locate(&mut self, span: Span, service: Option<&str>) -> (u64, MarkedText) {
         let written = self.texts.at(span).trim_matches(['"', '\'']);
         let file = self.files.iter().find(|it| it.source == span.source);
         let (path, marked) = if let Some(file) = file {
             let part = self.part(file, span, service);
             part.map(|it| (it.path, it.marked(span, &self.texts))).unwrap_or_default()
         } else {
-            let marked =
-                Marked { text: step(0, written), privacy: Privacy::Value, ..Marked::default() };
+            let marked = MarkedText {
+                text: step(0, written),
+                privacy: IdentityPrivacy::Value,
+                ..MarkedText::default()
+            };
             (self.texts.path_of_line(span), marked)
         };
         if !self.texts.secret_in(span).is_some_and(|it| it.contains(span)) {
@@ -114,7 +117,15 @@ impl<'a> Paths<'a> {
 
         // A key of several lines can be indented in another way.
         let text = written.split_whitespace().fold(0, step);
-        (path, Marked { value: Some(text), text, privacy: Privacy::Value, is_secret: true })
+        (
+            path,
+            MarkedText {
+                value: Some(text),
+                text,
+                privacy: IdentityPrivacy::Value,
+                is_secret: true,
+            },
+        )
     }
 
     /// Returns the part of a stack file around a span. Within `service`, its path starts at the service and leads
@@ -305,16 +316,16 @@ fn around(parts: &[Part], from: usize, span: Span) -> Option<usize> {
 
 impl Part<'_> {
     /// Returns what a span within this part marks.
-    fn marked(&self, span: Span, texts: &Texts) -> Marked {
-        let Some(node) = self.node else { return Marked::default() };
+    fn marked(&self, span: Span, texts: &Texts) -> MarkedText {
+        let Some(node) = self.node else { return MarkedText::default() };
         let written = texts.at(span).trim_matches(['"', '\'']);
         let text = if span == self.span { node.as_text().unwrap_or(written) } else { written };
         let value = self.value(node, text).map(|it| step(0, &it));
         let is_private = texts.secret_in(self.span).is_some() || texts.at(self.span).contains('$');
-        Marked {
+        MarkedText {
             value,
             text: value.unwrap_or_else(|| text.split_whitespace().fold(0, step)),
-            privacy: if is_private { Privacy::Value } else { Privacy::None },
+            privacy: if is_private { IdentityPrivacy::Value } else { IdentityPrivacy::None },
             is_secret: false,
         }
     }

@@ -33,7 +33,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::image;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -52,9 +52,10 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(written) = image(service) else { return };
     if let Some(day) = ended_by(&written.value, stack.today) {
-        found
-            .report(written, format!("support for {} ended on {day}", code(&written.value)))
-            .help(Action::Upgrade(&written.value).advise("use a version that is still supported"));
+        found.report(written, format!("support for {} ended on {day}", code(&written.value))).help(
+            SuggestedAction::Upgrade(&written.value)
+                .advise("use a version that is still supported"),
+        );
     }
 }
 

@@ -36,7 +36,7 @@ use swarm_plan_core::image::facts::ImageFacts;
 use swarm_plan_core::image::{is_official, repository};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
 use crate::models::services::{may_be_job, named, reference};
@@ -72,7 +72,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     // A service that is pinned to one node can use an image that was built on that node.
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No {
+    if moves == HoldsOnNodes::No {
         return;
     }
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {

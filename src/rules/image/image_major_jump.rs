@@ -67,7 +67,7 @@
 //! the page of `nextcloud` on Docker Hub.
 
 use swarm_plan_core::image;
-use swarm_plan_core::image::upgrade::Jump;
+use swarm_plan_core::image::upgrade::VersionJump;
 use swarm_plan_core::plan::diff::{Change, Diff, Object};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::field::has_unknown;
@@ -154,11 +154,11 @@ fn removed_services<'a>(diff: &'a Diff) -> Vec<&'a ServiceSpec> {
 fn report<'f>(
     span: Span,
     known: &image::Known,
-    jump: &Jump,
+    jump: &VersionJump,
     may_be_return: bool,
     found: &'f mut Findings,
 ) -> &'f mut Diagnostic {
-    let Jump { from: was, to: is, skipped } = jump;
+    let VersionJump { from: was, to: is, skipped } = jump;
     let product = known.title();
     let message = format!("{product} {is} will not start with data from {product} {was}");
     let help = match skipped {

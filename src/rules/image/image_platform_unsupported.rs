@@ -50,7 +50,7 @@ use swarm_plan_core::swarm::images;
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::services::{head, named, replicas};
 use crate::models::words::together;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -106,7 +106,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
             .to_owned()
     } else {
-        Action::Move(Workload::of(service, deployment.stack)).advise(
+        SuggestedAction::Move(Workload::of(service, deployment.stack)).advise(
             "build the image for all platforms, or add a constraint on `node.platform.arch`",
         )
     });

@@ -30,7 +30,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::services::reference;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
@@ -51,7 +51,8 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     if image.tag.is_some() && image.digest.is_none() {
-        let inspect = Command::local("docker buildx imagetools inspect").argument(&written.value);
+        let inspect =
+            SuggestedCommand::local("docker buildx imagetools inspect").argument(&written.value);
         let message = format!(
             "the image behind {} can change, because it has no digest",
             code(&written.value)

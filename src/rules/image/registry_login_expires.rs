@@ -38,9 +38,9 @@
 
 use swarm_plan_core::image::facts::{Access, DeployImages, Expiry, ScriptLogin};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(expiry) = login.and_then(|it| it.expiry.as_ref()) else { return };
 
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No || may_be_public(image, deploy) {
+    if moves == HoldsOnNodes::No || may_be_public(image, deploy) {
         return;
     }
 
@@ -101,7 +101,7 @@ fn is_for(login: &ScriptLogin, image: &Text) -> bool {
     if !login.registry.is_empty() {
         return login.registry == host;
     }
-    if Field::of(image).is_unknown() && host.starts_with('$') {
+    if FieldValue::of(image).is_unknown() && host.starts_with('$') {
         return true;
     }
 

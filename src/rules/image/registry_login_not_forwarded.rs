@@ -34,7 +34,7 @@
 
 use swarm_plan_core::image::facts::{Access, ScriptLogin};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
@@ -107,7 +107,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn may_need_script_login(service: &Named<Service>, image: &Image, stack: &Stack) -> bool {
     // If the service is pinned to one node, the script might log in and pull on that node.
     let is_pinned = || {
-        !service.constraints().is_empty() && stack.surroundings.nodes.let_move(service) == Holds::No
+        !service.constraints().is_empty()
+            && stack.surroundings.nodes.let_move(service) == HoldsOnNodes::No
     };
     stack.images.deploy.logins.iter().any(|login| is_for(login, image)) && !is_pinned()
 }

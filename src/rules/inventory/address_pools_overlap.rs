@@ -39,7 +39,7 @@
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::node_in;
@@ -116,7 +116,7 @@ fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
             .report(&node.address, format!("node {name} is in `{range}`, which Swarm gives to {network} by default"))
             .note("Containers on that network cannot connect to the node, and published ports time out.")
             .help(
-                Action::RecreateSwarm.advise("create the swarm with another `--default-addr-pool`, and write that pool as \
+                SuggestedAction::RecreateSwarm.advise("create the swarm with another `--default-addr-pool`, and write that pool as \
                  `cluster.default_addr_pool` in the inventory"),
             );
         return;

@@ -27,7 +27,7 @@
 
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -60,7 +60,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
 
-    let activate = Command::docker(&found.swarm(), "node update --availability active NODE");
+    let activate =
+        SuggestedCommand::docker(&found.swarm(), "node update --availability active NODE");
     let help = if node_up.is_some() {
         format!("run `{activate}`")
     } else if node.availability.value == Availability::Active {

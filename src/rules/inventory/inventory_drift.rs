@@ -39,7 +39,7 @@
 use swarm_plan_core::cluster::drift::{Drift, Property};
 use swarm_plan_core::cluster::{Kind, Problem};
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -76,7 +76,7 @@ fn affects_placement(drift: &Drift) -> bool {
 
 /// The swarm may have changed for a good reason, so the help changes only the file.
 fn help(swarm: &SwarmSelection, drift: &Drift) -> String {
-    let export = Command::reading_swarm(swarm, "nodes export");
+    let export = SuggestedCommand::reading_swarm(swarm, "nodes export");
     match drift {
         Drift::NodeGone { .. } | Drift::Gone { .. } => "remove it from this file".to_owned(),
         Drift::NodeNew { .. } => format!("add the node; `{export}` writes all nodes"),

@@ -38,7 +38,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::cluster::quorum::{Domain, WeakSpot, tolerated};
+use swarm_plan_core::cluster::quorum::{FailureDomain, WeakSpot, tolerated};
 use swarm_plan_core::plan::Quorum;
 
 use crate::models::words::code;
@@ -85,8 +85,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         let needed = if has_all { 2 } else { 3 };
 
         let help = match domain {
-            Domain::Zone => "use managers in 3 zones, if you have 3",
-            Domain::Host => "use managers on 3 hosts, if you have 3",
+            FailureDomain::Zone => "use managers in 3 zones, if you have 3",
+            FailureDomain::Host => "use managers on 3 hosts, if you have 3",
         };
         found
             .draft()

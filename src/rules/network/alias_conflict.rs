@@ -56,16 +56,16 @@ use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::names;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::{Call, ServiceId, TASKS, Target, incoming};
+use crate::models::calls::{CallTarget, ServiceCall, ServiceId, TASKS, incoming};
 use crate::models::reach::known_name;
 use crate::models::services::networks;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{code, together};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity, Spot};
@@ -91,7 +91,7 @@ pub(crate) const TRAITS: Traits = Traits { can_rise_to: Some(Severity::Warning),
 const MAX_OTHER_CALLS: usize = 5;
 
 /// Returns the target of a call if it has several owners, or is in another stack instead of the caller's.
-fn conflict(call: &Call) -> Option<&Target> {
+fn conflict(call: &ServiceCall) -> Option<&CallTarget> {
     if !call.is_connection() {
         return None;
     }
@@ -100,7 +100,7 @@ fn conflict(call: &Call) -> Option<&Target> {
 }
 
 /// Returns the name that a call looks up, without `tasks.` and the network.
-fn name_of(call: &Call) -> String {
+fn name_of(call: &ServiceCall) -> String {
     let host = call.host.to_ascii_lowercase();
     let host = host.strip_prefix(TASKS).unwrap_or(&host);
     let network = call.target().and_then(|it| it.network.as_deref());
@@ -108,12 +108,12 @@ fn name_of(call: &Call) -> String {
 }
 
 /// Returns the subject of a call of `name` that can reach services of several stacks.
-fn claim(name: &str, target: &Target) -> Subject {
-    Subject::shared(name.to_ascii_lowercase(), target.owners().map(|it| &*it.stack))
+fn claim(name: &str, target: &CallTarget) -> FindingSubject {
+    FindingSubject::shared(name.to_ascii_lowercase(), target.owners().map(|it| &*it.stack))
 }
 
 /// Returns the names for which [`at_calls`] reports one of `calls`.
-fn called_names(calls: &[Call]) -> BTreeSet<String> {
+fn called_names(calls: &[ServiceCall]) -> BTreeSet<String> {
     calls.iter().filter(|it| conflict(it).is_some()).map(name_of).collect()
 }
 
@@ -127,7 +127,7 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let mut conflicts: IndexMap<_, (&Target, Vec<&Call>)> = IndexMap::new();
+    let mut conflicts: IndexMap<_, (&CallTarget, Vec<&ServiceCall>)> = IndexMap::new();
     for (call, target) in found.calls().iter().filter_map(|it| Some((it, conflict(it)?))) {
         let key = (name_of(call), target.owners().collect::<BTreeSet<_>>());
         let (_, calls) = conflicts.entry(key).or_insert((target, Vec::new()));
@@ -143,8 +143,8 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
 fn report_calls(
     name: &str,
     owners: &BTreeSet<&ServiceId>,
-    target: &Target,
-    calls: &[&Call],
+    target: &CallTarget,
+    calls: &[&ServiceCall],
     stack: &Stack,
     found: &mut Findings,
 ) {
@@ -186,7 +186,7 @@ fn report_calls(
     }
 }
 
-fn point_at_other_calls(finding: &mut Diagnostic, calls: &[&Call]) {
+fn point_at_other_calls(finding: &mut Diagnostic, calls: &[&ServiceCall]) {
     let mut spans = BTreeSet::from([finding.span]);
     let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
     for span in others.take(MAX_OTHER_CALLS) {
@@ -243,7 +243,7 @@ fn known_aliases(service: &Service) -> impl Iterator<Item = (&str, &Text)> {
 #[derive(PartialEq, Eq, Hash)]
 struct Owned((String, String));
 
-impl Key for Owned {
+impl NeighborKey for Owned {
     fn of_service(_: &NeighborStack, service: &NeighborService) -> Vec<Self> {
         service.names.iter().cloned().map(Self).collect()
     }
@@ -313,7 +313,7 @@ fn report_shared_name(
             .note(format!("{source} calls this name, and might reach any of them."))
             .at_least(Severity::Warning)
     } else {
-        let subject = Subject::shared(format!("{name} on {network}"), stacks);
+        let subject = FindingSubject::shared(format!("{name} on {network}"), stacks);
         found
             .draft()
             .about(subject)

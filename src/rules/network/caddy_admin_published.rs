@@ -33,13 +33,13 @@
 //! Caddy's `admin.go`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::Program;
-use crate::models::calls::config::{ConfigFile, config_files};
+use crate::models::calls::ConfiguredProgram;
+use crate::models::calls::config::{ProxyConfigFile, config_files};
 use crate::models::services::{published_at, variable};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let files = config_files(service, stack);
-    let mut caddyfiles = files.iter().filter(|it| it.program == Program::Caddy);
+    let mut caddyfiles = files.iter().filter(|it| it.program == ConfiguredProgram::Caddy);
     let in_file = caddyfiles.find_map(|file| Some((admin_address(file)?, file.place)));
     let in_variable = || variable(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
     let Some((address, place)) = in_file.or_else(in_variable) else { return };
@@ -72,9 +72,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let is_admin = |it: &u32| number.parse() == Ok(*it);
-    let mut ports = service.ports.iter().filter(|it| Field::of(&it.target).is(is_admin));
+    let mut ports = service.ports.iter().filter(|it| FieldValue::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
-    let help = Action::ClosePort(port, found).advise("remove the port");
+    let help = SuggestedAction::ClosePort(port, found).advise("remove the port");
     found
         .report(published_at(port), "anyone who can reach a node can use Caddy's admin API")
         .related(place.span, "the API listens on all addresses")
@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Returns the address in the `admin` option of a Caddyfile.
-fn admin_address<'a>(file: &'a ConfigFile) -> Option<&'a str> {
+fn admin_address<'a>(file: &'a ProxyConfigFile) -> Option<&'a str> {
     // The global options are the first block, which has no name.
     if file.directives.first()?.words != ["{"] {
         return None;

@@ -52,10 +52,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
-use crate::models::reach::{Peer, is_called};
+use crate::models::reach::{PeerService, is_called};
 use crate::models::services::{named, networks, variable};
 use crate::models::words::listed;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::caddy::{is_label, proxies};
@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-fn may_reach(proxy: Peer, service: &Named<Service>, stack: &Stack) -> bool {
+fn may_reach(proxy: PeerService, service: &Named<Service>, stack: &Stack) -> bool {
     let ingress = ingress_networks(proxy);
     networks(service).iter().any(|key| {
         proxy.may_be_on(key, stack)
@@ -104,7 +104,7 @@ fn may_reach(proxy: Peer, service: &Named<Service>, stack: &Stack) -> bool {
 fn report(
     service: &Named<Service>,
     label: &Text,
-    proxy: Peer,
+    proxy: PeerService,
     stack: &Stack,
     found: &mut Findings,
 ) {
@@ -124,11 +124,11 @@ fn report(
     let message = format!("Caddy cannot connect to {name}, because they do not share a network");
     found
         .report(label, message)
-        .help(Action::JoinNetwork { service, call: None, stack }.advise(help));
+        .help(SuggestedAction::JoinNetwork { service, call: None, stack }.advise(help));
 }
 
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.
-fn ingress_networks(proxy: Peer<'_>) -> Vec<String> {
+fn ingress_networks(proxy: PeerService<'_>) -> Vec<String> {
     let words = execution::words(proxy.service());
     let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
     list.or(ingress_option(&words))

@@ -32,12 +32,12 @@
 
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::known;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -58,14 +58,15 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if known(service).is_none_or(|it| it.product.kind != Kind::Proxy) {
         return;
     }
-    let routed = service.ports.iter().find(|it| !Field::of(&it.mode).may_be(|it| it == "host"));
+    let routed =
+        service.ports.iter().find(|it| !FieldValue::of(&it.mode).may_be(|it| it == "host"));
     if let Some(port) = routed {
         let message =
             format!("{} will not see the IP addresses of its clients", code(&service.name.value));
         found
             .report(port.place, message)
             .note("It sees an address of the routing mesh instead.")
-            .help(Action::UseHostPorts(service).advise(
+            .help(SuggestedAction::UseHostPorts(service).advise(
                 "publish the port with `mode: host`, and run a task on each node that clients use",
             ));
     }

@@ -44,11 +44,11 @@
 use swarm_plan_core::image::{self, Kind};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Place;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{command_line, host_port, known, published_at};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         // Whatever number the deploy chooses, the known target is published.
         let mut place = published_at(port);
-        if Field::of(&port.published).is_unknown() {
+        if FieldValue::of(&port.published).is_unknown() {
             let number = target.value.to_string();
             let Some(start) = found.text(target.span()).rfind(&number) else { continue };
             place = Place { span: target.span().part(start, start + number.len()), ..target.place };
@@ -87,7 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
-        let help = Action::ClosePort(port, found).advise("remove the port");
+        let help = SuggestedAction::ClosePort(port, found).advise("remove the port");
         let message = format!("anyone who can reach {node} can connect to {}", product.speaks);
         found
             .draft()

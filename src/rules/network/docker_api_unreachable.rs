@@ -43,9 +43,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Call, Resolution, Role};
+use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
 use crate::models::services::{command_line, named, program};
-use crate::models::traefik::{Proxy, proxy_of};
+use crate::models::traefik::{TraefikProxy, proxy_of};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -71,14 +71,14 @@ const SETTINGS: &[&str] = &["dockerendpoint", "dockerhost", "dockerurl", "swarme
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| is_for_docker(it)) {
-        let is_own = call.is_loopback() && call.resolution == Resolution::Itself;
+        let is_own = call.is_loopback() && call.resolution == HostResolution::Itself;
         let message = if is_own && !may_serve_api(service) {
             format!(
                 "{} is the container of {}, which has no Docker API",
                 code(&call.host),
                 named(service)
             )
-        } else if call.port == Some(CLUSTER_PORT) && call.resolution == Resolution::Outside {
+        } else if call.port == Some(CLUSTER_PORT) && call.resolution == HostResolution::Outside {
             format!("port {CLUSTER_PORT} is for the nodes of the swarm, and has no Docker API")
         } else {
             continue;
@@ -94,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Whether a known Traefik takes its routes from this address.
-fn is_endpoint(call: &Call, proxy: &Proxy) -> bool {
+fn is_endpoint(call: &ServiceCall, proxy: &TraefikProxy) -> bool {
     let provider = proxy.provider().or_else(|| proxy.container_provider());
     let endpoint = provider.and_then(|it| it.text_at("endpoint")).unwrap_or_default();
     proxy.is_known()
@@ -104,8 +104,8 @@ fn is_endpoint(call: &Call, proxy: &Proxy) -> bool {
 }
 
 /// Whether a service expects the Docker API at an address.
-fn is_for_docker(call: &Call) -> bool {
-    if call.role != Role::Connect || call.port.is_none() && call.scheme != "tcp" {
+fn is_for_docker(call: &ServiceCall) -> bool {
+    if call.role != AddressRole::Connect || call.port.is_none() && call.scheme != "tcp" {
         return false;
     }
     let letters = call.setting.replace(['-', '.', '_'], "").to_ascii_lowercase();

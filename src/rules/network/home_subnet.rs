@@ -35,10 +35,10 @@
 
 use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -61,7 +61,7 @@ const HOME_SUBNETS: &[&str] =
 fn check(stack: &Stack, found: &mut Findings) {
     let networks = stack.networks.iter();
     for subnet in networks.flat_map(|it| it.subnets.iter().flatten()) {
-        if Field::of(subnet).is_unknown() {
+        if FieldValue::of(subnet).is_unknown() {
             continue;
         }
         let Some(own) = Subnet::read(&subnet.value) else { continue };
@@ -74,7 +74,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 .report(subnet, message)
                 .note("Containers on this network cannot reach devices with the same addresses.")
                 .help(
-                    Action::EditNetwork
+                    SuggestedAction::EditNetwork
                         .advise("remove the subnet, or choose one such as `10.213.7.0/24`"),
                 );
         }

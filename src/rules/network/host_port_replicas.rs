@@ -39,12 +39,12 @@
 //! task with the same port. Reported in docker/compose#3088.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{has_one_node, host_port, replicas};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
     let is_confined = has_one_node(service) || stack.surroundings.nodes.probably_confine(service);
-    if is_confined && let Field::Known(at) = service.replicas() {
+    if is_confined && let FieldValue::Known(at) = service.replicas() {
         found
             .draft()
             .assuming((!has_one_node(service)).then_some(Assumption::OneNode))
@@ -77,7 +77,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&service.name.value)
                 ),
             )
-            .help(Action::RunOne(service, stack).advise("run 1 replica, or allow more nodes"));
+            .help(
+                SuggestedAction::RunOne(service, stack)
+                    .advise("run 1 replica, or allow more nodes"),
+            );
         found.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }
 }

@@ -37,11 +37,11 @@
 //! Reported in confluentinc/cp-docker-images#831.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Call, Resolution};
+use crate::models::calls::{HostResolution, ServiceCall};
 use crate::models::services::published_at;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -62,7 +62,7 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(advertised) = setting(service, "ADVERTISED_LISTENERS") else { return };
     let listeners = setting(service, "LISTENERS").unwrap_or(advertised);
-    let Field::Known(listeners) = Field::of(&listeners.value) else {
+    let FieldValue::Known(listeners) = FieldValue::of(&listeners.value) else {
         return;
     };
     let calls = found.calls_of(service);
@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
     // An additional published port for the internal listener is harmless.
     let has_working_port = service.ports.iter().any(|port| {
-        Field::of(&port.published).is_unknown()
+        FieldValue::of(&port.published).is_unknown()
             || address_of(port).is_some_and(|address| leads_to(address, port))
     });
     let has_unread_listener = advertised.value.as_ref().is_some_and(|it| it.value.contains('{'));
@@ -97,8 +97,8 @@ fn advertised_address<'a>(
     port: &Port,
     listeners: &Text,
     advertised: &Variable,
-    calls: &'a [Call],
-) -> Option<&'a Call> {
+    calls: &'a [ServiceCall],
+) -> Option<&'a ServiceCall> {
     let target = format!(":{}", port.target.as_ref()?.value);
     let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
     let name = listener.trim().split("://").next()?;
@@ -109,18 +109,18 @@ fn advertised_address<'a>(
 }
 
 /// Whether only the swarm can resolve an address.
-fn is_inside(call: &Call) -> bool {
-    let is_hostname = call.resolution == Resolution::Itself && !call.is_loopback();
+fn is_inside(call: &ServiceCall) -> bool {
+    let is_hostname = call.resolution == HostResolution::Itself && !call.is_loopback();
     !call.host.contains('.') && (is_hostname || call.own_service().is_some())
 }
 
 /// Whether an address leads clients outside the swarm to a published port.
-fn leads_to(address: &Call, port: &Port) -> bool {
+fn leads_to(address: &ServiceCall, port: &Port) -> bool {
     let published = port.published.as_ref().map(|it| it.value);
     !is_inside(address) && address.port.map(u32::from) == published
 }
 
-fn report(port: &Port, address: &Call, found: &mut Findings) {
+fn report(port: &Port, address: &ServiceCall, found: &mut Findings) {
     let listener = code(&address.scheme);
     let target = code(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
     let (reason, help) = if is_inside(address) {

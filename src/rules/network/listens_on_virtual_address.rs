@@ -37,7 +37,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Answer, Role};
+use crate::models::calls::{AddressRole, DnsAnswer};
 use crate::models::services::{named, variable};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -61,8 +61,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             own_zookeeper_entry(service)
                 .is_some_and(|(list, host)| list.place == call.place && host == call.host)
         };
-        if call.own_service().is_some_and(|it| it.answer == Answer::VirtualAddress)
-            && (call.role == Role::Listen || is_own_entry())
+        if call.own_service().is_some_and(|it| it.answer == DnsAnswer::VirtualAddress)
+            && (call.role == AddressRole::Listen || is_own_entry())
         {
             let name = named(service);
             let host = code(&call.host);

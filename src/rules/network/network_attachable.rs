@@ -36,7 +36,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -61,7 +61,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 format!("containers outside the stack can join {}", code(&network.name.value));
             found
                 .report(flag.place, message)
-                .help(Action::EditNetwork.advise(
+                .help(SuggestedAction::EditNetwork.advise(
                     "remove `attachable`, unless containers outside the swarm need the network",
                 ))
                 .fix(Patch::risky(patch, "remove `attachable`"));

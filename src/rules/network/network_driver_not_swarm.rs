@@ -39,7 +39,7 @@ use swarm_plan_core::stack::model::{Text, is_true};
 
 use crate::models::services::users;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -82,7 +82,7 @@ fn report(driver: &Text, found: &mut Findings) {
     found
         .report(driver, message)
         .help(
-            Action::EditNetwork
+            SuggestedAction::EditNetwork
                 .advise(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
         )
         .note("Docker will reject the service.")

@@ -37,11 +37,11 @@
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{is_true, text};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::models::services::users;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    if stack.surroundings.nodes.are_several() != Holds::Yes {
+    if stack.surroundings.nodes.are_several() != HoldsOnNodes::Yes {
         return;
     }
 
@@ -69,7 +69,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if is_overlay && is_open && used.contains_key(network.name.value.as_str()) {
             let message =
                 format!("traffic on {} is not encrypted between nodes", code(&network.name.value));
-            found.report(network.name.place, message).help(Action::EditNetwork.advise(
+            found.report(network.name.place, message).help(SuggestedAction::EditNetwork.advise(
                 "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
                      nodes",
             ));

@@ -46,9 +46,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Call, NameKind, Target};
+use crate::models::calls::{CallTarget, NameKind, ServiceCall};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -79,8 +79,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// Reports a call whose `target` is on no network of the service.
 fn report(
     service: &Named<Service>,
-    call: &Call,
-    target: &Target,
+    call: &ServiceCall,
+    target: &CallTarget,
     stack: &Stack,
     found: &mut Findings,
 ) {
@@ -111,7 +111,9 @@ fn report(
     } else {
         ""
     };
-    finding.help(Action::JoinNetwork { service, call: Some(call), stack }.advise(help + external));
+    finding.help(
+        SuggestedAction::JoinNetwork { service, call: Some(call), stack }.advise(help + external),
+    );
 
     if stack.tool.adds_networks {
         finding.note("The deploy tool can add a network, for example to a service with a domain.");

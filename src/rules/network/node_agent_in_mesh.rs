@@ -35,12 +35,12 @@
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{named, published_at};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::mesh::mesh_ports;
@@ -63,7 +63,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
     let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No || Field::of(&service.image).may_be(|it| has_role(it, Role::Relay)) {
+    if moves == HoldsOnNodes::No
+        || FieldValue::of(&service.image).may_be(|it| has_role(it, Role::Relay))
+    {
         return;
     }
 
@@ -75,5 +77,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .given(moves)
         .report(published_at(port), message)
         .related(mount.span(), "each task sees only its own node")
-        .help(Action::UseHostPorts(service).advise(help));
+        .help(SuggestedAction::UseHostPorts(service).advise(help));
 }

@@ -36,7 +36,7 @@
 //! The usual ports of OpenSSH, systemd-resolved and rpcbind.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 fn is_tcp_ingress(port: &Port) -> bool {
-    !Field::of(&port.mode).may_be(|it| it == "host")
-        && !Field::of(&port.protocol).is_unknown()
+    !FieldValue::of(&port.mode).may_be(|it| it == "host")
+        && !FieldValue::of(&port.protocol).is_unknown()
         && port.transport() == "tcp"
 }

@@ -40,11 +40,11 @@
 use std::net::Ipv4Addr;
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::networks::{is_internal, networks};
-use crate::models::calls::{Call, Resolution, Source};
+use crate::models::calls::{CallSource, HostResolution, ServiceCall};
 use crate::models::services::{command_line, has_unknown_network, host_port, named, published_at};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -93,7 +93,7 @@ const PRIVATE_DOMAINS: &[&str] = &["internal", "invalid", "local", "localhost", 
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_cut_off = networks(service).iter().all(|it| is_internal(it, stack))
-        && service.ports.iter().all(|port| Field::of(&port.mode).is(|it| it == "host"))
+        && service.ports.iter().all(|port| FieldValue::of(&port.mode).is(|it| it == "host"))
         && !has_unknown_network(service)
         && !stack.tool.adds_networks;
     if !is_cut_off {
@@ -116,9 +116,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Whether the service itself connects to a public address.
-fn needs_gateway(call: &Call, service: &Service) -> bool {
+fn needs_gateway(call: &ServiceCall, service: &Service) -> bool {
     call.is_connection()
-        && call.resolution == Resolution::Outside
+        && call.resolution == HostResolution::Outside
         && is_public(&call.host)
         && is_made_by(call, service)
         && !has_detour(call, service)
@@ -134,18 +134,18 @@ fn is_public(host: &str) -> bool {
 }
 
 /// Whether the service connects to the address, and does not just mention it.
-fn is_made_by(call: &Call, service: &Service) -> bool {
+fn is_made_by(call: &ServiceCall, service: &Service) -> bool {
     let downloads = || command_line(service).any(|it| it.contains("curl") || it.contains("wget"));
     let has_other_scheme = !is_web(call) && !call.scheme.is_empty();
     match call.source {
-        Source::Config(_) | Source::HealthCheck | Source::ImageHealthCheck => true,
-        Source::Command | Source::Script if downloads() => true,
+        CallSource::Config(_) | CallSource::HealthCheck | CallSource::ImageHealthCheck => true,
+        CallSource::Command | CallSource::Script if downloads() => true,
         _ => call.setting_has(CALLED) || has_other_scheme,
     }
 }
 
 /// Whether an HTTP proxy or an item of `extra_hosts` takes the call elsewhere.
-fn has_detour(call: &Call, service: &Service) -> bool {
+fn has_detour(call: &ServiceCall, service: &Service) -> bool {
     let is_proxy = |name: &str| {
         ["all_proxy", "http_proxy", "https_proxy"].iter().any(|it| name.eq_ignore_ascii_case(it))
     };
@@ -153,6 +153,6 @@ fn has_detour(call: &Call, service: &Service) -> bool {
     uses_proxy || service.extra_hosts.iter().any(|it| it.starts_with(&call.host))
 }
 
-fn is_web(call: &Call) -> bool {
+fn is_web(call: &ServiceCall) -> bool {
     matches!(&*call.scheme, "http" | "https" | "ws" | "wss")
 }

@@ -41,7 +41,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::record_types;
-use crate::models::calls::{Program, Resolution, Source, TASKS};
+use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, TASKS};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
@@ -61,8 +61,13 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut types_by_file = BTreeMap::new();
-    for call in found.calls().iter().filter(|it| it.source == Source::Config(Program::Prometheus)) {
-        let asks_for_tasks = call.host.starts_with(TASKS) && call.resolution != Resolution::Outside;
+    for call in found
+        .calls()
+        .iter()
+        .filter(|it| it.source == CallSource::Config(ConfiguredProgram::Prometheus))
+    {
+        let asks_for_tasks =
+            call.host.starts_with(TASKS) && call.resolution != HostResolution::Outside;
         let is_of_swarm = call.target().is_some() || asks_for_tasks;
         if !is_of_swarm || call.is_guess {
             continue;

@@ -30,7 +30,7 @@
 //! SwarmKit's port allocator (`manager/allocator/portallocator.go`).
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
@@ -50,10 +50,14 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
-        let is_open = !Field::of(&port.published).may_be(|it| *it != 0);
+        let is_open = !FieldValue::of(&port.published).may_be(|it| *it != 0);
         // An invalid `published` also loads as `None`, but another rule reports it.
         let is_wrong = !port.short && found.text(port.place.span).contains("published");
-        if !is_open || is_wrong || port.place.is_unset() || Field::of(&port.target).is_unknown() {
+        if !is_open
+            || is_wrong
+            || port.place.is_unset()
+            || FieldValue::of(&port.target).is_unknown()
+        {
             continue;
         }
 

@@ -53,7 +53,7 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::together;
 use crate::rules::framework::diagnostic::Severity;
@@ -93,7 +93,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let draft = found
             .draft()
-            .about(Subject::named(&first.name))
+            .about(FindingSubject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()))
             .of_removed(removed.as_deref())
             .of_route_faults(first.faults.clone());

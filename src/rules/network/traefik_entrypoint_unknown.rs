@@ -50,7 +50,7 @@
 //!
 //! [EntryPoints](https://doc.traefik.io/traefik/routing/entrypoints/)
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::{report, report_further_routers};
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Several(&[
-        Check::Stack(|stack, found| report(Topic::EntryPoint, stack, found)),
+        Check::Stack(|stack, found| report(FaultTopic::EntryPoint, stack, found)),
         Check::Change(report_further_routers),
     ]),
     ..Rule::USUAL

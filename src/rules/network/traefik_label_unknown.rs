@@ -41,7 +41,7 @@
 //!
 //! Traefik's manual, FAQ: "What does the 'field not found' error mean?"
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::Label, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::Label, stack, found)),
     ..Rule::USUAL
 };
 

@@ -35,7 +35,7 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, "Port Detection"; traefik/traefik#5732.
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::NoPort, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::NoPort, stack, found)),
     ..Rule::USUAL
 };
 

@@ -57,7 +57,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::reach::add_network_label;
 use crate::models::services::networks;
-use crate::models::traefik::{Proxy, labels_of, table};
+use crate::models::traefik::{TraefikProxy, labels_of, table};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -77,7 +77,7 @@ pub(crate) const TRAITS: Traits =
     Traits { can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let may_have_default = |proxy: &Proxy| {
+    let may_have_default = |proxy: &TraefikProxy| {
         let providers = proxy.options.below("providers");
         let may_have_more_options = proxy.is_open && !providers.is_empty();
         providers.iter().any(|it| it.has("network")) || may_have_more_options

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::networks::has_key;
-use crate::models::reach::{Peer, Proxy, full_name, is_called};
+use crate::models::reach::{PeerService, ProxyKind, full_name, is_called};
 use crate::models::services::{network, networks};
 use crate::models::traefik::{is_traefik, labels_of, proxy_of};
 use crate::models::words::{code, listed};
@@ -130,7 +130,7 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
         return routed.peek().is_some() && routed.all(|it| has_one(it));
     }
 
-    let proxies = Peer::find(stack, Proxy::Traefik);
+    let proxies = PeerService::find(stack, ProxyKind::Traefik);
     let is_shared = if proxies.is_empty() {
         key == wanted || network(stack, key).is_some_and(|it| is_true(&it.external))
     } else {

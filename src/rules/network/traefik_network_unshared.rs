@@ -65,11 +65,11 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::reach::{Peer, Proxy, add_network_label, is_called};
+use crate::models::reach::{PeerService, ProxyKind, add_network_label, is_called};
 use crate::models::services::{named, networks, replicas};
-use crate::models::traefik::{Labels, Node, View, labels_of, table};
+use crate::models::traefik::{ProxyView, TraefikLabels, TraefikNode, labels_of, table};
 use crate::models::words::{code, listed};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -104,7 +104,7 @@ pub(crate) fn cut_off_from_traefik(stack: &Stack) -> impl Iterator<Item = &str> 
 /// Returns each service that none of its proxies can connect to, with the reason.
 fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
     let views = &table(stack).views;
-    let peers = Peer::find(stack, Proxy::Traefik);
+    let peers = PeerService::find(stack, ProxyKind::Traefik);
     if peers.is_empty() {
         return Vec::new();
     }
@@ -134,7 +134,7 @@ fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
 }
 
 /// Returns the one of `peers` that is the proxy of a view.
-fn peer_of<'a>(view: &View, peers: &[Peer<'a>]) -> Option<Peer<'a>> {
+fn peer_of<'a>(view: &ProxyView, peers: &[PeerService<'a>]) -> Option<PeerService<'a>> {
     // Of another stack, only the networks that a service lists are known.
     let proxy = &view.proxy().filter(|it| view.has_own_proxy() || !it.is_on_named_default)?.service;
     peers.iter().copied().find(|peer| {
@@ -153,10 +153,10 @@ struct Fault {
 
 /// Returns the fault if `proxy` cannot connect to the service.
 fn fault(
-    proxy: Peer,
-    provider: &Node,
+    proxy: PeerService,
+    provider: &TraefikNode,
     service: &Named<Service>,
-    labels: &Labels,
+    labels: &TraefikLabels,
     stack: &Stack,
 ) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
@@ -189,18 +189,18 @@ fn may_meet(proxy: &Service, service: &Service, stack: &Stack) -> bool {
 
 /// Says which network of the proxy the service should join.
 fn join_help(
-    proxy: Peer,
-    provider: &Node,
+    proxy: PeerService,
+    provider: &TraefikNode,
     service: &Named<Service>,
-    labels: &Labels,
+    labels: &TraefikLabels,
     stack: &Stack,
 ) -> String {
     // On any other network than the one that Traefik is told to use, it has to guess.
     let wanted = labels.setting("network").or_else(|| provider.filled("network"));
     let is_wanted = |network: &&str| {
-        wanted.and_then(Node::text).is_some_and(|wanted| match proxy {
-            Peer::Own(_) => is_called(network, wanted, stack),
-            Peer::Neighbor(_) => *network == wanted,
+        wanted.and_then(TraefikNode::text).is_some_and(|wanted| match proxy {
+            PeerService::Own(_) => is_called(network, wanted, stack),
+            PeerService::Neighbor(_) => *network == wanted,
         })
     };
     let mut choices = proxy.network_names();
@@ -211,7 +211,7 @@ fn join_help(
     let name = named(service);
     let help = if choices.is_empty() {
         format!("add {name} and Traefik to the same external network")
-    } else if matches!(proxy, Peer::Neighbor(_)) {
+    } else if matches!(proxy, PeerService::Neighbor(_)) {
         format!(
             "add {name} to one of Traefik's networks, with `external: true`: {}",
             listed(choices)
@@ -224,12 +224,12 @@ fn join_help(
     } else {
         format!("{help}; also {}", add_network_label(service, labels, stack))
     };
-    Action::JoinNetwork { service, call: None, stack }.advise(help)
+    SuggestedAction::JoinNetwork { service, call: None, stack }.advise(help)
 }
 
 /// Returns the fault if a label names a network of the service that is not one of the `shared` ones.
 fn label_fault(
-    label: &Node,
+    label: &TraefikNode,
     shared: &[&str],
     service: &Named<Service>,
     stack: &Stack,
@@ -253,10 +253,10 @@ fn label_fault(
 
 /// Returns the fault if the default network of the provider is not one of the `shared` ones.
 fn default_fault(
-    provider: &Node,
+    provider: &TraefikNode,
     shared: &[&str],
     service: &Named<Service>,
-    labels: &Labels,
+    labels: &TraefikLabels,
     stack: &Stack,
 ) -> Option<Fault> {
     if labels.is_open {

@@ -35,7 +35,7 @@
 //! Traefik's manual, "Configuration Introduction": the 3 ways to define static configuration "are mutually
 //! exclusive".
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::IgnoredOptions, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::IgnoredOptions, stack, found)),
     ..Rule::USUAL
 };
 

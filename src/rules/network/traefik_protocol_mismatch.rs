@@ -43,7 +43,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::named;
-use crate::models::traefik::{self, Section, labels_of};
+use crate::models::traefik::{self, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::built::known_or_base;
@@ -63,13 +63,13 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(labels) = labels_of(service, stack) else { return };
-    let objects = |section| labels.of_protocol(traefik::Protocol::Http, section);
-    if objects(Section::Routers).next().is_none() {
+    let objects = |section| labels.of_protocol(traefik::TraefikProtocol::Http, section);
+    if objects(TraefikSection::Routers).next().is_none() {
         return;
     }
 
     let known = known_or_base(service, stack);
-    for balancer in objects(Section::Services) {
+    for balancer in objects(TraefikSection::Services) {
         let Some(port) = balancer.node.get("loadbalancer.server.port") else { continue };
         let Ok(number) = port.written().parse() else { continue };
         let guess_by_port = || program(serving(number)?.names.first()?);

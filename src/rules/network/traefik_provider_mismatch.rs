@@ -36,7 +36,7 @@
 //!
 //! Traefik's "v2 to v3 migration" guide, and its reference of install configuration.
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::Option, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::Option, stack, found)),
     ..Rule::USUAL
 };
 

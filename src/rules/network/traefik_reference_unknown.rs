@@ -50,7 +50,7 @@
 //! "the service … does not exist", "middleware … does not exist" or "cannot be linked automatically with
 //! multiple Services".
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::Reference, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::Reference, stack, found)),
     ..Rule::USUAL
 };
 

@@ -36,7 +36,7 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, option `defaultRule`, and TCP routers, `rule`.
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::NoRule, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::NoRule, stack, found)),
     ..Rule::USUAL
 };
 

@@ -67,7 +67,7 @@
 //!
 //! Traefik's manual, "v2 to v3 migration", router rule matchers, and TCP routers, `HostSNI`.
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -78,7 +78,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::Rule, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::Rule, stack, found)),
     ..Rule::USUAL
 };
 

@@ -47,7 +47,7 @@
 //!
 //! [Traefik and Docker Swarm](https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/).
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::NotRead, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::NotRead, stack, found)),
     is_of_absence: true,
     ..Rule::USUAL
 };

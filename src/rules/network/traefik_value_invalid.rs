@@ -43,7 +43,7 @@
 //!
 //! The recorded answers of Traefik 2.11.2 and 3.7.1.
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::Value, stack, found)),
+    check: Check::Stack(|stack, found| report(FaultTopic::Value, stack, found)),
     ..Rule::USUAL
 };
 

@@ -46,14 +46,14 @@
 
 use swarm_plan_core::image::is_socket_proxy;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{could_mount, holds};
 use crate::models::services::{command_line, has_unknown_variable, image, known, named};
-use crate::models::traefik::{Node, Proxy, labels_of, proxy_of};
+use crate::models::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
 use crate::models::words::listed;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -90,7 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-fn report_no_scheme(proxy: &Proxy, endpoint: &Node, found: &mut Findings) {
+fn report_no_scheme(proxy: &TraefikProxy, endpoint: &TraefikNode, found: &mut Findings) {
     let message = "Traefik will find no services, because its `endpoint` has no scheme";
     let place = endpoint.value_at.narrowed(found);
     let draft = found.draft().stopping(Stops::Nothing);
@@ -101,8 +101,8 @@ fn report_no_scheme(proxy: &Proxy, endpoint: &Node, found: &mut Findings) {
 /// Reports a socket that the service does not mount.
 fn check_socket(
     socket: &str,
-    proxy: &Proxy,
-    provider: &Node,
+    proxy: &TraefikProxy,
+    provider: &TraefikNode,
     service: &Named<Service>,
     found: &mut Findings,
 ) {
@@ -133,7 +133,7 @@ fn check_socket(
 }
 
 /// Returns the parts of Docker's API that a proxy reads, as the variables of a socket proxy name them.
-fn needs(proxy: &Proxy) -> &'static [&'static str] {
+fn needs(proxy: &TraefikProxy) -> &'static [&'static str] {
     let version = proxy.version;
     let reads_nodes =
         version.is_since([3, 5, 1]) || version.major() == Some(2) && version.is_since([2, 11, 29]);
@@ -160,8 +160,8 @@ fn is_plain_socket_proxy(service: &Service) -> bool {
 
 /// Returns the socket proxy that the `endpoint` of Traefik leads to.
 fn socket_proxy_at<'a>(
-    endpoint: &Node,
-    proxy: &Proxy,
+    endpoint: &TraefikNode,
+    proxy: &TraefikProxy,
     stack: &'a Stack,
     found: &Findings,
 ) -> Option<&'a Named<Service>> {
@@ -173,7 +173,12 @@ fn socket_proxy_at<'a>(
 }
 
 /// Reports a socket proxy that denies parts of Docker's API which Traefik needs.
-fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut Findings) {
+fn check_socket_proxy(
+    proxy: &TraefikProxy,
+    endpoint: &TraefikNode,
+    stack: &Stack,
+    found: &mut Findings,
+) {
     let Some(guard) = socket_proxy_at(endpoint, proxy, stack, found) else { return };
     let denied: Vec<_> = needs(proxy).iter().copied().filter(|it| denies(guard, it)).collect();
     if denied.is_empty() {
@@ -210,7 +215,7 @@ fn denies(guard: &Service, name: &str) -> bool {
     let Some(variable) = guard.environment.iter().find(|it| it.name.value == name) else {
         return true;
     };
-    Field::of(&variable.value).is(|it| matches!(it.as_str(), "" | "0" | "false"))
+    FieldValue::of(&variable.value).is(|it| matches!(it.as_str(), "" | "0" | "false"))
 }
 
 /// Whether the real deploy may give a variable of the socket proxy another value.

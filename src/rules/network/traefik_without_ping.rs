@@ -35,7 +35,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::has_unknown_variable;
-use crate::models::traefik::{Form, proxy_of};
+use crate::models::traefik::{OptionsSyntax, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -69,7 +69,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let call = health_calls(service, found).find(|it| it.is_loopback());
     let asks_page = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
     let needs_ping = is_built_in || asks_page;
-    let lacks_flag = is_built_in && proxy.form == Form::Flag && !may_get_ping(&command, service);
+    let lacks_flag =
+        is_built_in && proxy.form == OptionsSyntax::Flag && !may_get_ping(&command, service);
 
     let (reason, help) = if needs_ping && !proxy.options.has("ping") {
         let also = if lacks_flag { "\nalso add `--ping` to the health check" } else { "" };

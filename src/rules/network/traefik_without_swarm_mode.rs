@@ -49,7 +49,9 @@ use swarm_plan_core::stack::neighbors::Tie;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::route::RouteFault;
-use crate::models::traefik::{Labels, Proxy, is_label, is_traefik, labels_of, proxy_of, table};
+use crate::models::traefik::{
+    TraefikLabels, TraefikProxy, is_label, is_traefik, labels_of, proxy_of, table,
+};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -68,7 +70,7 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREA
 
 fn check(stack: &Stack, found: &mut Findings) {
     // Another Traefik may read the labels of services.
-    if table(stack).views.iter().filter_map(|it| it.proxy()).any(Proxy::may_read_services) {
+    if table(stack).views.iter().filter_map(|it| it.proxy()).any(TraefikProxy::may_read_services) {
         return;
     }
     for proxy in stack.services.iter().filter_map(|it| proxy_of(it, stack)) {
@@ -77,7 +79,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports a Traefik that ignores `deploy.labels`, although services have routes there.
-fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
+fn check_proxy(proxy: &TraefikProxy, stack: &Stack, found: &mut Findings) {
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     let tie = closest_routed_stack(stack);
@@ -88,7 +90,7 @@ fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
     let is_certain = has_user
         && proxy.is_known()
         && !has_store(proxy)
-        && !table(stack).proxies().any(Proxy::may_read_services);
+        && !table(stack).proxies().any(TraefikProxy::may_read_services);
 
     let first = proxy.options.child("providers").or(proxy.options.children.first());
     let (node, message) = match (proxy.container_provider(), first) {
@@ -120,7 +122,9 @@ fn has_container_labels(service: &Service) -> bool {
 
 /// Whether only its `deploy.labels` lead Traefik to the tasks of a service.
 fn is_routed(service: &Service) -> bool {
-    !has_container_labels(service) && !is_traefik(service) && Labels::of(service).leads_to_tasks()
+    !has_container_labels(service)
+        && !is_traefik(service)
+        && TraefikLabels::of(service).leads_to_tasks()
 }
 
 /// Returns the closest tie to another stack that has a routed service.
@@ -134,13 +138,13 @@ fn closest_routed_stack(stack: &Stack) -> Option<Tie> {
 }
 
 /// Whether Traefik reads a store, to which a program can copy the labels.
-fn has_store(proxy: &Proxy) -> bool {
+fn has_store(proxy: &TraefikProxy) -> bool {
     proxy.options.below("providers").iter().any(|provider| {
         !["docker", "file", "providersthrottleduration"].iter().any(|name| provider.is(name))
     })
 }
 
-fn help(proxy: &Proxy) -> String {
+fn help(proxy: &TraefikProxy) -> String {
     let option = match proxy.version.major() {
         Some(2) => proxy.option("providers.docker.swarmMode", "true"),
         _ => proxy.option("providers.swarm", ""),

@@ -53,12 +53,14 @@
 //! Docker manual, "Manage swarm service networks". Reported in vegasbrianc/prometheus#79.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Answer, Balancing, Call, Program, Source, TASKS, Target};
+use crate::models::calls::{
+    Balancing, CallSource, CallTarget, ConfiguredProgram, DnsAnswer, ServiceCall, TASKS,
+};
 use crate::models::services::{may_skip_virtual_ip, named, replicas};
-use crate::models::traefik::{Node, labels_of};
+use crate::models::traefik::{TraefikNode, labels_of};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
@@ -98,25 +100,25 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Says why a call does not see the single tasks, or returns `None` if it may.
-fn why_tasks_are_hidden(call: &Call, target: &Target) -> Option<&'static str> {
+fn why_tasks_are_hidden(call: &ServiceCall, target: &CallTarget) -> Option<&'static str> {
     Some(match target.answer {
-        Answer::VirtualAddress => {
+        DnsAnswer::VirtualAddress => {
             "The name resolves to one virtual IP address, and each new connection goes to the \
              next task."
         }
-        Answer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
-            if call.source == Source::Config(Program::Nginx) {
+        DnsAnswer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
+            if call.source == CallSource::Config(ConfiguredProgram::Nginx) {
                 "nginx looks the name up only when it starts, and new tasks get new addresses."
             } else {
                 "The name has an address for each task, but this setting uses one at a time."
             }
         }
-        Answer::Tasks | Answer::Unknown => return None,
+        DnsAnswer::Tasks | DnsAnswer::Unknown => return None,
     })
 }
 
 /// Says what goes wrong for the caller of `name`, or returns `None` if any task of `service` will do.
-fn harm(call: &Call, name: &str, service: &Named<Service>) -> Option<String> {
+fn harm(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<String> {
     let caller = code(&call.caller.service);
     let host = code(name);
     let is_of_agent = || {
@@ -136,7 +138,7 @@ fn harm(call: &Call, name: &str, service: &Named<Service>) -> Option<String> {
     })
 }
 
-fn help(call: &Call, name: &str) -> String {
+fn help(call: &ServiceCall, name: &str) -> String {
     let tasks = code(&format!("{TASKS}{name}"));
     match call.source {
         _ if call.balancing == Balancing::Any => {
@@ -144,16 +146,16 @@ fn help(call: &Call, name: &str) -> String {
                 "use each address of {tasks}, or publish the port with `mode: host` and ask one node"
             )
         }
-        Source::Config(Program::Prometheus) => {
+        CallSource::Config(ConfiguredProgram::Prometheus) => {
             format!(
                 "list {tasks} under `dns_sd_configs` with `type: A` and `port`, not under `static_configs`"
             )
         }
-        Source::Config(Program::Caddy) => format!("use {tasks} with `dynamic a`"),
-        Source::Config(Program::HaProxy) => {
+        CallSource::Config(ConfiguredProgram::Caddy) => format!("use {tasks} with `dynamic a`"),
+        CallSource::Config(ConfiguredProgram::HaProxy) => {
             format!("use {tasks} with `server-template` and `resolvers`")
         }
-        Source::Config(Program::Nginx) => format!(
+        CallSource::Config(ConfiguredProgram::Nginx) => format!(
             "use {tasks} with the option `resolve`, a `zone` and `resolver 127.0.0.11` (nginx 1.27.3 or later)"
         ),
         _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
@@ -161,7 +163,7 @@ fn help(call: &Call, name: &str) -> String {
 }
 
 /// Whether the setting of a call makes its program use all addresses of a name, and look them up again.
-fn follows_tasks(call: &Call) -> bool {
+fn follows_tasks(call: &ServiceCall) -> bool {
     matches!(&*call.setting, "dynamic" | "names" | "resolve" | "server-template")
 }
 
@@ -174,7 +176,7 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(switch) = labels.virtual_address() else { return };
 
     let mut sections = labels.balancers().filter_map(|it| it.node.get("loadbalancer.sticky"));
-    let is_on = |it: &Node| it.text().is_some();
+    let is_on = |it: &TraefikNode| it.text().is_some();
     let Some(sticky) = sections.find(|it| it.all().into_iter().any(is_on)) else { return };
 
     let message = format!("Traefik cannot keep a client on one task of {}", named(service));
@@ -186,5 +188,5 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
     replicas(service).is_some_and(|it| it > 1)
-        || service.is_global() && stack.surroundings.nodes.let_move(service) == Holds::Yes
+        || service.is_global() && stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes
 }

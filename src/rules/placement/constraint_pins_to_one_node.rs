@@ -32,7 +32,7 @@
 //! SwarmKit, `manager/scheduler/filter.go`: `ConstraintFilter`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if stack.surroundings.nodes.are_several() == Holds::No {
+    if stack.surroundings.nodes.are_several() == HoldsOnNodes::No {
         return;
     }
     for parsed in parsed_constraints(service) {

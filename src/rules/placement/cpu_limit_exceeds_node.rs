@@ -41,12 +41,12 @@
 use swarm_plan_core::amount::cpus_named;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::words::code;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -76,7 +76,7 @@ struct SmallNodes<'a> {
 }
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    let Field::Known(written) = service.cpu_limit() else { return };
+    let FieldValue::Known(written) = service.cpu_limit() else { return };
     let Some(small) = small_nodes(service, deployment) else { return };
 
     let may_avoid = has_unknown_constraint(service) || service.cpu_reservation().is_unknown();
@@ -131,7 +131,7 @@ fn report(
              Swarm tries again.",
         )
         .help(
-            Action::Move(Workload::of(service, deployment.stack))
+            SuggestedAction::Move(Workload::of(service, deployment.stack))
                 .advise("use a lower limit, or add a constraint for larger nodes"),
         );
 }

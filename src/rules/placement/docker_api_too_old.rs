@@ -51,9 +51,9 @@
 
 use swarm_plan_core::image::Known;
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
@@ -117,7 +117,7 @@ impl Request {
             return Some(Self { version, place: head(service), help });
         }
 
-        let Field::Known(value) = Field::of(&variable?.value) else { return None };
+        let FieldValue::Known(value) = FieldValue::of(&variable?.value) else { return None };
         let help = format!("set `{VARIABLE}` to `1.44`, which needs Docker 25, or remove it");
         Some(Self { version: Version::read(value)?, place: value.place, help })
     }
@@ -171,7 +171,7 @@ fn update_help(known: &Known, release: &str) -> String {
 }
 
 fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+    if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
         return;
     }
     let Some(request) = Request::of(service, stack) else { return };

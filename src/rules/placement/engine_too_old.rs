@@ -52,7 +52,7 @@ use swarm_plan_core::value::release::Version;
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::services::head;
 use crate::models::words::{code, listed};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
@@ -100,7 +100,7 @@ fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &
                  and no suitable node is left.",
             )
             .help(
-                Action::UpdateDocker.advise(
+                SuggestedAction::UpdateDocker.advise(
                     "update Docker on the managers to 28.3 or newer, or keep only 1 `spread`",
                 ),
             );
@@ -133,7 +133,7 @@ fn check_fields(service: &Named<Service>, deployment: &Deployment, found: &mut F
         );
         let finding = found.report(head(service), message);
         finding.help(
-            Action::UpdateDocker
+            SuggestedAction::UpdateDocker
                 .advise(format!("update Docker on the node to {} or newer", field.docker)),
         );
 

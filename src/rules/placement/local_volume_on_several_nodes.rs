@@ -50,7 +50,7 @@ use crate::models::constraints::has_unknown_constraint;
 use crate::models::mounts::{data_mount, is_writable, local_volume};
 use crate::models::services::{known, replicas};
 use crate::models::words::code;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -94,7 +94,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let finding =
         found.draft().assuming_if(data.is_none(), Assumption::Possible).report(volume, message);
     finding.note(format!("The constraints allow {names}.")).help(
-        Action::Move(Workload::of(service, deployment.stack))
+        SuggestedAction::Move(Workload::of(service, deployment.stack))
             .advise("add a constraint that only the node with the data meets"),
     );
 }

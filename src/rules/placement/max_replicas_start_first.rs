@@ -44,10 +44,10 @@ use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 
 use crate::models::services::{named, replicas, start_first};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -80,7 +80,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 
 fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };
-    let Field::Known(most) = service.max_replicas_per_node() else { return };
+    let FieldValue::Known(most) = service.max_replicas_per_node() else { return };
 
     let nodes = &stack.surroundings.nodes;
     let full_nodes = replicas(service)
@@ -97,7 +97,7 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
         named(service)
     );
     found.draft().assuming(assumption).report(order, message).help(
-        Action::StopFirst(order.place, service)
+        SuggestedAction::StopFirst(order.place, service)
             .advise("use `order: stop-first`, or increase `max_replicas_per_node`"),
     );
 }

@@ -51,7 +51,7 @@ use crate::models::services::{
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::framework::rule::{Simulated, Traits};
+use crate::rules::framework::rule::{SimulationView, Traits};
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::shared::amounts::count;
 
@@ -69,7 +69,7 @@ pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if !deployment.policy.min_available.is_empty()
-        && let Some(plan) = found.simulation.and_then(Simulated::plan)
+        && let Some(plan) = found.simulation.and_then(SimulationView::plan)
     {
         report(&plan, deployment, found);
     }

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::model::Network;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::real_name;
@@ -119,7 +119,7 @@ fn add_advice(finding: &mut Diagnostic, least: &Spanned<u32>) {
         .note(format!(
             "Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted."
         ))
-        .help(Action::EditNetwork.advise(format!(
+        .help(SuggestedAction::EditNetwork.advise(format!(
             "set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network",
             least.value
         )));

@@ -48,10 +48,10 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::keyword::ServiceMode;
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::reach::{Peer, Proxy};
+use crate::models::reach::{PeerService, ProxyKind};
 use crate::models::services::named;
 use crate::models::words::code;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Deployment;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -75,9 +75,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     };
 
     let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
-    let [proxy] = Peer::find(deployment.stack, Proxy::Nginx)[..] else { return };
+    let [proxy] = PeerService::find(deployment.stack, ProxyKind::Nginx)[..] else { return };
     let proxy = proxy.service();
-    let is_served = !Proxy::Nginx.runs_in(service) && !service.replicas().may_be(|it| *it == 0);
+    let is_served = !ProxyKind::Nginx.runs_in(service) && !service.replicas().may_be(|it| *it == 0);
     if !is_served || has_unparsed(service) || has_unparsed(proxy) {
         return;
     }
@@ -96,7 +96,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         let name = named(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
         found.report(&host.name, message).help(
-            Action::Move(Workload::of(service, deployment.stack)).advise(
+            SuggestedAction::Move(Workload::of(service, deployment.stack)).advise(
                 "use a proxy that reads services, such as Traefik, or run both on the same node",
             ),
         );

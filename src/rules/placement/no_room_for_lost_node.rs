@@ -48,7 +48,7 @@ use swarm_plan_core::plan::{Lost, Plan};
 use crate::models::services::{has_one_node, head};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::unknown::has_unknown_placement;
 use rustc_hash::FxHashSet;
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    if let Some(plan) = found.simulation.and_then(Simulated::plan) {
+    if let Some(plan) = found.simulation.and_then(SimulationView::plan) {
         report(&plan, deployment, found);
     }
 }

@@ -30,13 +30,13 @@
 
 use swarm_plan_core::image::is_node_agent;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{bind_source, holds};
 use crate::models::services::{host_port, image, may_be_global};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::node_agent::node_mounts;
@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             && other.image.as_ref().is_some_and(|it| it.value == image.value)
             && config(other) != config(service)
     };
-    if moves == Holds::No || stack.services.iter().any(is_global_twin) {
+    if moves == HoldsOnNodes::No || stack.services.iter().any(is_global_twin) {
         return;
     }
 
@@ -93,9 +93,9 @@ fn help(service: &Named<Service>) -> String {
         "add `mode: global` under `deploy`"
     };
     if service.ports.iter().all(|it| host_port(it).is_some()) {
-        Action::RunEverywhere(service).advise(mode)
+        SuggestedAction::RunEverywhere(service).advise(mode)
     } else {
-        Action::UseHostPorts(service)
+        SuggestedAction::UseHostPorts(service)
             .advise(format!("{mode}, and publish its ports with `mode: host`"))
     }
 }

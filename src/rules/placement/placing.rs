@@ -9,7 +9,7 @@ use swarm_plan_core::cluster::{Amount, Cluster, Node};
 use swarm_plan_core::scheduler::{Fate, Scheduled};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::{Field, known_start};
+use swarm_plan_core::stack::field::{FieldValue, known_start};
 use swarm_plan_core::stack::model::{GenericResource, Resource};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator};
@@ -197,8 +197,8 @@ pub(super) fn missing_generic_resources<'s>(
     nodes: &[&Named<Node>],
 ) -> Vec<&'s GenericResource> {
     let is_missing = |resource: &&GenericResource| {
-        let (Field::Known(kind), Field::Known(amount)) =
-            (Field::of(&resource.kind), Field::of(&resource.value))
+        let (FieldValue::Known(kind), FieldValue::Known(amount)) =
+            (FieldValue::of(&resource.kind), FieldValue::of(&resource.value))
         else {
             return false;
         };
@@ -273,8 +273,8 @@ fn oversized_generic<'a>(
     resource: &GenericResource,
     nodes: &[&'a Named<Node>],
 ) -> Option<OversizedReservation<'a>> {
-    let Field::Known(kind) = Field::of(&resource.kind) else { return None };
-    let Field::Known(amount) = Field::of(&resource.value) else { return None };
+    let FieldValue::Known(kind) = FieldValue::of(&resource.kind) else { return None };
+    let FieldValue::Known(amount) = FieldValue::of(&resource.value) else { return None };
     let (capacity, node) =
         largest_if_too_small(nodes, amount.value, |node| generic_capacity(node, kind))?;
     let with_unit = |count: i64| format!("{count} of {}", code(&kind.value));

@@ -46,7 +46,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -105,7 +105,7 @@ fn help(
         return guess;
     }
 
-    let update = Command::docker(&found.swarm(), "node update")
+    let update = SuggestedCommand::docker(&found.swarm(), "node update")
         .option("--label-add", &format!("{name}=VALUE"));
     format!("run `{update} NODE` for each node").into()
 }

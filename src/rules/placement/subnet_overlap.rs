@@ -49,12 +49,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 use swarm_plan_core::source::{Place, Span};
 use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::Tie;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::{node_in, real_name};
@@ -114,7 +114,8 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, found: &mut Fi
             count => format!("the subnets of {first} and {} more", count - 1),
         };
         let message = format!("the subnet of {} overlaps {which}", code(&all[at].network));
-        let finding = found.report(all[at].place, message).help(Action::EditNetwork.advise(HELP));
+        let finding =
+            found.report(all[at].place, message).help(SuggestedAction::EditNetwork.advise(HELP));
         if let Some(span) = span {
             finding.related(*span, "the other subnet");
         }
@@ -135,7 +136,7 @@ fn check_node_addresses(deployment: &Deployment, all: &[DeclaredSubnet], found: 
             .milder(Severity::Warning)
             .report(declared.place, message)
             .related(node.address.place.span, "the address of the node")
-            .help(Action::EditNetwork.advise(HELP));
+            .help(SuggestedAction::EditNetwork.advise(HELP));
     }
 }
 
@@ -147,7 +148,7 @@ enum Created {
     Within(Subnet),
 }
 
-impl Key for Created {
+impl NeighborKey for Created {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
         let subnets = stack.subnets.iter().filter_map(|(_, subnet)| Subnet::read(subnet));
         subnets.flat_map(|it| it.enclosing().map(Self::Within).chain([Self::Exactly(it)])).collect()

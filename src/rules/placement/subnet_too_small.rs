@@ -52,9 +52,9 @@ use swarm_plan_core::plan::Cause;
 use swarm_plan_core::source::Place;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::amounts::count;
 use crate::rules::shared::inventory_facts::real_name;
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    let Some(usage) = found.simulation.map(Simulated::addresses) else { return };
+    let Some(usage) = found.simulation.map(SimulationView::addresses) else { return };
     let Deployment { specs, cluster, .. } = *deployment;
     let networks = usage.around(specs.services.values(), specs, cluster);
 
@@ -100,7 +100,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             count(network.services_with_address, "service"),
             count(network.nodes, "node")
         ));
-        finding.help(Action::EditNetwork.advise("use a larger subnet"));
+        finding.help(SuggestedAction::EditNetwork.advise("use a larger subnet"));
     }
 }
 

@@ -56,7 +56,7 @@ use swarm_plan_core::stack::Service;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::framework::rule::{Simulated, Traits};
+use crate::rules::framework::rule::{SimulationView, Traits};
 use crate::rules::placement::unknown::has_unknown_count;
 use rustc_hash::FxHashSet;
 
@@ -74,7 +74,7 @@ pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if !deployment.policy.survive.is_empty()
-        && let Some(plan) = found.simulation.and_then(Simulated::plan)
+        && let Some(plan) = found.simulation.and_then(SimulationView::plan)
     {
         report(&plan, deployment, found);
     }

@@ -34,7 +34,7 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::image::{has_role, repository};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
@@ -42,7 +42,7 @@ use crate::models::constraints::parsed_constraints;
 use crate::models::execution;
 use crate::models::services::{has_unknown_option, head, image};
 use crate::models::words::code;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let to_manager = Action::Move(Workload::of(service, stack).without_clients());
+    let to_manager = SuggestedAction::Move(Workload::of(service, stack).without_clients());
     let constraints = parsed_constraints(service);
     if let Some(constraint) = constraints.iter().find(|it| excludes_managers(it.constraint)) {
         let message = format!("{} works only on a manager, but must run on a worker", code(name));
@@ -98,7 +98,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     // A label can also keep the service on managers.
     let has_worker = stack.surroundings.nodes.have_worker();
-    if has_worker == Holds::No || !service.constraints().is_empty() {
+    if has_worker == HoldsOnNodes::No || !service.constraints().is_empty() {
         return;
     }
 

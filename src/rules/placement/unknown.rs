@@ -4,7 +4,7 @@
 //! its tasks can then take room from other services on a node that they would never use.
 
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 
 use crate::models::constraints::has_unknown_constraint;
@@ -18,13 +18,15 @@ pub(super) fn has_unknown_count(service: &Service) -> bool {
 pub(super) fn has_unknown_generic_resource(service: &Service) -> bool {
     let reservations = service.deploy.iter().flat_map(|it| &it.resources.reservations);
     let mut reserved = reservations.flat_map(|it| &it.generic);
-    reserved.any(|it| Field::of(&it.kind).is_unknown() || Field::of(&it.value).is_unknown())
+    reserved
+        .any(|it| FieldValue::of(&it.kind).is_unknown() || FieldValue::of(&it.value).is_unknown())
 }
 
 /// Whether an unknown value decides how many tasks a service has, or which nodes can run them.
 pub(super) fn has_unknown_placement(service: &Service) -> bool {
-    let is_unknown =
-        |it: &Port| Field::of(&it.mode).is_unknown() || Field::of(&it.published).is_unknown();
+    let is_unknown = |it: &Port| {
+        FieldValue::of(&it.mode).is_unknown() || FieldValue::of(&it.published).is_unknown()
+    };
     has_unknown_count(service)
         || has_unknown_constraint(service)
         || has_unknown_generic_resource(service)
@@ -42,5 +44,5 @@ pub(crate) fn disturbs_others(service: &Service) -> bool {
 
 /// Returns the ports that may be in host mode.
 fn host_ports(service: &Service) -> impl Iterator<Item = &Port> {
-    service.ports.iter().filter(|it| Field::of(&it.mode).may_be(|it| it == "host"))
+    service.ports.iter().filter(|it| FieldValue::of(&it.mode).may_be(|it| it == "host"))
 }

@@ -51,7 +51,7 @@ use swarm_plan_core::stack::model::{Port, Resource};
 
 use crate::models::words::{code, listed, tried_orders};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{
@@ -91,7 +91,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
 
     // If the earlier files did not fit either, it is unknown which of their services was left waiting.
     let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
-    if is_compared_with_files && found.simulation.is_some_and(Simulated::keeps_pending_count) {
+    if is_compared_with_files && found.simulation.is_some_and(SimulationView::keeps_pending_count) {
         return;
     }
 
@@ -109,7 +109,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
 
     // Some services have an unknown size or place. Report only what stays pending without them.
-    let Some(schedule) = found.simulation.and_then(Simulated::certain_schedule) else { return };
+    let Some(schedule) = found.simulation.and_then(SimulationView::certain_schedule) else {
+        return;
+    };
     if let Some(scheduled) =
         schedule.service(scheduled.name).filter(|it| it.is_deployed && it.pending() > 0)
     {

@@ -6,13 +6,13 @@ use swarm_plan_core::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_e
 use swarm_plan_core::scheduler::{Choice, Fate, Schedule, Scheduled};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
@@ -32,7 +32,7 @@ pub(super) fn report_blocked(
 ) {
     let settled = OnceCell::new();
     for service in deployment.stack.services.iter().filter(|it| is_meant(it)) {
-        let Field::Known(order) = service.update_order() else { continue };
+        let FieldValue::Known(order) = service.update_order() else { continue };
         if UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst)
             && let Some(end) = find_dead_end(service, deployment, &settled)
             && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
@@ -93,7 +93,7 @@ fn report(
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
     finding.service = Some(service.name.value.clone());
-    finding.help(Action::StopFirst(order.place, service).advise(help)).fix(fix).note(
+    finding.help(SuggestedAction::StopFirst(order.place, service).advise(help)).fix(fix).note(
         "`start-first` starts a new task before it stops an old one. Swarm will wait forever \
          and will not roll back.",
     );

@@ -37,7 +37,7 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .report(parsed.text, message)
                 .note("If it uses all memory of a manager, the whole swarm is affected.")
                 .help(
-                    Action::Move(Workload::of(service, stack))
+                    SuggestedAction::Move(Workload::of(service, stack))
                         .advise("use the constraint `node.role == worker`"),
                 );
         }

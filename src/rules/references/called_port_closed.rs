@@ -53,12 +53,12 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::models::calls::published::{PublishedPort, Purpose};
+use crate::models::calls::published::{PortNeed, PublishedPort};
 use crate::models::services::{networks, services_key};
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -124,27 +124,28 @@ fn check_closed_port(
         users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
     let usage = usage(purpose, &names);
 
-    let draft = found.draft().giving_up([published]).about(Subject::named(&published.to_string()));
+    let draft =
+        found.draft().giving_up([published]).about(FindingSubject::named(&published.to_string()));
     let finding = draft
         .of_removed(service.is_none().then_some(name))
         .report(span, format!("port {published} of {} will close, but {usage}", code(name)));
     finding.service = service.map(|it| it.name.value.clone());
     finding.help(match purpose {
-        Purpose::Logs | Purpose::Image => {
+        PortNeed::Logs | PortNeed::Image => {
             "keep the port; the Docker daemon cannot use overlay networks"
         }
-        Purpose::Call => "keep the port\nor call the service by its name on a common network",
+        PortNeed::Call => "keep the port\nor call the service by its name on a common network",
     });
 }
 
 /// Says what the services with these names use a port for.
-fn usage(purpose: Purpose, names: &[String]) -> String {
+fn usage(purpose: PortNeed, names: &[String]) -> String {
     let callers = together(names.iter().map(String::as_str));
     let s = if names.len() == 1 { "s" } else { "" };
     match purpose {
-        Purpose::Logs => format!("the logs of {callers} go there"),
-        Purpose::Image => format!("the image of {callers} comes from there"),
-        Purpose::Call => format!("{callers} still call{s} it"),
+        PortNeed::Logs => format!("the logs of {callers} go there"),
+        PortNeed::Image => format!("the image of {callers} comes from there"),
+        PortNeed::Call => format!("{callers} still call{s} it"),
     }
 }
 
@@ -152,6 +153,6 @@ fn may_publish(service: &Service, port: &PortConfig) -> bool {
     service.ports.iter().any(|entry| {
         entry.place.is_unset()
             || entry.transport() == port.transport()
-                && Field::of(&entry.published).may_be(|it| *it == port.published_port)
+                && FieldValue::of(&entry.published).may_be(|it| *it == port.published_port)
     })
 }

@@ -63,7 +63,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::calls::broken::{LostName, lost_names};
-use crate::models::calls::{Call, Role, incoming};
+use crate::models::calls::{AddressRole, ServiceCall, incoming};
 use crate::models::services::services_key;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -175,15 +175,15 @@ fn is_stopped(spec: &ServiceSpec) -> bool {
 }
 
 /// Whether only the service with this full name answers a call, and the caller keeps its tasks.
-fn still_needs(call: &Call, name: &str, diff: &Diff) -> bool {
-    call.role == Role::Connect
+fn still_needs(call: &ServiceCall, name: &str, diff: &Diff) -> bool {
+    call.role == AddressRole::Connect
         && call.target().is_some_and(|it| it.others.is_empty() && it.service.full_name() == name)
         && !(call.caller.stack == diff.name
             && diff.specs.services.get(&call.caller.service).is_some_and(is_stopped))
 }
 
 /// Returns the words that name the variable or option of a call.
-fn origin(call: &Call) -> String {
+fn origin(call: &ServiceCall) -> String {
     match call.setting.as_str() {
         _ if call.source.is_health_check() => " in its health check".to_owned(),
         setting if setting.is_empty() || call.file.is_some() => String::new(),

@@ -36,7 +36,7 @@
 //! The manual of Redis, "High availability with Redis Sentinel": it refuses to start if the file "is not writable".
 
 use swarm_plan_core::image::writes_settings;
-use swarm_plan_core::shell::Invocation;
+use swarm_plan_core::shell::ProgramInvocation;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -63,7 +63,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let line = commands(service);
-    let writes = |command: &&Invocation| {
+    let writes = |command: &&ProgramInvocation| {
         !command.takes_text()
             && command.words.iter().any(|word| writes_settings(&image.value, &word.text))
     };

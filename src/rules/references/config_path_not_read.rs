@@ -35,7 +35,7 @@
 
 use swarm_plan_core::image::{Unread, config_location, unread};
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -150,7 +150,7 @@ fn is_named(service: &Service, target: &str) -> bool {
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     words.chain(values).any(|word| {
-        Field::of(word).is_unknown()
+        FieldValue::of(word).is_unknown()
             || word.value.contains(target)
             || folder.len() > 1 && word.value.contains(folder)
     })

@@ -50,7 +50,7 @@ use swarm_plan_core::source::Span;
 
 use crate::models::files::mention;
 use crate::models::services::services_key;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -100,7 +100,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(span) = mention(file, stack).or_else(|| services_key(stack)) else { continue };
 
-        let draft = found.draft().about(Subject::named(file));
+        let draft = found.draft().about(FindingSubject::named(file));
         if matches!(input, LostInput::RequiredFile(_)) {
             draft
                 .stopping(Stops::Deploy)

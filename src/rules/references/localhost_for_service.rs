@@ -40,7 +40,7 @@ use swarm_plan_core::image::{Kind, Known};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Call, Resolution, Role, Source};
+use crate::models::calls::{AddressRole, CallSource, HostResolution, ServiceCall};
 use crate::models::services::{known, named, networks, program};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
@@ -89,21 +89,21 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Whether the program is certain to connect to its own container through a loopback address.
-fn connects_to_itself(call: &Call) -> bool {
+fn connects_to_itself(call: &ServiceCall) -> bool {
     // The deploy can replace the default of a variable.
     let may_change = call.place.is_interpolated();
     // Health checks and scripts also ask servers that run in the same container.
-    let may_be_meant = call.source.is_health_check() || call.source == Source::Script;
+    let may_be_meant = call.source.is_health_check() || call.source == CallSource::Script;
 
     call.is_loopback()
-        && call.resolution == Resolution::Itself
-        && call.role == Role::Connect
+        && call.resolution == HostResolution::Itself
+        && call.role == AddressRole::Connect
         && !may_change
         && !may_be_meant
 }
 
 /// Whether the port, the scheme or the name of the setting points to the server that a service runs.
-fn serves(known: &Known, service: &Service, call: &Call) -> bool {
+fn serves(known: &Known, service: &Service, call: &ServiceCall) -> bool {
     let product = known.product;
     let of_scheme = SCHEMES.iter().find(|(scheme, _)| call.scheme.contains(scheme));
     if let Some(port) = call.port.or(of_scheme.map(|(_, port)| *port)) {

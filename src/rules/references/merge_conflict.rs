@@ -38,7 +38,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -56,8 +56,11 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let help = "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
-    let help =
-        if stack.configs.is_empty() { help.to_owned() } else { Action::EditConfig.advise(help) };
+    let help = if stack.configs.is_empty() {
+        help.to_owned()
+    } else {
+        SuggestedAction::EditConfig.advise(help)
+    };
 
     for marker in &stack.surroundings.conflicts {
         found

@@ -39,7 +39,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Call, Resolution, Role};
+use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
 use crate::models::services::{known, program};
 use crate::models::words::{code, guess, typos};
 use crate::rules::advice::for_call;
@@ -69,9 +69,9 @@ pub(crate) const TRAITS: Traits =
 const SHORTEST_TYPO: usize = 5;
 
 /// Whether a call goes to a name without a domain that no known service has.
-fn lacks_service(call: &Call) -> bool {
-    let is_unresolved = matches!(call.resolution, Resolution::Missing | Resolution::Unseen);
-    let is_internal = !call.host.contains('.') && call.role != Role::Public;
+fn lacks_service(call: &ServiceCall) -> bool {
+    let is_unresolved = matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
+    let is_internal = !call.host.contains('.') && call.role != AddressRole::Public;
     // An argument such as `redis:7` can be an image.
     let is_setting_with_port = !call.setting.is_empty() && call.port.is_some();
     let is_address = !call.is_guess || is_setting_with_port;
@@ -87,10 +87,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(meant) = same.or_else(similar) else { continue };
 
         // A service that also calls the server by its name means another one here.
-        let is_meant =
-            |other: &Call| other.target().is_some_and(|it| it.service.service == meant.name.value);
+        let is_meant = |other: &ServiceCall| {
+            other.target().is_some_and(|it| it.service.service == meant.name.value)
+        };
         let is_image = runs(call, meant) && !found.calls_of(service).iter().any(is_meant);
-        let may_exist = same.is_none() && !is_image && call.resolution == Resolution::Unseen;
+        let may_exist = same.is_none() && !is_image && call.resolution == HostResolution::Unseen;
 
         found
             .draft()
@@ -126,7 +127,7 @@ fn is_typo(host: &str, name: &str) -> bool {
 }
 
 /// Whether the host is the name of the server that a service runs, such as `postgres`.
-fn runs(call: &Call, service: &Service) -> bool {
+fn runs(call: &ServiceCall, service: &Service) -> bool {
     known(service).is_some_and(|known| {
         let product = known.product;
         let is_named =

@@ -56,7 +56,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Answer, Call, Target};
+use crate::models::calls::{CallTarget, DnsAnswer, ServiceCall};
 use crate::models::services::{command_line, may_skip_virtual_ip, named};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
         let Some(target) = call.target().filter(|it| it.service != call.caller) else { continue };
         let resolves_to_tasks =
-            target.answer == Answer::Tasks && target.shares_network == Some(true);
+            target.answer == DnsAnswer::Tasks && target.shares_network == Some(true);
         if !resolves_to_tasks || reported.contains(&&call.host) {
             continue;
         }
@@ -107,7 +107,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Says how nginx gets an address that lasts, or resolves the name again.
-fn help(call: &Call, target: &Target, stack: &Stack) -> String {
+fn help(call: &ServiceCall, target: &CallTarget, stack: &Stack) -> String {
     let may_lack_virtual_ip = target.service.find(stack).is_none_or(|it| may_skip_virtual_ip(it));
     let name = code(call.host.trim_start_matches("tasks."));
     let virtual_address =

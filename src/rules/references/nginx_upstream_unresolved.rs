@@ -63,11 +63,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Call, Program, Resolution, Source};
+use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, ServiceCall};
 use crate::models::files::config_path;
 use crate::models::services::{command_line, image, named, replicas};
 use crate::models::words::code;
-use crate::rules::advice::{Action, for_call};
+use crate::rules::advice::{SuggestedAction, for_call};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -117,7 +117,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Reports a name that the proxy needs at its start, if it does not resolve.
 fn check_upstream(
-    call: &Call,
+    call: &ServiceCall,
     wording: &Wording,
     service: &Named<Service>,
     stack: &Stack,
@@ -133,17 +133,19 @@ fn check_upstream(
     let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
     let (message, help) = match &call.resolution {
         _ if is_stopped => (because("has no replicas"), format!("start the service, or {later}")),
-        Resolution::Service(target) if target.shares_network == Some(false) => (
+        HostResolution::Service(target) if target.shares_network == Some(false) => (
             because("is on another network"),
-            Action::JoinNetwork { service, call: Some(call), stack }
+            SuggestedAction::JoinNetwork { service, call: Some(call), stack }
                 .advise("add both services to the same network"),
         ),
-        Resolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => (
-            format!(
-                "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
-            ),
-            for_call(call, stack, "correct the name in the config"),
-        ),
+        HostResolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
+            (
+                format!(
+                    "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
+                ),
+                for_call(call, stack, "correct the name in the config"),
+            )
+        }
         _ => return,
     };
 
@@ -151,9 +153,9 @@ fn check_upstream(
 }
 
 /// Whether `haproxy` exits if the host of a call does not resolve.
-fn stops_haproxy(call: &Call, service: &Service, stack: &Stack) -> bool {
+fn stops_haproxy(call: &ServiceCall, service: &Service, stack: &Stack) -> bool {
     let mut contents = stack.surroundings.config_contents.values();
-    call.source == Source::Config(Program::HaProxy)
+    call.source == CallSource::Config(ConfiguredProgram::HaProxy)
         && call.setting == "server"
         && !command_line(service).any(|it| it.contains("-dr") || it.place.is_unset())
         && !contents.any(|it| it.contains("init-addr"))

@@ -36,10 +36,10 @@
 
 use swarm_plan_core::image::wants_executable;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{Program, programs};
+use crate::models::execution::{ExecutedFile, programs};
 use crate::models::files::{config_path, secret_path};
 use crate::models::services::image;
 use crate::models::words::path;
@@ -68,7 +68,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
-        let may_run = Field::of(&reference.mode).may_be(|it| it & EXECUTE != 0);
+        let may_run = FieldValue::of(&reference.mode).may_be(|it| it & EXECUTE != 0);
         if may_run || reference.place.is_unset() {
             continue;
         }
@@ -99,10 +99,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns the programs that the container executes directly, including that of its health check.
-fn started(service: &Service) -> Vec<Program<'_>> {
+fn started(service: &Service) -> Vec<ExecutedFile<'_>> {
     let test = service.healthcheck.as_ref().filter(|it| !it.test_is_shell);
     let test = test.and_then(|it| it.test.get(1));
-    test.map(|word| Program { word, is_certain: true })
+    test.map(|word| ExecutedFile { word, is_certain: true })
         .into_iter()
         .chain(programs(service))
         .collect()

@@ -50,7 +50,7 @@ use crate::models::files::config_path;
 use crate::models::mounts::ending;
 use crate::models::services::image;
 use crate::models::words::path;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         let message = format!("the container cannot run {} with CRLF line endings", path(&target));
         found.report(file, message).note("The file has Windows line endings. Linux uses LF.").help(
-            Action::EditConfig.advise(
+            SuggestedAction::EditConfig.advise(
                 "save the file with LF line endings, and add `*.sh text eol=lf` to \
                  `.gitattributes`",
             ),
@@ -98,7 +98,7 @@ fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .assuming(Assumption::Likely)
             .report(place, "nginx cannot read a file that starts with a byte order mark")
             .note("nginx exits with \"unknown directive\".")
-            .help(Action::EditConfig.advise("save the file as UTF-8 without BOM"));
+            .help(SuggestedAction::EditConfig.advise("save the file as UTF-8 without BOM"));
     }
 }
 

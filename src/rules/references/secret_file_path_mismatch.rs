@@ -40,7 +40,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::image::{known, reads_file};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::{Field, has_unknown, known_items};
+use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::model::{Text, Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -68,7 +68,7 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOP
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
-        let Field::Known(value) = Field::of(&variable.value) else {
+        let FieldValue::Known(value) = FieldValue::of(&variable.value) else {
             continue;
         };
         if !is_missing_file(&variable.name, value, service, stack) {
@@ -118,7 +118,7 @@ fn has_wrong_directory(path: &str, service: &Service) -> bool {
     let may_be_copied = service.entrypoint.is_some()
         || values.any(|it| it.contains(&real_path))
         || command_line(service)
-            .any(|it| it.contains(real_directory) || Field::of(it).is_unknown());
+            .any(|it| it.contains(real_directory) || FieldValue::of(it).is_unknown());
     !may_be_copied
 }
 
@@ -310,7 +310,7 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
     let may_be_added = stack.images.is_built(service)
         || known(image).is_some_and(|it| it.is_copy())
         || service.entrypoint.is_some()
-        || command_line(service).any(|it| it.contains(name) || Field::of(it).is_unknown());
+        || command_line(service).any(|it| it.contains(name) || FieldValue::of(it).is_unknown());
     if may_be_added || name.is_empty() || !is_plain_path(path, image, service) {
         return false;
     }

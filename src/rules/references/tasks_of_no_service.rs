@@ -35,7 +35,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::{Resolution, Role, TASKS};
+use crate::models::calls::{AddressRole, HostResolution, TASKS};
 use crate::models::words::{code, guess, nearest};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
@@ -63,9 +63,10 @@ const HELP: &str = "deploy that service with this stack\n\
      or remove the hostname if it is not needed";
 
 fn check(stack: &Stack, found: &mut Findings) {
-    for call in found.calls().iter().filter(|it| it.resolution == Resolution::Missing) {
+    for call in found.calls().iter().filter(|it| it.resolution == HostResolution::Missing) {
         // Python modules have such names too.
-        let is_address = (!call.is_guess || call.port.is_some()) && call.role != Role::Public;
+        let is_address =
+            (!call.is_guess || call.port.is_some()) && call.role != AddressRole::Public;
         if !is_address {
             continue;
         }

@@ -42,8 +42,8 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::{Call, Resolution};
-use crate::models::subject::Subject;
+use crate::models::calls::{HostResolution, ServiceCall};
+use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::assumption::Assumption;
@@ -76,7 +76,8 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     let mut reported = BTreeSet::new();
     for call in found.calls().iter().filter(|it| it.is_connection()) {
-        let is_unresolved = matches!(call.resolution, Resolution::Missing | Resolution::Unseen);
+        let is_unresolved =
+            matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
         let lacks_service =
             is_unresolved && !call.host.contains('.') && is_certainly_host(call, found);
         if !lacks_service || !reported.insert(&call.host) {
@@ -90,9 +91,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         );
         found
             .draft()
-            .about(Subject::named(&call.host))
+            .about(FindingSubject::named(&call.host))
             .mild_unless_added()
-            .assuming_if(call.resolution == Resolution::Unseen, Assumption::Possible)
+            .assuming_if(call.resolution == HostResolution::Unseen, Assumption::Possible)
             .report_call(call, message)
             .help(for_call(
                 call,
@@ -104,7 +105,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Whether a word that names no service is still a host, unlike that of `--character-set-server=utf8mb4`.
-fn is_certainly_host(call: &Call, found: &Findings) -> bool {
+fn is_certainly_host(call: &ServiceCall, found: &Findings) -> bool {
     if call.port.is_some() || call.file.is_some() {
         return true;
     }

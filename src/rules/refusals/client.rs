@@ -10,18 +10,18 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
-use crate::deployers::command::Command;
-use crate::models::subject::Subject;
+use crate::deployers::command::SuggestedCommand;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{advice, change_to, code, did_you_mean, nearest};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
-    ProblemReporter, Words, amounts, durations, files, images, interpolation, keys, manager,
-    merge_keys, schema, types, words,
+    FindingWording, ProblemReporter, amounts, durations, files, images, interpolation, keys,
+    manager, merge_keys, schema, types, words,
 };
 use crate::rules::shared::fixes::drop_version;
 
@@ -105,8 +105,8 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 interpolation::expression(span, expression, found)
             }),
         Fact::RequiredVariable { name, .. } => {
-            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |found| Words {
-                subject: Some(Subject::named(name)),
+            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |found| FindingWording {
+                subject: Some(FindingSubject::named(name)),
                 ..required(name, found)
             });
         }
@@ -256,7 +256,7 @@ fn file_size(reporter: &mut ProblemReporter, object: Object, size: u64) {
     reporter.emit_with(large, |_| files::size(object, size));
 }
 
-fn empty_file(object: Object) -> Words {
+fn empty_file(object: Object) -> FindingWording {
     let word = object.word();
     let message = format!("the {word} file is empty, and Swarm rejects an empty {word}");
     let help = match object {
@@ -264,7 +264,7 @@ fn empty_file(object: Object) -> Words {
         _ => "write the secret into the file and keep that out of Git, or remove the secret",
     };
 
-    words(message, Action::EditContent(object).advise(help))
+    words(message, SuggestedAction::EditContent(object).advise(help))
 }
 
 /// Reports an external object that is not among those `known` in the swarm.
@@ -281,7 +281,7 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
 }
 
 /// Describes a key that is repeated at `again`. Only the user can choose between different values.
-fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Words {
+fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> FindingWording {
     // Duplicates leave the rest of the tree intact, but a syntax error does not.
     let is_parsed = found.stack().is_some_and(|stack| !stack.is_broken());
     let original = if is_parsed { found.seen(first) } else { None };
@@ -295,7 +295,7 @@ fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Words
         .fix(Patch::safe(patch, remove))
 }
 
-fn second_merge_key(first: Span, second: Span, found: &Findings) -> Words {
+fn second_merge_key(first: Span, second: Span, found: &Findings) -> FindingWording {
     let patch = merge_keys::join(found.whole_text(second), first, second);
     words("the mapping has 2 merge keys `<<`", "write 1 merge key with a list: `<<: [*a, *b]`")
         .related(first, "first defined here")
@@ -303,7 +303,12 @@ fn second_merge_key(first: Span, second: Span, found: &Findings) -> Words {
 }
 
 /// Describes a variable whose value is not of the `wanted` type.
-fn wrong_variable(variable: &str, wanted: impl Display, is_empty: bool, found: &Findings) -> Words {
+fn wrong_variable(
+    variable: &str,
+    wanted: impl Display,
+    is_empty: bool,
+    found: &Findings,
+) -> FindingWording {
     let name = code(variable);
     let message = if is_empty {
         format!("{name} is empty or not set, but Docker needs {wanted}")
@@ -326,7 +331,7 @@ fn is_set(variable: &str, found: &Findings) -> bool {
     uses.any(|it| it.name == variable && it.is_set)
 }
 
-fn out_of_range(number: &str) -> Words {
+fn out_of_range(number: &str) -> FindingWording {
     if number.starts_with('-') {
         words(format!("{} is negative", code(number)), "write 0 or a larger number")
     } else {
@@ -334,7 +339,7 @@ fn out_of_range(number: &str) -> Words {
     }
 }
 
-fn external_with_option(object: Object, key: &str, span: Span, found: &Findings) -> Words {
+fn external_with_option(object: Object, key: &str, span: Span, found: &Findings) -> FindingWording {
     let object = object.word();
     let help = format!("remove `{key}`, or remove `external`");
     if key == "name" {
@@ -346,18 +351,18 @@ fn external_with_option(object: Object, key: &str, span: Span, found: &Findings)
         .fix(Patch::risky(patch, format!("remove `{key}`")))
 }
 
-fn same_target(object: Object, name: &str) -> Words {
+fn same_target(object: Object, name: &str) -> FindingWording {
     words(
         format!("a second {} has the same target as {}", object.word(), code(name)),
-        Action::EditContent(object).advise(
+        SuggestedAction::EditContent(object).advise(
             "keep one of them, or use different targets\n\
              to replace one from an earlier stack file, override its top-level `file`",
         ),
     )
 }
 
-fn local_network(name: &str, scope: &str, found: &Findings) -> Words {
-    let create = Command::create(&found.swarm(), Object::Network);
+fn local_network(name: &str, scope: &str, found: &Findings) -> FindingWording {
+    let create = SuggestedCommand::create(&found.swarm(), Object::Network);
     words(
         format!("network {} has the scope {}, but services need `swarm`", code(name), code(scope)),
         format!("run `{create} NAME`, and use this network"),
@@ -399,7 +404,7 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
     }
 }
 
-fn invalid_cpus(text: &str, reason: &cpus::Reason, span: Span, found: &Findings) -> Words {
+fn invalid_cpus(text: &str, reason: &cpus::Reason, span: Span, found: &Findings) -> FindingWording {
     let what = match reason {
         cpus::Reason::TooPrecise => "has more than 9 decimal places",
         cpus::Reason::Number { .. } => "is not a valid number of CPUs",
@@ -409,7 +414,7 @@ fn invalid_cpus(text: &str, reason: &cpus::Reason, span: Span, found: &Findings)
         .spelling_fix(amounts::fix(span, text, amounts::cpus(text).filter(|it| it != text), found))
 }
 
-fn invalid_mount(text: &str, reason: &mount::Reason) -> Words {
+fn invalid_mount(text: &str, reason: &mount::Reason) -> FindingWording {
     let message = match reason {
         mount::Reason::Empty => "the mount is empty".to_owned(),
         mount::Reason::TooManyColons { .. } => {
@@ -422,7 +427,7 @@ fn invalid_mount(text: &str, reason: &mount::Reason) -> Words {
     words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
 }
 
-fn invalid_command(written: &str, reason: shlex::Reason) -> Words {
+fn invalid_command(written: &str, reason: shlex::Reason) -> FindingWording {
     let is_list = written.trim_start_matches(['>', '|']).trim_start().starts_with("- ");
     let (message, help) = match reason {
         shlex::Reason::UnclosedQuote if is_list => (
@@ -441,7 +446,7 @@ fn invalid_command(written: &str, reason: shlex::Reason) -> Words {
     words(message, help)
 }
 
-fn invalid_restart(text: &str, span: Span, found: &Findings) -> Words {
+fn invalid_restart(text: &str, span: Span, found: &Findings) -> FindingWording {
     let name = text.split(':').next().unwrap_or_default();
     let policies = ["no", "always", "unless-stopped", "on-failure"];
     let help = did_you_mean(name, policies);
@@ -471,7 +476,7 @@ fn in_quotes(span: Span, found: &Findings) -> Option<Patch> {
 
 /// Describes a required variable that is not set. Docker's own error already has the message from
 /// the file.
-fn required(name: &str, found: &Findings) -> Words {
+fn required(name: &str, found: &Findings) -> FindingWording {
     if is_set(name, found) {
         let name = code(name);
         return words(format!("required variable {name} is empty"), format!("give {name} a value"));
@@ -497,7 +502,7 @@ fn set_or_default(name: &str) -> String {
 }
 
 /// Describes options that do not fit the type of a mount.
-fn mount_fault(fault: &MountFault) -> Words {
+fn mount_fault(fault: &MountFault) -> FindingWording {
     match fault {
         MountFault::SourceOfTmpfs => {
             words("a mount of type `tmpfs` cannot have a `source`", "remove `source`")
@@ -528,6 +533,6 @@ fn plain(reason: &env_file::Reason) -> &'static str {
 }
 
 /// Describes an invalid credential spec.
-pub(super) fn credentials() -> Words {
+pub(super) fn credentials() -> FindingWording {
     words("the credential spec is not valid", "set exactly one of `config`, `file` and `registry`")
 }

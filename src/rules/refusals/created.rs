@@ -3,7 +3,7 @@
 use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{FileObject, Text, is_true};
-use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Object, Stack};
 
 use crate::models::words::code;
@@ -12,7 +12,7 @@ use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::refusals::table;
 
 pub(super) fn check_without_swarm(stack: &Stack, found: &mut Findings) {
-    if !matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+    if !matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
         report(stack, found);
     }
 }

@@ -5,9 +5,9 @@ use swarm_plan_core::source::Span;
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::refusals::{Words, words};
+use crate::rules::refusals::{FindingWording, words};
 
-pub(super) fn duration(span: Span, found: &Findings) -> Words {
+pub(super) fn duration(span: Span, found: &Findings) -> FindingWording {
     let text = found.text(span).trim_matches(['"', '\'']);
     let site = found.site(span);
     let patch = meant(text).and_then(|meant| site?.replace(&meant));

@@ -4,16 +4,16 @@ use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::models::files::is_same_secret;
 use crate::models::words::{
     self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
     unreadable,
 };
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::refusals::{Words, words};
+use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::fixes::declare;
 
 /// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
@@ -24,7 +24,7 @@ pub(super) fn env_file(
     reason: &Unreadable,
     is_ignored: bool,
     found: &Findings,
-) -> Words {
+) -> FindingWording {
     if path.is_empty() {
         return words("the path of the env file is empty", "write a path, or remove the entry");
     }
@@ -63,7 +63,7 @@ pub(super) fn content(
     reason: &Unreadable,
     is_ignored: bool,
     found: &Findings,
-) -> Option<Words> {
+) -> Option<FindingWording> {
     let object = object.word();
 
     // Without a path, the finding points at the name of the object, and Docker reads the working directory.
@@ -102,7 +102,7 @@ pub(super) fn undeclared(
     name: &str,
     known: &[String],
     found: &Findings,
-) -> Words {
+) -> FindingWording {
     if name.is_empty() {
         let object = object.word();
         let help =
@@ -145,9 +145,9 @@ pub(super) fn absent(
     object: Object,
     name: &str,
     known: &[String],
-) -> Words {
+) -> FindingWording {
     let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
-    let how = Command::create(swarm, object).argument(name).text(content);
+    let how = SuggestedCommand::create(swarm, object).argument(name).text(content);
 
     let object = object.word();
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
@@ -156,7 +156,7 @@ pub(super) fn absent(
 
 /// Describes a secret or config file that is too large, or returns `None` if it is within the
 /// limit of Docker's manual.
-pub(super) fn size(object: Object, size: u64) -> Option<Words> {
+pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
     let word = object.word();
     let shown = |size: u64| format!("{} KB", size / 1000);
     let (limit, help) = match object {
@@ -165,7 +165,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         }
         _ => (SECRET_LIMIT, "make the file smaller, or split it"),
     };
-    let help = || Action::EditContent(object).advise(help);
+    let help = || SuggestedAction::EditContent(object).advise(help);
 
     if size >= limit {
         // Rounded sizes would look equal just above the limit.

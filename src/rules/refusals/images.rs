@@ -6,10 +6,10 @@ use swarm_plan_core::value::image::Reason;
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::refusals::{Words, words};
+use crate::rules::refusals::{FindingWording, words};
 
 /// Describes why the reference of an image is invalid.
-pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) -> Words {
+pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) -> FindingWording {
     let span = problem.span;
     let image = match &problem.service {
         Some(service) => format!("the image of {}", code(service)),

@@ -16,14 +16,14 @@ use crate::rules::refusals::{is_compose_key, keys};
 const MOST_KEYS: usize = 50;
 
 /// Entries that lack one level of indentation.
-pub(super) struct Unindented<'a> {
+pub(super) struct UnindentedEntries<'a> {
     parent: &'a Entry,
     /// The entries that follow `parent`, and belong under it. There is at least one.
     entries: &'a [Entry],
     patch: Patch,
 }
 
-impl<'a> Unindented<'a> {
+impl<'a> UnindentedEntries<'a> {
     /// Returns the entries whose indentation causes a problem, if that is its cause.
     pub(super) fn causing(problem: &Problem, found: &Findings<'a>) -> Option<Self> {
         if !is_wrong_key_or_type(problem) && !matches!(problem.fact, Fact::ImageMissing) {

@@ -5,12 +5,12 @@ use swarm_plan_core::source::Span;
 use crate::models::words::{advice, code};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::refusals::{Words, words};
-use crate::rules::shared::dollars::{Hash, doubled};
+use crate::rules::refusals::{FindingWording, words};
+use crate::rules::shared::dollars::{PasswordHash, doubled};
 
 /// Describes an invalid expression by what was probably meant: a hash, a variable or a plain `$`.
-pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Words {
-    if let Some(hash) = Hash::around(span, found) {
+pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> FindingWording {
+    if let Some(hash) = PasswordHash::around(span, found) {
         let patch = doubled(hash.span, found);
         let message = "Docker reads `$` in a password hash as a variable, and rejects the result";
         return words(message, hash.help())
@@ -38,7 +38,7 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Word
 }
 
 /// Describes an expression that Compose reads, or a default that lacks its dash. `$$` would turn both into text.
-fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option<Words> {
+fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option<FindingWording> {
     let inside = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
     let name_length = inside.find(|c: char| c != '_' && !c.is_ascii_alphanumeric())?;
     let (name, rest) = inside.split_at(name_length);

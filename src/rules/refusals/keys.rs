@@ -8,27 +8,34 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{change_to, code, guess, listed};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::part::is_part;
-use crate::rules::refusals::specification::Instead;
-use crate::rules::refusals::{Words, specification, words};
+use crate::rules::refusals::specification::UnsupportedKeyAdvice;
+use crate::rules::refusals::{FindingWording, specification, words};
 
 /// Describes a key of the Compose Specification that `docker stack deploy` does not support.
-pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findings) -> Words {
+pub(super) fn of_compose(
+    span: Span,
+    key: &str,
+    instead: UnsupportedKeyAdvice,
+    found: &Findings,
+) -> FindingWording {
     let fix = found.site(span).and_then(|site| match instead {
-        Instead::Write(_) => moved(&site, key),
-        Instead::Lose(_) if site.node().as_bool() != Some(false) => None,
+        UnsupportedKeyAdvice::Write(_) => moved(&site, key),
+        UnsupportedKeyAdvice::Lose(_) if site.node().as_bool() != Some(false) => None,
         _ => Patch::risky(site.remove(), format!("remove {}", code(key))),
     });
 
     let help = match instead {
-        Instead::Remove(why) | Instead::Lose(why) => format!("remove {}; {why}", code(key)),
-        Instead::Write(what) => what.to_owned(),
+        UnsupportedKeyAdvice::Remove(why) | UnsupportedKeyAdvice::Lose(why) => {
+            format!("remove {}; {why}", code(key))
+        }
+        UnsupportedKeyAdvice::Write(what) => what.to_owned(),
     };
     words(format!("`docker stack deploy` does not support {}", code(key)), help).fix(fix)
 }
@@ -56,7 +63,7 @@ fn moved(site: &Site, key: &str) -> Option<Fix> {
 
 /// Describes a key from older Compose formats. `advice` is the client's own, and is used as a
 /// fallback.
-pub(super) fn forbidden(span: Span, key: &str, advice: &str, found: &Findings) -> Words {
+pub(super) fn forbidden(span: Span, key: &str, advice: &str, found: &Findings) -> FindingWording {
     let fix = found.site(span).and_then(|it| moved(&it, key));
     words(format!("Docker rejects {} in a stack file", code(key)), instead(key).unwrap_or(advice))
         .fix(fix)
@@ -83,7 +90,7 @@ pub(super) fn unknown(
     record: &Record,
     violation: &Violation,
     found: &Findings,
-) -> Words {
+) -> FindingWording {
     let place = match violation.path.as_slice() {
         [Segment::Key(top), Segment::Key(name)] if top == "services" => {
             format!(" in service {}", code(name))
@@ -168,7 +175,7 @@ fn shown(path: &str) -> String {
 
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a
 /// value of the wrong type, which other rules report.
-pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
+pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<FindingWording> {
     if found.site(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
         return None;
     }
@@ -178,7 +185,7 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
             "no service has an `image`, so another file has to complete this one",
             "pass both files, such as `-c stack.yml -c stack.staging.yml`",
         );
-        return Some(Words { subject: Some(Subject::named("")), ..words });
+        return Some(FindingWording { subject: Some(FindingSubject::named("")), ..words });
     }
 
     let service = problem.service.as_deref().unwrap_or_default();

@@ -4,7 +4,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::{
-    Misuse, NameFault, Refused, TemplateFault, TemplateFaultKind,
+    NameFault, Refused, TemplateFault, TemplateFaultKind, TemplateMisuse,
 };
 use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::constraint::{self, Reason};
@@ -17,7 +17,7 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
-use crate::rules::refusals::{ProblemReporter, Words, images, words};
+use crate::rules::refusals::{FindingWording, ProblemReporter, images, words};
 
 /// Reports a refusal under the rule for its `reason`. `other` is the second place of a conflict.
 #[expect(clippy::too_many_lines, reason = "a table")]
@@ -176,7 +176,7 @@ fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
         .contains(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it))
 }
 
-fn service_name(problem: &Problem) -> Words {
+fn service_name(problem: &Problem) -> FindingWording {
     let service = problem.service.as_deref().unwrap_or_default();
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let message = if service.chars().all(fits) && !service.ends_with(['-', '_']) {
@@ -187,7 +187,7 @@ fn service_name(problem: &Problem) -> Words {
     words(message, "use letters, digits, `-` and `_`, and end with a letter or digit")
 }
 
-fn object_name(written: &str, object: Object, fault: NameFault) -> Words {
+fn object_name(written: &str, object: Object, fault: NameFault) -> FindingWording {
     let name = code(written.trim_matches(['"', '\'']));
     let what = match fault {
         NameFault::TooLong => "is too long with the stack name as a prefix",
@@ -204,14 +204,14 @@ fn object_name(written: &str, object: Object, fault: NameFault) -> Words {
     )
 }
 
-fn name_taken() -> Words {
+fn name_taken() -> FindingWording {
     words(
         "2 names differ only in upper and lower case",
         "choose a different name for one of them; if that one is deployed, it stays in the swarm",
     )
 }
 
-fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> Words {
+fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> FindingWording {
     // If the two entries differ, only a person knows which one is meant.
     let is_repeated = first.is_some_and(|it| found.text(it.span) == found.text(span));
     let patch = if is_repeated { found.site(span).and_then(|it| it.remove()) } else { None };
@@ -224,7 +224,7 @@ fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> Words 
 }
 
 /// Describes a constraint that Swarm cannot parse, with a fix if its meaning is clear.
-fn invalid_constraint(span: Span, reason: &Reason, found: &Findings) -> Words {
+fn invalid_constraint(span: Span, reason: &Reason, found: &Findings) -> FindingWording {
     let text = unquoted(found.text(span));
     let patch = found.site(span).and_then(|site| site.replace(&meant(site.node().as_text()?)?));
 
@@ -248,7 +248,7 @@ fn fault_of_constraint(text: &str, reason: &Reason) -> (&'static str, &'static s
     }
 }
 
-fn describe_constraint(text: &str, reason: &Reason) -> Words {
+fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
     let has = |words: [&str; 3]| words.iter().any(|it| text.to_lowercase().contains(it));
     if has(["|", " or ", " in "]) {
         return words(
@@ -305,21 +305,21 @@ fn meant(text: &str) -> Option<String> {
 
 /// Describes an invalid template without quoting the manager's error, which repeats the value and
 /// may reveal a secret.
-fn template(fault: &TemplateFault) -> Words {
+fn template(fault: &TemplateFault) -> FindingWording {
     if let Some(misuse) = fault.misuse() {
         let (what, help) = match misuse {
-            Misuse::Comparison => (
+            TemplateMisuse::Comparison => (
                 "compares values of different types",
                 "all fields are strings, so add quotes, as in `eq .Task.Slot \"1\"`",
             ),
-            Misuse::Index => (
+            TemplateMisuse::Index => (
                 "cuts a text that is too short in its sample task",
                 "shorten the text with `printf`, as in `printf \"%.8s\" .Task.ID`",
             ),
-            Misuse::Range => {
+            TemplateMisuse::Range => {
                 ("iterates over a single value", "use `range` only with `.Service.Labels`")
             }
-            Misuse::UndefinedTemplate => ("calls an undefined template", PLACEHOLDERS),
+            TemplateMisuse::UndefinedTemplate => ("calls an undefined template", PLACEHOLDERS),
         };
         return words(format!("Swarm rejects a template placeholder that {what}"), help);
     }
@@ -342,7 +342,7 @@ const UNREADABLE: &str = "Swarm cannot read a template placeholder";
 const PLACEHOLDERS: &str =
     "use a placeholder such as `{{.Service.Name}}`, `{{.Node.Hostname}}` or `{{.Task.Slot}}`";
 
-fn subnet(reason: &Refused) -> Words {
+fn subnet(reason: &Refused) -> FindingWording {
     let message = match reason {
         Refused::Subnet { subnet, block: Some(block) } => {
             format!("the subnet {} must start with {}", code(subnet), code(block))

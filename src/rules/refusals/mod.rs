@@ -31,20 +31,20 @@ use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::code;
-use crate::rules::entry::Page;
+use crate::rules::entry::RulePageSource;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
-use crate::rules::refusals::indentation::Unindented;
+use crate::rules::refusals::indentation::UnindentedEntries;
 use crate::rules::{self, Entry};
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
 /// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
 pub fn is_refusal(rule: &str, severity: Severity) -> bool {
-    let is_in_table = |it: &Entry| matches!(it.page, Page::Section(_));
+    let is_in_table = |it: &Entry| matches!(it.page, RulePageSource::Section(_));
     severity == Severity::Error && rules::find(rule).is_some_and(is_in_table)
 }
 
@@ -80,14 +80,14 @@ struct ProblemReporter<'p, 'f, 's> {
 
 impl ProblemReporter<'_, '_, '_> {
     /// Reports a fixed message if `refusal` is the running rule.
-    fn emit(&mut self, refusal: &Refusal, message: &str, help: &str) {
+    fn emit(&mut self, refusal: &RefusalRule, message: &str, help: &str) {
         self.emit_with(refusal, |_| words(message, help));
     }
 
     /// Calls `words` and reports its result, if any, when `refusal` is the running rule.
-    fn emit_with<W: Into<Option<Words>>>(
+    fn emit_with<W: Into<Option<FindingWording>>>(
         &mut self,
-        refusal: &Refusal,
+        refusal: &RefusalRule,
         words: impl FnOnce(&Findings) -> W,
     ) {
         if self.found.rule() != refusal.rule.id {
@@ -95,13 +95,13 @@ impl ProblemReporter<'_, '_, '_> {
         }
         let Some(words) = words(self.found).into() else { return };
 
-        match Unindented::causing(self.problem, self.found) {
+        match UnindentedEntries::causing(self.problem, self.found) {
             Some(cause) => cause.report(self.problem, self.found),
             None => self.report(words),
         }
     }
 
-    fn report(&mut self, words: Words) {
+    fn report(&mut self, words: FindingWording) {
         let draft =
             self.found.draft().about(words.subject).assuming(words.doubt).of_typo_if(words.is_typo);
         let finding = match words.at {
@@ -128,7 +128,7 @@ impl ProblemReporter<'_, '_, '_> {
 }
 
 /// The content of a finding: its message, help and optional details.
-struct Words {
+struct FindingWording {
     message: Sentence,
     help: Sentence,
     /// Additional information for the user.
@@ -136,7 +136,7 @@ struct Words {
     /// The location, if it differs from that of the problem.
     at: Option<Span>,
     /// What the finding is about, if that does not follow from its location.
-    subject: Option<Subject>,
+    subject: Option<FindingSubject>,
     related: Option<(Span, String)>,
     fix: Option<Fix>,
     /// Whether the fix corrects a misspelled word.
@@ -144,10 +144,10 @@ struct Words {
     doubt: Option<Assumption>,
 }
 
-fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
+fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> FindingWording {
     let message = message.into();
     let help = help.into();
-    Words {
+    FindingWording {
         message,
         help,
         note: None,
@@ -160,7 +160,7 @@ fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
     }
 }
 
-impl Words {
+impl FindingWording {
     fn note(self, note: &'static str) -> Self {
         Self { note: Some(note), ..self }
     }

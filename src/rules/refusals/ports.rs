@@ -3,9 +3,9 @@
 use swarm_plan_core::plural;
 
 use crate::models::words::code;
-use crate::rules::refusals::{Words, words};
+use crate::rules::refusals::{FindingWording, words};
 
-pub(super) fn port(text: &str) -> Words {
+pub(super) fn port(text: &str) -> FindingWording {
     let Some((published, targets)) = uneven(text) else {
         return words(
             format!("{} is not a valid port", code(text)),

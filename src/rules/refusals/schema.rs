@@ -12,7 +12,8 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
-    ProblemReporter, Words, durations, keys, ports, specification, type_fixes, types, words,
+    FindingWording, ProblemReporter, durations, keys, ports, specification, type_fixes, types,
+    words,
 };
 use crate::rules::shared::fixes::drop_version;
 
@@ -85,7 +86,7 @@ fn written<'a>(span: Span, found: &Findings<'a>) -> &'a str {
     found.text(span).trim_matches(['"', '\''])
 }
 
-fn name(key: &str, names: Names) -> Words {
+fn name(key: &str, names: Names) -> FindingWording {
     let help = match names {
         Names::Object => "use letters, digits, `.`, `_` and `-`",
         Names::Lowercase => "use lower-case letters",
@@ -101,7 +102,7 @@ fn name(key: &str, names: Names) -> Words {
 }
 
 /// Describes a value that is not one of the allowed choices.
-pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings) -> Words {
+pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings) -> FindingWording {
     let site = found.site(span);
     let meant = near(text, allowed.iter().copied());
     let patch = meant.and_then(|meant| site?.replace(meant));
@@ -200,7 +201,7 @@ fn other_type(
     expected: &[Type],
     what: Type,
     found: &Findings,
-) -> Words {
+) -> FindingWording {
     let text = found.text(span);
     let before = found.whole_text(span).get(..span.start()).unwrap_or_default();
     let starts_line = before.trim_end_matches(' ').ends_with('\n');
@@ -240,7 +241,7 @@ fn other_type(
 }
 
 /// Describes lines such as `replicas:2` or `-80:80`, which YAML reads as one string.
-fn missing_space(span: Span, text: &str, expected: &[Type]) -> Option<Words> {
+fn missing_space(span: Span, text: &str, expected: &[Type]) -> Option<FindingWording> {
     let is_list = text.starts_with('-');
     if !expected.contains(&if is_list { Type::List } else { Type::Mapping }) {
         return None;

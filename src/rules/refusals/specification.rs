@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::check::Segment;
 
-use self::Instead::{Lose, Remove, Write};
+use self::UnsupportedKeyAdvice::{Lose, Remove, Write};
 
 /// The kind of mapping that contains a key.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,7 +22,7 @@ enum KeyContext {
 
 /// Advice for an unsupported key.
 #[derive(Clone, Copy)]
-pub(super) enum Instead {
+pub(super) enum UnsupportedKeyAdvice {
     /// Remove the key, which changes nothing that runs, for the given reason.
     Remove(&'static str),
     /// Remove the key for the given reason, and do without its effect. Only a person can decide that.
@@ -31,10 +31,10 @@ pub(super) enum Instead {
     Write(&'static str),
 }
 
-const NOTHING: Instead = Lose("Swarm has no similar feature");
+const NOTHING: UnsupportedKeyAdvice = Lose("Swarm has no similar feature");
 
 /// The unsupported keys, with the mapping that contains them and the advice for them.
-const KEYS: &[(KeyContext, &[&str], Instead)] = &[
+const KEYS: &[(KeyContext, &[&str], UnsupportedKeyAdvice)] = &[
     (
         KeyContext::Top,
         &["name"],
@@ -132,14 +132,14 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     ),
 ];
 
-const OWN_NETWORK: Instead = Write(
+const OWN_NETWORK: UnsupportedKeyAdvice = Write(
     "create the network with `docker network create -d overlay`, and declare it as `external`",
 );
-const CPU: Instead = Write("use `deploy.resources.limits.cpus`");
-const BUILD: Instead = Lose("Swarm does not build images");
+const CPU: UnsupportedKeyAdvice = Write("use `deploy.resources.limits.cpus`");
+const BUILD: UnsupportedKeyAdvice = Lose("Swarm does not build images");
 
 /// Returns the advice for a key, or `None` if the Compose Specification has no such key at `path`.
-pub(super) fn advice(path: &[Segment], key: &str) -> Option<Instead> {
+pub(super) fn advice(path: &[Segment], key: &str) -> Option<UnsupportedKeyAdvice> {
     let level = level(path)?;
     let (.., instead) =
         KEYS.iter().find(|(context, keys, _)| *context == level && keys.contains(&key))?;

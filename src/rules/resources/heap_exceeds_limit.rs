@@ -40,7 +40,7 @@
 use swarm_plan_core::amount::{memory, memory_next_to};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Spanned;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -72,14 +72,14 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(limit) = service.memory_limit() else { return };
+    let FieldValue::Known(limit) = service.memory_limit() else { return };
     if limit.value <= 0 {
         return;
     }
 
     let variables = service.environment.iter().filter(|it| it.env_file.is_none());
     for variable in variables {
-        let Field::Known(value) = Field::of(&variable.value) else { continue };
+        let FieldValue::Known(value) = FieldValue::of(&variable.value) else { continue };
         let heap = if variable.name.value == "GOMEMLIMIT" {
             size(&value.value, 1)
         } else {
@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for (index, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
         // The size can be a word of its own after the option.
         let next = words.get(index + 1).map_or("", |it| it.value.as_str());
-        if !Field::of(word).is_unknown() {
+        if !FieldValue::of(word).is_unknown() {
             report(word, in_words([word.as_str(), next].into_iter()), limit, found);
         }
     }

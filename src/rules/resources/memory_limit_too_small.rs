@@ -28,7 +28,7 @@
 //! Moby, `daemon/daemon_unix.go`: "Minimum memory limit allowed is 6MB".
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::LEAST_MEMORY;
 
@@ -52,7 +52,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 const MANAGER: i64 = 4 << 20;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(memory) = service.memory_limit() else { return };
+    let FieldValue::Known(memory) = service.memory_limit() else { return };
     if (MANAGER..LEAST_MEMORY).contains(&memory.value) && !may_be_on_windows(service) {
         found
             .report(memory, "nodes will reject a memory limit of less than 6 MiB")

@@ -38,7 +38,7 @@
 
 use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::cpus;
 
@@ -64,8 +64,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 fn check_memory(service: &Named<Service>, found: &mut Findings) {
-    let Field::Known(limit) = service.memory_limit() else { return };
-    let Field::Known(reservation) = service.memory_reservation() else { return };
+    let FieldValue::Known(limit) = service.memory_limit() else { return };
+    let FieldValue::Known(reservation) = service.memory_reservation() else { return };
     if limit.value <= 0 || reservation.value <= limit.value {
         return;
     }
@@ -82,8 +82,8 @@ fn check_memory(service: &Named<Service>, found: &mut Findings) {
 }
 
 fn check_cpus(service: &Named<Service>, found: &mut Findings) {
-    let Field::Known(limit) = service.cpu_limit() else { return };
-    let Field::Known(reservation) = service.cpu_reservation() else { return };
+    let FieldValue::Known(limit) = service.cpu_limit() else { return };
+    let FieldValue::Known(reservation) = service.cpu_reservation() else { return };
     let Ok(limit_nanos) = cpus::read(&limit.value) else { return };
     let Ok(reserved_nanos) = cpus::read(&reservation.value) else { return };
     if limit_nanos <= 0 || reserved_nanos <= limit_nanos {

@@ -78,7 +78,7 @@ use crate::models::services::{
 use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
+use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
 
@@ -101,7 +101,7 @@ const WAITING: [&str; 7] =
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let stack = deployment.stack;
     let (mut databases, others): (Vec<_>, Vec<_>) =
-        Restart::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
+        RestartedService::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
     databases.retain(|restart| {
         restart.is_outage() && store(restart.service).is_some_and(|it| it.kind == Kind::Database)
     });
@@ -112,7 +112,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let dependencies = Dependencies::of(stack, found.calls());
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for database in databases.iter().filter(|it| !dependencies.is_member(&it.change.name)) {
-        let calls = |caller: &&Restart| {
+        let calls = |caller: &&RestartedService| {
             dependencies.needs_of(&caller.change.name).any(|it| it == database.change.name)
         };
         let mut harmed = others
@@ -137,7 +137,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Returns what a failed start leaves behind, unless the service recovers by itself.
-fn lasting_harm(restart: &Restart, stack: &Stack) -> Option<&'static str> {
+fn lasting_harm(restart: &RestartedService, stack: &Stack) -> Option<&'static str> {
     let service = restart.service;
     if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
         return None;

@@ -60,7 +60,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::files::mention;
 use crate::models::services::services_key;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
 use crate::rules::framework::change::{ChangeDoubt, ScriptError};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -108,7 +108,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
     let change = found.change();
 
     if let [first, ..] = &change.unfollowed[..] {
-        let draft = found.draft().about(Subject::named(first));
+        let draft = found.draft().about(FindingSubject::named(first));
         draft
             .with_doubt(ChangeDoubt::UncheckedFiles(change.unfollowed.clone()))
             .report_known_part(
@@ -123,7 +123,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
             .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), code));
         found
             .draft()
-            .about(Subject::named(&moved.script))
+            .about(FindingSubject::named(&moved.script))
             .report(top, format!("{new} might not be the same swarm as {old}"))
             .help("check where the deploy goes");
     }
@@ -134,7 +134,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
             code(old),
             code(diff.name)
         );
-        found.draft().about(Subject::named(old)).report(top, message).help(
+        found.draft().about(FindingSubject::named(old)).report(top, message).help(
             "keep deploying under the same name, because a new one gives the stack empty volumes",
         );
     }
@@ -144,7 +144,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
             "the edit of {} is not checked, because your own value overrides it",
             code(&used.name)
         );
-        let draft = found.draft().about(Subject::named(&used.name));
+        let draft = found.draft().about(FindingSubject::named(&used.name));
         draft
             .report_known_part(used.span, message)
             .help("run again without that variable in the shell or in `--env-file`");
@@ -170,7 +170,7 @@ fn check_env_files(top: Span, found: &mut Findings) {
         );
         found
             .draft()
-            .about(Subject::named(&file.path))
+            .about(FindingSubject::named(&file.path))
             .report(top, message)
             .help("check which of the stack's variables that file sets");
     }
@@ -187,7 +187,7 @@ fn check_uninterpreted_edits(top: Span, found: &mut Findings) {
     let message = format!("{} has an edit whose effect is not known", path(&first.file));
     found
         .draft()
-        .about(Subject::named(&first.file))
+        .about(FindingSubject::named(&first.file))
         .report_known_part(top, message)
         .help("review the edit, or compare the rendered files with `swarm-plan diff OLD NEW`");
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
+use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::clusters;
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,7 +59,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let outages = Restart::all(diff, deployment.stack).into_iter().filter(Restart::is_outage);
+    let outages = RestartedService::all(diff, deployment.stack)
+        .into_iter()
+        .filter(RestartedService::is_outage);
     let outages: FxHashSet<&str> = outages.map(|it| it.service.name.value.as_str()).collect();
     if outages.len() < 2 {
         return;

@@ -54,9 +54,9 @@
 use swarm_plan_core::cluster::running::RunningTask;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named, replicas};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -99,12 +99,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let (message, when) = describe(&named(service), task, up == slots);
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
-        finding.help(
-            Action::Restart(Workload::of(service, deployment.stack)).advise(format!(
-                "{when}, run `{}`",
-                Command::restart_service(&swarm, &change.name)
-            )),
-        );
+        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).advise(
+            format!("{when}, run `{}`", SuggestedCommand::restart_service(&swarm, &change.name)),
+        ));
         if up > 0 {
             finding.note("That command also restarts the running tasks.");
         }

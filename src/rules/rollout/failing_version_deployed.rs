@@ -76,7 +76,7 @@ use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::rollout::prospect::{IF_FIXED, Prospect};
+use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect};
 
 pub(crate) const RULE: Rule = Rule {
     id: "failing-version-deployed",
@@ -99,7 +99,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         };
         let Some(span) = change.span else { continue };
 
-        let prospect = Prospect::find(change, diff, found);
+        let prospect = RecoveryProspect::find(change, diff, found);
         let is_certain = keeps_failing && prospect.is_none();
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 

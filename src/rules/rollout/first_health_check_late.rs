@@ -38,7 +38,7 @@
 
 use swarm_plan_core::amount::time_written;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, may_be_job, named};
@@ -69,7 +69,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let in_file = service.healthcheck.as_ref();
     let mut times =
         in_file.iter().flat_map(|it| [&it.interval, &it.start_period, &it.start_interval]);
-    if times.any(|time| Field::of(time).is_unknown()) {
+    if times.any(|time| FieldValue::of(time).is_unknown()) {
         return;
     }
 

@@ -37,7 +37,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::Source;
+use crate::models::calls::CallSource;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let calls = found.calls_of(service).iter();
-    for call in calls.filter(|it| it.source == Source::HealthCheck && it.is_loopback()) {
+    for call in calls.filter(|it| it.source == CallSource::HealthCheck && it.is_loopback()) {
         let Some(port) = call.port.map(u32::from) else { continue };
         let is_exposed = stack
             .images

@@ -44,8 +44,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::Resolution;
-use crate::models::traefik::{Object, Section, labels_of};
+use crate::models::calls::HostResolution;
+use crate::models::traefik::{TraefikObject, TraefikSection, labels_of};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -79,7 +79,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             || service.extra_hosts.iter().any(|it| it.value.split([':', '=']).next() == Some(host))
     };
     let is_public = |host: &&str| names.iter().any(|it| it.eq_ignore_ascii_case(host));
-    let outside = health_calls(service, found).filter(|it| it.resolution == Resolution::Outside);
+    let outside =
+        health_calls(service, found).filter(|it| it.resolution == HostResolution::Outside);
     let Some(host) = outside.map(|it| it.host.as_str()).filter(is_public).find(|it| !is_local(it))
     else {
         return;
@@ -100,9 +101,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// Returns the host names under which Traefik, Caddy or nginx-proxy route to the whole service.
 fn public_names(service: &Named<Service>, stack: &Stack) -> Vec<String> {
     // With a condition on the path, another service can answer for the same host.
-    let routers = labels_of(service, stack).into_iter().flat_map(|it| it.objects(Section::Routers));
-    let requests =
-        routers.flat_map(Object::requests).filter(|it| it.path.is_none() && !it.has_condition);
+    let routers =
+        labels_of(service, stack).into_iter().flat_map(|it| it.objects(TraefikSection::Routers));
+    let requests = routers
+        .flat_map(TraefikObject::requests)
+        .filter(|it| it.path.is_none() && !it.has_condition);
     let hosts = requests.filter_map(|it| it.host);
 
     let caddy = service.deploy.iter().flat_map(|it| &it.labels).filter(|label| {

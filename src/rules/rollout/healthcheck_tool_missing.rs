@@ -35,7 +35,7 @@
 
 use swarm_plan_core::image::absent_programs;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -97,7 +97,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 fn may_be_disabled(check: &Healthcheck) -> bool {
-    Field::of(&check.disable).may_be(|it| *it)
+    FieldValue::of(&check.disable).may_be(|it| *it)
 }
 
 /// Whether the service may install or mount a program when it starts.
@@ -109,7 +109,7 @@ fn may_add(service: &Service, program: &str) -> bool {
     let installs = |word: &Text| {
         word.contains(program)
             || word.rsplit('.').next() == Some("sh")
-            || Field::of(word).is_unknown()
+            || FieldValue::of(word).is_unknown()
     };
     mounts.chain(configs).any(is_program)
         || command_line(service).any(|it| !it.starts_with("--") && installs(it))

@@ -44,7 +44,7 @@ use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::models::services::{has_one_node, host_port, replicas, start_first};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -84,7 +84,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .draft()
         .assuming(assumption)
         .report(order, message)
-        .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
+        .help(SuggestedAction::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .note(
             "`start-first` starts a new task before it stops the old one. Swarm will wait \
              forever and will not roll back.",

@@ -39,7 +39,7 @@
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -62,7 +62,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let finding = found.report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(
-            Action::LeaveStack
+            SuggestedAction::LeaveStack
                 .advise("make sure that the job can run twice, or move it to a separate stack"),
         );
     }

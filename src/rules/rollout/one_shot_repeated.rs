@@ -36,7 +36,7 @@
 //! supervisor, `manager/orchestrator/restart/restart.go`. Reported in docker/for-linux#1558.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::one_shot_word;
 
@@ -107,6 +107,6 @@ fn never_restart(service: &Named<Service>, found: &Findings) -> Option<Patch> {
 fn is_repeated(service: &Service) -> bool {
     match policy(service) {
         Some(_) => !service.restart_condition().may_be(|it| !matches!(it.as_str(), "" | "any")),
-        None => !Field::of(&service.restart).may_be(|it| it.starts_with("on-failure")),
+        None => !FieldValue::of(&service.restart).may_be(|it| it.starts_with("on-failure")),
     }
 }

@@ -40,10 +40,10 @@
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::{guessed_stack, services_key};
 use crate::models::words::code;
-use crate::rules::advice::{Action, stack_placeholder_hint};
+use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -77,9 +77,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(service) = diff.running.services.get(&left.name) else { continue };
 
         let guessed = guessed_stack(diff, deployment.stack);
-        let help = Action::Remove(&service.spec, deployment.all).advise(format!(
+        let help = SuggestedAction::Remove(&service.spec, deployment.all).advise(format!(
             "run `{}`{}",
-            Command::remove_service(&found.swarm(), &left.name, guessed),
+            SuggestedCommand::remove_service(&found.swarm(), &left.name, guessed),
             stack_placeholder_hint(guessed)
         ));
         found
@@ -93,12 +93,16 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another
 /// deploy may have its name, so that it must not be removed.
-pub(crate) fn of_stack(name: &str, swarm: Option<&SwarmSelection>, action: &Action) -> Diagnostic {
+pub(crate) fn of_stack(
+    name: &str,
+    swarm: Option<&SwarmSelection>,
+    action: &SuggestedAction,
+) -> Diagnostic {
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
     let message =
         format!("no file deploys {} any more, but it will keep running{doubt}", code(name));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
-    finding.help(match swarm.map(|it| Command::docker(it, "stack rm").argument(name)) {
+    finding.help(match swarm.map(|it| SuggestedCommand::docker(it, "stack rm").argument(name)) {
         Some(removal) => action.advise(format!("run `{removal}`")),
         None => "check which name the stack is running under".to_owned(),
     });

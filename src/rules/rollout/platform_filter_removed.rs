@@ -71,7 +71,7 @@ use swarm_plan_core::value::constraint;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::words::{code, together};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -120,7 +120,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(image, message);
         finding.service = Some(service.name.value.clone());
         finding.note("The image is not built for the platform of these nodes.").help(
-            Action::Move(Workload::of(service, deployment.stack)).advise(format!(
+            SuggestedAction::Move(Workload::of(service, deployment.stack)).advise(format!(
                 "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
             )),
         );

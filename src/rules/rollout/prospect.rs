@@ -15,14 +15,14 @@ pub(super) const IF_FIXED: &str =
     "if you have fixed the cause, deploy once without `--fail-on warning`";
 
 /// Something in a deploy that might let the next task of a failing service work.
-pub(super) struct Prospect {
+pub(super) struct RecoveryProspect {
     /// Whether the deploy supplies something that the service is known to lack. It must then pass a deploy job.
     pub is_likely_fix: bool,
     /// A sentence that says what it is.
     pub note: String,
 }
 
-impl Prospect {
+impl RecoveryProspect {
     /// Returns the best prospect for the service of a `change`, if it has any.
     pub(super) fn find(change: &Change, diff: &Diff, found: &Findings) -> Option<Self> {
         let stack = found.stack()?;

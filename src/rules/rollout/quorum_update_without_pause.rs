@@ -38,7 +38,7 @@
 
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, is_checked, known, replicas, update};
@@ -62,7 +62,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let many = replicas(service).map_or(service.is_global(), |it| it > 1);
     let delay = update(service).and_then(|it| it.delay.as_ref());
-    if votes && many && !is_checked(service, stack) && !Field::of(delay).may_be(|it| *it != 0) {
+    if votes && many && !is_checked(service, stack) && !FieldValue::of(delay).may_be(|it| *it != 0)
+    {
         let at = delay.map_or_else(|| head(service), |it| it.place);
         let message = format!(
             "an update might stop the majority of the {} members at the same time",

@@ -42,7 +42,7 @@
 //! SwarmKit's restart supervisor (`manager/orchestrator/restart/restart.go`).
 
 use swarm_plan_core::source::{Named, Spanned};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
@@ -84,7 +84,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 /// Returns `max_attempts` if it counts all restarts of a service that is not a job.
 fn lifetime_limit(service: &Service) -> Option<&Spanned<u64>> {
     let policy = service.deploy.as_ref()?.restart_policy.as_ref()?;
-    let Field::Known(most) = Field::of(&policy.max_attempts) else { return None };
+    let FieldValue::Known(most) = FieldValue::of(&policy.max_attempts) else { return None };
     let is_harmless = most.value == 0
         || policy.window.is_some()
         || service.restart_condition().may_be(|it| it == "none")

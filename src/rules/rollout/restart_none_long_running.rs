@@ -33,7 +33,7 @@
 //! DoLong3304/LMView 0.25.59.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::may_be_job;
@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(condition) = service.restart_condition() else { return };
+    let FieldValue::Known(condition) = service.restart_condition() else { return };
     if condition.value == "none" && !service.ports.is_empty() && !may_be_job(service) {
         let patch = found.site(condition.place.span).and_then(|it| it.replace("any"));
         let message =

@@ -10,12 +10,12 @@ use crate::models::services::{may_be_job, may_start_first};
 pub(super) const SEE_STEPS: &str = "add `--show steps` to your `diff` command to see how";
 
 /// A service whose tasks the deploy replaces.
-pub(super) struct Restart<'a> {
+pub(super) struct RestartedService<'a> {
     pub service: &'a Named<Service>,
     pub change: &'a Change,
 }
 
-impl<'a> Restart<'a> {
+impl<'a> RestartedService<'a> {
     /// Returns all restarts, also those that happen only once another fault is repaired.
     ///
     /// A service that the script removes first is left out: no order helps it, and the removal has its own finding.

@@ -32,7 +32,7 @@
 //! [Periodic tasks](https://docs.celeryq.dev/en/stable/userguide/periodic-tasks.html) in the manual of Celery.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(count) = service.replicas() else { return };
+    let FieldValue::Known(count) = service.replicas() else { return };
     if replicas(service).is_none_or(|it| it < 2) {
         return;
     }

@@ -50,9 +50,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{Lifetime, has_health_check, stops_cleanly};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -101,7 +101,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         .milder_if(!is_checked, Severity::Info)
         .report(written, format!("{} might stay down {trigger}", named(service)))
         .note(note)
-        .help(Action::RestartAlways(written.place).advise(format!("{USE_ANY}{restart}")))
+        .help(SuggestedAction::RestartAlways(written.place).advise(format!("{USE_ANY}{restart}")))
         .fix(Patch::risky(patch, "use `any`"));
 }
 
@@ -127,9 +127,11 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.note("Swarm considers such a task complete, and this deploy will not replace it.");
-        finding.help(Action::Restart(Workload::of(service, deployment.stack)).advise(format!(
-            "{USE_ANY}\nrun `{}` to start it again",
-            Command::restart_service(&swarm, &change.name)
-        )));
+        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).advise(
+            format!(
+                "{USE_ANY}\nrun `{}` to start it again",
+                SuggestedCommand::restart_service(&swarm, &change.name)
+            ),
+        ));
     }
 }

@@ -57,13 +57,13 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::words::code;
 use crate::rules::advice::try_again;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::rollout::prospect::{IF_FIXED, Prospect};
+use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-not-running",
@@ -101,7 +101,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             continue;
         };
 
-        let prospect = Prospect::find(change, diff, found);
+        let prospect = RecoveryProspect::find(change, diff, found);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
         let is_old = !diff.running.is_whole && change.fields.is_empty();
@@ -131,7 +131,8 @@ fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
         _ => format!("this version of {name} has failed before"),
     };
     // `watch` only explains the current version, and this one may have been replaced.
-    let tasks = Command::docker(&found.swarm(), "service ps --no-trunc").argument(&change.name);
+    let tasks =
+        SuggestedCommand::docker(&found.swarm(), "service ps --no-trunc").argument(&change.name);
     let help = format!("run `{tasks}` to see why\n{IF_FIXED}");
     Some(Trouble { message, help, is_retried: true })
 }
@@ -160,7 +161,7 @@ fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Troub
     let help = if is_given_up {
         try_again(&found.swarm(), &service.spec)
     } else {
-        let watch = Command::reading_swarm(&found.swarm(), "watch").argument(diff.name);
+        let watch = SuggestedCommand::reading_swarm(&found.swarm(), "watch").argument(diff.name);
         format!("run `{watch}` to see the cause")
     };
     Some(Trouble { message, help, is_retried: !is_given_up })

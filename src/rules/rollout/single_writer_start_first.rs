@@ -52,14 +52,14 @@ use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::constraints::parsed_constraints;
 use crate::models::mounts::{
     builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,
 };
 use crate::models::services::{self, guessed_stack, has_unknown_variable, replicas, start_first};
 use crate::models::words::code;
-use crate::rules::advice::{Action, stack_placeholder_hint};
+use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -102,7 +102,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "`start-first` starts the new task before the old one stops. This might damage the \
              data.",
         )
-        .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
+        .help(SuggestedAction::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .fix(Patch::safe(patch, "use `stop-first`"));
 }
 
@@ -178,11 +178,11 @@ fn report_shared(
     let name = code(&service.name.value);
     let volume = code(source);
 
-    let removal = Action::RemoveOrphan { spec: old, others: deployment.all, diff, found };
+    let removal = SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, found };
     let guessed = guessed_stack(diff, deployment.stack);
     let help = removal.advise(format!(
         "run `{}` before the deploy{}",
-        Command::remove_service(&found.swarm(), &old.name, guessed),
+        SuggestedCommand::remove_service(&found.swarm(), &old.name, guessed),
         stack_placeholder_hint(guessed)
     ));
 

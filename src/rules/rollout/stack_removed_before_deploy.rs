@@ -47,7 +47,7 @@ use swarm_plan_core::stack::model::is_true;
 
 use crate::models::services::{network, networks};
 use crate::models::words::{code, together};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -91,7 +91,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     };
 
     let place = code(&format!("{script}:{line}"));
-    let wait = Action::RemoveStack
+    let wait = SuggestedAction::RemoveStack
         .advise("after the removal, wait until `docker network ls` no longer lists its networks");
     // Only the removal lets a config or a secret keep its name when its file changes.
     let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());

@@ -39,7 +39,7 @@
 //! SwarmKit, `manager/orchestrator/restart/restart.go`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -65,7 +65,7 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NO
 const MAX_WAIT: i64 = 60_000_000_000;
 
 fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
-    let Field::Known(grace) = service.stop_grace_period() else { return };
+    let FieldValue::Known(grace) = service.stop_grace_period() else { return };
     if grace.value <= MAX_WAIT {
         return;
     }

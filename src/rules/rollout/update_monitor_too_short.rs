@@ -32,7 +32,7 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`) ignores a crash after `monitor`.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{
@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(action) = &update.failure_action else { return };
 
     // Swarm extends the monitoring period to one second more than `delay`.
-    let waits = Field::of(&update.delay).may_be(|it| *it >= MONITOR);
+    let waits = FieldValue::of(&update.delay).may_be(|it| *it >= MONITOR);
     let may_watch_longer = waits || !service.update_monitor().is_absent();
     if may_watch_longer || is_checked(service, stack) || is_asked_for_check(service) {
         return;

@@ -36,7 +36,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Outcome};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{may_start_first, replicas};
@@ -68,7 +68,7 @@ fn check_update(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
-    let Field::Known(at_once) = service.update_parallelism() else { return };
+    let FieldValue::Known(at_once) = service.update_parallelism() else { return };
     if !may_start_first(service) && (at_once.value == 0 || at_once.value >= count) {
         let name = code(&service.name.value);
         let message =

@@ -53,7 +53,7 @@ use swarm_plan_core::stack::{Object, Service, Stack};
 use crate::models::files::secret_path;
 use crate::models::services::{image, named};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let key = code(key);
             found
                 .report(reference.place, format!("{name} reads the final newline as part of the secret {key}"))
-                .help(Action::EditContent(Object::Secret).advise("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
+                .help(SuggestedAction::EditContent(Object::Secret).advise("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }
     }
 }

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::model::{Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -79,7 +79,7 @@ fn report(service: &Service, variable: &Variable, found: &mut Findings) {
     let name = variable.name.as_str();
     let message =
         format!("`docker service inspect` will show the value of {} in plain text", code(name));
-    let create = Command::docker(&found.swarm(), "secret create NAME -");
+    let create = SuggestedCommand::docker(&found.swarm(), "secret create NAME -");
 
     // The finding holds for any value, so it is at the name.
     found

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::Text;
 
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::report;
@@ -76,7 +76,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         |options: &[Named<Text>]| options.iter().any(|it| it.value.span().contains(exposure.span));
     let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
     finding.help(match of_volumes.find(|it| has_secret(it)) {
-        Some(options) if options.iter().any(|it| it.value.value == "cifs") => Action::EditVolume.advise(
+        Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.advise(
             "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
         ),
         _ => "use a variable to keep the secret out of the repository, or configure the driver on each node".to_owned(),

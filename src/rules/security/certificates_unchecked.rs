@@ -38,7 +38,7 @@
 
 use swarm_plan_core::image::accepts_any_certificate;
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::traefik::options;
@@ -68,7 +68,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     for variable in &service.environment {
-        let Field::Known(value) = Field::of(&variable.value) else {
+        let FieldValue::Known(value) = FieldValue::of(&variable.value) else {
             continue;
         };
         if accepts_any_certificate(&variable.name.value, &value.value) {

@@ -30,7 +30,7 @@
 //! CIS Docker Benchmark 4.x: trusted content in images. Reported in dockware/dockware#89.
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::shell::{Invocation, Target};
+use swarm_plan_core::shell::{ProgramInvocation, WrapperTarget};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -71,9 +71,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Whether a command runs its standard input as a program.
-fn runs_input(command: &Invocation) -> bool {
+fn runs_input(command: &ProgramInvocation) -> bool {
     let has_no_program = command.words.get(1).is_none_or(|it| it.text == "-");
-    command.target == Target::Input
+    command.target == WrapperTarget::Input
         || command.program() == "stdin"
         || matches!(command.program(), "python" | "python3" | "perl") && has_no_program
 }

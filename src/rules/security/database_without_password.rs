@@ -45,7 +45,7 @@ use crate::models::files::may_exist;
 use crate::models::services::{
     has_unknown_option, has_unknown_variable, image, known, published_at,
 };
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::built::unchanged_copy;
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
-        let help = Action::ClosePort(port, found)
+        let help = SuggestedAction::ClosePort(port, found)
             .advise("remove the port, or set a password from a Docker secret");
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",

@@ -47,13 +47,13 @@
 use swarm_plan_core::image::program::{AdminOption, Role};
 use swarm_plan_core::image::{has_role, is_node_agent, page_port, program, tag, version};
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{has_unknown_option, image, named, published_at};
-use crate::models::traefik::{Section, arguments, labels_of, options, proxy_of, table};
+use crate::models::traefik::{TraefikSection, arguments, labels_of, options, proxy_of, table};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::security::routed_without_login::has_no_login;
@@ -103,7 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// Reports the variables that turn off a login.
 fn check_variables(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
-        let Field::Known(value) = Field::of(&variable.value) else { continue };
+        let FieldValue::Known(value) = FieldValue::of(&variable.value) else { continue };
         let given = value.value.to_ascii_lowercase();
         let row = VARIABLES.iter().find(|(name, insecure, _)| {
             *name == variable.name.value && insecure.contains(&given.as_str())
@@ -112,7 +112,7 @@ fn check_variables(service: &Named<Service>, stack: &Stack, found: &mut Findings
 
         let setting = code(&format!("{name}={given}"));
         let also = further_step(name);
-        let help = Action::RequireLogin
+        let help = SuggestedAction::RequireLogin
             .advise(format!("remove {setting}, and require a password from a Docker secret{also}"));
         report(value.place, &format!("{setting} {what}"), help, is_internal(service, stack), found);
     }
@@ -136,15 +136,15 @@ fn check_apis(service: &Named<Service>, found: &mut Findings) {
     for (name, ports) in APIS {
         let variable = service.environment.iter().find(|it| it.name.value == *name);
         let Some(address) = variable.and_then(|it| it.value.as_ref()) else { continue };
-        if Field::of(address).is_unknown() || address.value.split(',').all(is_inner) {
+        if FieldValue::of(address).is_unknown() || address.value.split(',').all(is_inner) {
             continue;
         }
 
         if let Some(port) = ports.iter().find(|it| is_published(service, **it))
             && let Some(published) =
-                service.ports.iter().find(|entry| Field::of(&entry.target).is(|it| it == port))
+                service.ports.iter().find(|entry| FieldValue::of(&entry.target).is(|it| it == port))
         {
-            let help = Action::ClosePort(published, found)
+            let help = SuggestedAction::ClosePort(published, found)
                 .advise(format!("remove port {port} from `ports`"));
             found
                 .report(address, format!("anyone can use the admin API on port {port}"))
@@ -258,7 +258,7 @@ fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
             labels.balancers().filter_map(|it| it.node.text_at("loadbalancer.server.port"));
         labels.leads_to_tasks()
             && ports.any(|it| it.parse() == Ok(port))
-            && !labels.objects(Section::Routers).any(|it| it.may_have("middlewares"))
+            && !labels.objects(TraefikSection::Routers).any(|it| it.may_have("middlewares"))
     })
 }
 
@@ -282,7 +282,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     // Metrics are published so that a program outside the swarm can read them.
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
-    let help = Action::ClosePort(port, found)
+    let help = SuggestedAction::ClosePort(port, found)
         .advise("remove the port, or require authentication for all its clients");
     let message =
         format!("anyone who can reach a node can use {} without authentication", named(service));

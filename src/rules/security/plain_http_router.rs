@@ -41,7 +41,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::traefik::{Protocol, Section, labels_of, table};
+use crate::models::traefik::{TraefikProtocol, TraefikSection, labels_of, table};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -60,7 +60,7 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPO
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(labels) = labels_of(service, stack) else { return };
-    for router in labels.of_protocol(Protocol::Http, Section::Routers) {
+    for router in labels.of_protocol(TraefikProtocol::Http, TraefikSection::Routers) {
         let Some(list) = router.node.child("entrypoints") else { continue };
         let mut points = table(stack)
             .proxies()

@@ -60,7 +60,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::joined;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -91,7 +91,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let draft = found
             .draft()
-            .about(Subject::named(&first.name))
+            .about(FindingSubject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()));
         let finding = if first.is_at_new_address() || first.certain {
             draft.report_known_part(span, message(&routes))

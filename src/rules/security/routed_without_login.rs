@@ -61,7 +61,9 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::has_unknown_target;
 use crate::models::services::{has_unknown_option, has_unknown_variable, image};
-use crate::models::traefik::{Definition, Protocol, Section, View, table};
+use crate::models::traefik::{
+    ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, table,
+};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -117,16 +119,23 @@ const PRIVATE_LABELS: &[&str] = &[
 fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
         let Some(view) = table(stack).view_of(&service.name) else { continue };
-        let routers =
-            view.entry(&service.name).into_iter().flat_map(|it| it.definitions(Section::Routers));
-        for router in routers.filter(|it| it.object.protocol == Protocol::Http) {
+        let routers = view
+            .entry(&service.name)
+            .into_iter()
+            .flat_map(|it| it.definitions(TraefikSection::Routers));
+        for router in routers.filter(|it| it.object.protocol == TraefikProtocol::Http) {
             check_router(router, service, view, found);
         }
     }
 }
 
 /// Reports a router that lets every client reach a page without a login.
-fn check_router(router: Definition, service: &Named<Service>, view: &View, found: &mut Findings) {
+fn check_router(
+    router: TraefikDefinition,
+    service: &Named<Service>,
+    view: &ProxyView,
+    found: &mut Findings,
+) {
     let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else { return };
     let Some(page) = open_page(router, service, view) else { return };
     if rule.written().contains("ClientIP(") || is_checked(router, view) {
@@ -147,7 +156,11 @@ fn check_router(router: Definition, service: &Named<Service>, view: &View, found
 }
 
 /// Describes the page to which a router leads, if it has no login of its own.
-fn open_page(router: Definition, service: &Named<Service>, view: &View) -> Option<String> {
+fn open_page(
+    router: TraefikDefinition,
+    service: &Named<Service>,
+    view: &ProxyView,
+) -> Option<String> {
     let has_api = view.proxy().is_none_or(|it| it.is_open || it.options.has("api"));
     match router.object.node.text_at("service") {
         Some("api@internal" | "dashboard@internal") if has_api => {
@@ -159,7 +172,7 @@ fn open_page(router: Definition, service: &Named<Service>, view: &View) -> Optio
 }
 
 /// Whether the hosts of a router, or its whole proxy, may be out of reach from the internet.
-fn may_be_private(router: Definition, view: &View) -> bool {
+fn may_be_private(router: TraefikDefinition, view: &ProxyView) -> bool {
     let has_private_hosts =
         router.object.requests().iter().all(|it| it.host.as_deref().is_some_and(is_private));
     has_private_hosts
@@ -207,10 +220,13 @@ pub(super) fn has_no_login(service: &Service) -> bool {
 }
 
 /// Returns whether a middleware of the router or of its entry points may reject unauthorized requests.
-fn is_checked(router: Definition, view: &View) -> bool {
+fn is_checked(router: TraefikDefinition, view: &ProxyView) -> bool {
     let parts = view.parts(router);
     // TLS options can require client certificates.
-    parts.unknown.iter().any(|it| matches!(it.section, Section::Middlewares | Section::TlsOptions))
+    parts
+        .unknown
+        .iter()
+        .any(|it| matches!(it.section, TraefikSection::Middlewares | TraefikSection::TlsOptions))
         || parts.known.iter().any(|it| it.object.is_open || it.object.node.has("clientauth"))
         || parts
             .middlewares()

@@ -30,7 +30,7 @@
 //! CIS Docker Benchmark 4.1.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, named};
@@ -51,8 +51,8 @@ pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::EXPOS
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (user, place) = match (service.user(), stack.images.config(service)) {
-        (Field::Known(user), _) => (&user.value, user.place),
-        (Field::Absent, Some(config)) => (&config.user, head(service)),
+        (FieldValue::Known(user), _) => (&user.value, user.place),
+        (FieldValue::Absent, Some(config)) => (&config.user, head(service)),
         _ => return,
     };
     if matches!(user.split(':').next(), Some("root" | "0")) {

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::reach::{Peer, Proxy};
+use crate::models::reach::{PeerService, ProxyKind};
 
 /// Whether the name of a label is `caddy` or `caddy_NUMBER`, or is below one of them. The text can
 /// continue with `=` and the value.
@@ -13,6 +13,6 @@ pub(crate) fn is_label(text: &str) -> bool {
 }
 
 /// The services that run `caddy-docker-proxy`, in this stack or else in another one.
-pub(crate) fn proxies(stack: &Stack) -> Vec<Peer<'_>> {
-    Peer::find(stack, Proxy::Caddy)
+pub(crate) fn proxies(stack: &Stack) -> Vec<PeerService<'_>> {
+    PeerService::find(stack, ProxyKind::Caddy)
 }

@@ -1,6 +1,6 @@
 //! Reports a port or a name that two stacks claim.
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Spot};
 use crate::rules::framework::rule::Findings;
@@ -8,7 +8,7 @@ use crate::rules::framework::rule::Findings;
 /// Reports a claim of two stacks, of which Docker refuses the second if they run in the same swarm.
 pub(crate) fn second_is_refused<'f>(
     found: &'f mut Findings,
-    subject: Subject,
+    subject: FindingSubject,
     is_same_swarm: bool,
     at: impl Into<Spot>,
     message: String,

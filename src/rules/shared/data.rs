@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use swarm_plan_core::cluster::running::RunningService;
-use swarm_plan_core::image::upgrade::Jump;
+use swarm_plan_core::image::upgrade::VersionJump;
 use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::host_directory;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
@@ -134,7 +134,7 @@ pub(crate) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
 }
 
 /// Returns why the image `new` does not start with the data of the image `old`.
-pub(crate) fn major_jump(old: &str, new: &str) -> Option<Jump> {
+pub(crate) fn major_jump(old: &str, new: &str) -> Option<VersionJump> {
     let was = image::known(old)?;
     let is = image::known(new)?;
     if was.program().origin() != is.program().origin() {

@@ -14,7 +14,7 @@ use crate::rules::framework::rule::Findings;
 const SHORTEST: usize = 20;
 
 /// A hashed password whose dollar signs are not doubled.
-pub(crate) struct Hash {
+pub(crate) struct PasswordHash {
     pub span: Span,
     /// The prefix of the hash, with its dollar signs doubled.
     scheme: String,
@@ -22,7 +22,7 @@ pub(crate) struct Hash {
     is_of_traefik: bool,
 }
 
-impl Hash {
+impl PasswordHash {
     /// Returns the hash that contains `at`. It extends to the end of the word, so it covers the
     /// rest of a comma-separated list of users.
     pub(crate) fn around(at: Span, found: &Findings) -> Option<Self> {
@@ -73,7 +73,7 @@ pub(crate) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Fi
     if it.is_set || it.has_default || it.is_required {
         return false;
     }
-    Hash::around(it.span, found).is_some() || is_of_container(it, stack, found)
+    PasswordHash::around(it.span, found).is_some() || is_of_container(it, stack, found)
 }
 
 /// Returns whether a command uses a variable that the container's environment or the command itself

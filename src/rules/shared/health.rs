@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use swarm_plan_core::shell::{CommandLine, Invocation, program_name};
+use swarm_plan_core::shell::{CommandLine, ProgramInvocation, program_name};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::Call;
+use crate::models::calls::ServiceCall;
 use crate::models::services::head;
 use crate::rules::framework::rule::Findings;
 
@@ -53,7 +53,7 @@ impl<'a> HealthCommand<'a> {
     /// Returns the program that the check starts first, without its directory and its wrappers.
     pub(crate) fn program(&self) -> Option<&str> {
         let mut commands = self.parsed.commands.iter().filter(|it| !it.is_substitution);
-        commands.find(|it| it.program() != "set").map(Invocation::program)
+        commands.find(|it| it.program() != "set").map(ProgramInvocation::program)
     }
 
     /// Returns whether the check may pass although an address in it does not answer.
@@ -64,11 +64,12 @@ impl<'a> HealthCommand<'a> {
 
     /// Returns whether the check may pass although one of its commands fails.
     pub(crate) fn has_fallback(&self) -> bool {
-        let is_success = |it: &Invocation| {
+        let is_success = |it: &ProgramInvocation| {
             it.program() == "exit" && it.words.get(1).is_some_and(|code| code.text == "0")
         };
-        let fails =
-            |it: &Invocation| matches!(it.program(), "exit" | "false" | "kill") && !is_success(it);
+        let fails = |it: &ProgramInvocation| {
+            matches!(it.program(), "exit" | "false" | "kill") && !is_success(it)
+        };
 
         let commands = &self.parsed.commands;
         commands.iter().any(|it| it.is_fallback && !fails(it) || it.is_condition)
@@ -80,6 +81,6 @@ impl<'a> HealthCommand<'a> {
 pub(crate) fn health_calls<'a>(
     service: &Named<Service>,
     found: &Findings<'a>,
-) -> impl Iterator<Item = &'a Call> + use<'a> {
+) -> impl Iterator<Item = &'a ServiceCall> + use<'a> {
     found.calls_of(service).iter().filter(|it| it.source.is_health_check())
 }

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::{Network, Service};
 use swarm_plan_core::value::constraint::Role;
 
 use crate::models::words::together;
-use crate::rules::advice::{Action, NodeChange};
+use crate::rules::advice::{NodeChange, SuggestedAction};
 use crate::rules::framework::rule::Deployment;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -62,7 +62,7 @@ pub(crate) fn more_managers(count: usize, deployment: &Deployment) -> String {
 
     let promotion = workers.windows(count).take(MAX_CHOICES).find_map(|nodes| {
         let names = together(nodes.iter().map(|it| cluster.nodes[*it as usize].name.as_str()));
-        Action::ChangeNodes {
+        SuggestedAction::ChangeNodes {
             change: NodeChange::Promote,
             nodes,
             cluster,

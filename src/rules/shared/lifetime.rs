@@ -6,16 +6,16 @@ use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::RestartPolicy;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::models::calls::{Call, ServiceId, Target, incoming};
+use crate::models::calls::{CallTarget, ServiceCall, ServiceId, incoming};
 use crate::models::services::update;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::Findings;
@@ -30,8 +30,8 @@ fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool 
     let is_it = |it: &ServiceId| {
         it.service == service.name.value && it.stack == stack.surroundings.stack_name
     };
-    let reaches_it = |call: &Call| {
-        !is_it(&call.caller) && call.target().into_iter().flat_map(Target::owners).any(is_it)
+    let reaches_it = |call: &ServiceCall| {
+        !is_it(&call.caller) && call.target().into_iter().flat_map(CallTarget::owners).any(is_it)
     };
     found.calls().iter().filter(|it| it.is_connection()).any(reaches_it)
         || incoming::to_service(stack, service).any(|it| reaches_it(&it))
@@ -74,7 +74,7 @@ pub(crate) fn policy(service: &Service) -> Option<&RestartPolicy> {
 pub(crate) fn restarts_on_failure(service: &Service) -> bool {
     match policy(service) {
         Some(_) => service.restart_condition().is(|it| it == "on-failure"),
-        None => Field::of(&service.restart).is(|it| it.starts_with("on-failure")),
+        None => FieldValue::of(&service.restart).is(|it| it.starts_with("on-failure")),
     }
 }
 
@@ -106,6 +106,6 @@ impl JobRecipe {
     }
 
     pub(crate) fn add_to(self, finding: &mut Diagnostic) {
-        finding.help(Action::ChangeMode.advise(self.help)).fix(self.fix);
+        finding.help(SuggestedAction::ChangeMode.advise(self.help)).fix(self.fix);
     }
 }

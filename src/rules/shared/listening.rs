@@ -2,7 +2,7 @@
 
 use swarm_plan_core::image::program::{Program, Settings};
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::{Field, has_unknown};
+use swarm_plan_core::stack::field::{FieldValue, has_unknown};
 use swarm_plan_core::stack::model::text;
 
 use crate::models::mounts::holds;
@@ -18,9 +18,11 @@ pub(crate) fn has_number(text: &str, number: u32) -> bool {
 
 /// Whether the command or a variable may tell the program to listen on a port.
 pub(crate) fn may_name_port(service: &Service, port: u32) -> bool {
-    let in_variable = service.environment.iter().any(|it| match Field::of(&it.value) {
-        Field::Known(value) => has_number(value, port),
-        Field::Absent | Field::Unknown(_) => OF_PORTS.iter().any(|part| it.name.contains(part)),
+    let in_variable = service.environment.iter().any(|it| match FieldValue::of(&it.value) {
+        FieldValue::Known(value) => has_number(value, port),
+        FieldValue::Absent | FieldValue::Unknown(_) => {
+            OF_PORTS.iter().any(|part| it.name.contains(part))
+        }
     });
     in_variable
         || has_unknown_variable(service)

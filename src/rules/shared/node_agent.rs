@@ -2,7 +2,7 @@
 
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::mounts::bind_source;
@@ -33,8 +33,10 @@ pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&T
     }
 
     // The socket of each manager gives the same answers about the swarm.
-    let may_be_on_managers =
-        service.constraints().iter().any(|it| it.contains("manager") || Field::of(it).is_unknown());
+    let may_be_on_managers = service
+        .constraints()
+        .iter()
+        .any(|it| it.contains("manager") || FieldValue::of(it).is_unknown());
     let is_of_node = |it: &&Text| !may_be_on_managers || !it.ends_with("/docker.sock");
     let mount = node_mounts(service).find(is_of_node)?;
 
@@ -44,7 +46,7 @@ pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&T
     let mut variables =
         service.environment.iter().filter(|it| OF_SWARM.contains(&it.name.as_str()));
     let serves_swarm =
-        variables.any(|it| Field::of(&it.value).may_be(|it| it == "1" || it == "true"));
+        variables.any(|it| FieldValue::of(&it.value).may_be(|it| it == "1" || it == "true"));
     (!is_proxy && !serves_swarm && !port.is_some_and(|it| INTAKE_PORTS.contains(&it)))
         .then_some(mount)
 }

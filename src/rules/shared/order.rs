@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
-use crate::models::calls::{Balancing, Call, Role, ServiceId, Source, Target};
+use crate::models::calls::{
+    AddressRole, Balancing, CallSource, CallTarget, ServiceCall, ServiceId,
+};
 use crate::rules::shared::clusters::{clusters, store};
 
 /// Which services need which, by their names in the swarm.
@@ -31,7 +33,7 @@ struct Guess {
 
 impl Dependencies {
     /// Takes them from the calls of a stack, from `depends_on`, and from its migrations.
-    pub(crate) fn of(stack: &Stack, calls: &[Call]) -> Self {
+    pub(crate) fn of(stack: &Stack, calls: &[ServiceCall]) -> Self {
         let mut found = Self::default();
         for call in calls.iter().filter(|it| it.is_connection()) {
             for callee in callees(call) {
@@ -248,18 +250,18 @@ fn full_name(key: &str, stack: &Stack) -> String {
 }
 
 /// Returns the services whose answer a call needs.
-fn callees(call: &Call) -> impl Iterator<Item = &ServiceId> {
+fn callees(call: &ServiceCall) -> impl Iterator<Item = &ServiceId> {
     let target = if call.balancing == Balancing::Scrape { None } else { call.target() };
-    target.into_iter().filter(|it| it.shares_network != Some(false)).flat_map(Target::owners)
+    target.into_iter().filter(|it| it.shares_network != Some(false)).flat_map(CallTarget::owners)
 }
 
 /// Returns what the shared env files suggest. A data store reads such a file for its password, and calls nothing in it.
-fn guesses(stack: &Stack, calls: &[Call]) -> Vec<Guess> {
+fn guesses(stack: &Stack, calls: &[ServiceCall]) -> Vec<Guess> {
     let is_store = |it: &ServiceId| it.find(stack).and_then(|it| store(it)).is_some();
-    let shared = calls
-        .iter()
-        .filter(|it| it.is_guess && it.source == Source::EnvFile && it.role == Role::Connect);
-    let shared: Vec<&Call> =
+    let shared = calls.iter().filter(|it| {
+        it.is_guess && it.source == CallSource::EnvFile && it.role == AddressRole::Connect
+    });
+    let shared: Vec<&ServiceCall> =
         shared.filter(|it| it.target().is_some() && !is_store(&it.caller)).collect();
     let callers: BTreeSet<&ServiceId> = shared.iter().map(|it| &it.caller).collect();
 

@@ -13,14 +13,14 @@ const DEPTH: usize = 64;
 
 /// A key or a string value in a stack file.
 #[derive(Clone, Copy)]
-pub(crate) enum Item<'a> {
+pub(crate) enum KeyOrText<'a> {
     Key(&'a Entry),
     Text(&'a str, &'a Node),
 }
 
 /// Calls `each` for every key and string, before interpolation, with the path of keys that leads to
 /// it. Content that is included through an alias or merge key is visited only at its anchor.
-pub(crate) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], Item<'a>)) {
+pub(crate) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], KeyOrText<'a>)) {
     for file in &stack.files {
         walk(&file.document.root, &mut Vec::new(), each);
     }
@@ -30,7 +30,7 @@ pub(crate) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], Item<'
 pub(crate) fn of_services<'a>(
     stack: &'a Stack,
     keys: &[&str],
-    each: &mut dyn FnMut(&[&'a str], Item<'a>),
+    each: &mut dyn FnMut(&[&'a str], KeyOrText<'a>),
 ) {
     let own = |node: &'a Node| {
         let entries = node.as_map().map_or(&[][..], |it| &it.entries);
@@ -69,7 +69,7 @@ pub(crate) fn each_variable(
         return;
     }
     self::each(stack, &mut |_, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         if !text.split_once('$').is_some_and(|(_, rest)| rest.contains(['-', '?'])) {
             return;
         }
@@ -99,13 +99,17 @@ pub(crate) fn word(word: &Text, found: &Findings) -> Place {
 }
 
 /// Calls `each` for every key and string below `node`, with the path to it. Skips what comes from an alias.
-fn walk<'a>(node: &'a Node, path: &mut Vec<&'a str>, each: &mut dyn FnMut(&[&'a str], Item<'a>)) {
+fn walk<'a>(
+    node: &'a Node,
+    path: &mut Vec<&'a str>,
+    each: &mut dyn FnMut(&[&'a str], KeyOrText<'a>),
+) {
     if node.place.via.is_some() || path.len() > DEPTH {
         return;
     }
 
     match &node.value {
-        Value::Text(text) => each(path, Item::Text(text, node)),
+        Value::Text(text) => each(path, KeyOrText::Text(text, node)),
         Value::List(items) => {
             path.push("[]");
             for item in items {
@@ -115,7 +119,7 @@ fn walk<'a>(node: &'a Node, path: &mut Vec<&'a str>, each: &mut dyn FnMut(&[&'a 
         }
         Value::Map(map) => {
             for entry in map.entries.iter().filter(|it| it.key.via.is_none()) {
-                each(path, Item::Key(entry));
+                each(path, KeyOrText::Key(entry));
                 path.push(&entry.key.text);
                 walk(&entry.node, path, each);
                 path.pop();

@@ -39,7 +39,7 @@
 
 use swarm_plan_core::image::Known;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
@@ -47,7 +47,7 @@ use swarm_plan_core::value::keyword::MountType;
 use crate::models::mounts::{could_mount, holds, volume};
 use crate::models::services::{head, known, variable};
 use crate::models::words::{advice, code};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -91,7 +91,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .assuming_if(parent.is_none(), Assumption::Possible)
             .report(place, format!("each new task will start with an empty {}", code(path)));
         finding.help(
-            Action::AddVolume(service, stack)
+            SuggestedAction::AddVolume(service, stack)
                 .advise(format!("mount a named volume at {}", code(path))),
         );
         finding.note(
@@ -105,7 +105,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
-        let is_unnamed = !Field::of(&mount.source).may_be(|it| !it.is_empty());
+        let is_unnamed = !FieldValue::of(&mount.source).may_be(|it| !it.is_empty());
         let is_volume = mount.has_type(MountType::Volume);
         if !is_volume || !is_unnamed || mount.place.is_unset() {
             continue;
@@ -174,7 +174,7 @@ fn help(service: &Named<Service>, target: &str, stack: &Stack) -> String {
     // Such a mount often only makes the image's files writable, and a name would keep them after an upgrade.
     let condition =
         if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };
-    Action::AddVolume(service, stack).advise(format!(
+    SuggestedAction::AddVolume(service, stack).advise(format!(
         "name the volume{condition}, such as {}, and add it to the top-level `volumes`",
         advice(&format!("{name}:{target}"))
     ))

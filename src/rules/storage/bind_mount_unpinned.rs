@@ -41,9 +41,9 @@
 //! The Engine says "bind source path does not exist"; moby/moby#29219.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, Text};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
@@ -92,7 +92,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No || may_be_global(service) {
+    if moves == HoldsOnNodes::No || may_be_global(service) {
         return;
     }
 
@@ -130,7 +130,7 @@ fn in_variable<'a>(
     stack: &Stack,
     found: &Findings<'a>,
 ) -> Option<(&'a Text, &'a str)> {
-    let source = mount.source.as_ref().filter(|it| Field::of(*it).is_unknown())?;
+    let source = mount.source.as_ref().filter(|it| FieldValue::of(*it).is_unknown())?;
     let written = found.text(source.span()).trim_start_matches(['"', '\'', '-', ' ']);
     let uses = stack.variables.iter().filter(|it| it.place.span.contains(source.span()));
     let variable = uses.map(|it| found.text(it.span)).find(|it| written.starts_with(it))?;

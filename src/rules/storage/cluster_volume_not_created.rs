@@ -40,7 +40,7 @@ use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::mounts::volume;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -74,7 +74,7 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
             None => &volume.name.value,
         };
-        let create = Command::create(&found.swarm(), Object::Volume)
+        let create = SuggestedCommand::create(&found.swarm(), Object::Volume)
             .option("--driver", driver)
             .argument(name);
 

@@ -35,7 +35,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, is_true};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{bind_source, ending};
@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Reports the `source` of a bind mount that should be a config or a secret.
 fn report(source: &Text, service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let message = if stack.surroundings.nodes.let_move(service) == Holds::Yes {
+    let message = if stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes {
         format!(
             "every node that can run {} must have the same {}",
             named(service),

@@ -55,7 +55,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::mounts::{could_mount, has_one_writer, holds};
 use crate::models::services::{has_unknown_option, has_unknown_variable, head, known, named};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -97,7 +97,8 @@ fn report_without_volumes(service: &Named<Service>, stack: &Stack, found: &mut F
         named(service)
     );
     found.report(head(service), message).help(
-        Action::AddVolume(service, stack).advise("mount a named volume at its data directory"),
+        SuggestedAction::AddVolume(service, stack)
+            .advise("mount a named volume at its data directory"),
     );
 }
 
@@ -158,7 +159,7 @@ fn check_directories(
     let message =
         format!("{} is not on a volume, so each new task will start without the data", code(path));
     found.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
-        Action::AddVolume(service, stack)
+        SuggestedAction::AddVolume(service, stack)
             .advise(format!("mount a named volume at {}", places.join(", and one at "))),
     );
 }

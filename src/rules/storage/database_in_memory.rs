@@ -48,7 +48,7 @@ use swarm_plan_core::value::keyword::MountType;
 use crate::models::mounts::{holds, volume};
 use crate::models::services::known;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .report(target, message)
             .note("A `tmpfs` is stored in the node's memory. It is empty at each start.")
-            .help(Action::AddVolume(service, stack).advise("use a volume on disk"));
+            .help(SuggestedAction::AddVolume(service, stack).advise("use a volume on disk"));
     }
 }
 

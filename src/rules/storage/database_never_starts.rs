@@ -36,7 +36,7 @@
 use swarm_plan_core::image::program::NeededPassword;
 use swarm_plan_core::image::{tag, version};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -104,7 +104,7 @@ fn may_match(variable: &Variable, pattern: &str) -> bool {
         Some((name, value)) => {
             variable.name.value == name
                 && (variable.value.is_none()
-                    || Field::of(&variable.value).may_be(|it| it.as_str() == value))
+                    || FieldValue::of(&variable.value).may_be(|it| it.as_str() == value))
         }
         None => variable.name.value.contains(pattern),
     }

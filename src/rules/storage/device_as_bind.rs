@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::mounts::{bind_source, holds};
 use crate::models::services::named;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -91,7 +91,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             found
                 .report(source, message)
                 .note("A mount does not give the permission to use a device.")
-                .help(Action::LeaveSwarm.advise(INSTEAD));
+                .help(SuggestedAction::LeaveSwarm.advise(INSTEAD));
         }
     }
 }

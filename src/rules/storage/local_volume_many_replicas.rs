@@ -39,13 +39,13 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{is_writable, local_volume};
 use crate::models::services::{may_have_one_per_node, named, replicas};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::storage::local_volume_unpinned::single_node_choice;
@@ -68,7 +68,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let one_each = may_have_one_per_node(service);
     let moves = stack.surroundings.nodes.let_move(service);
-    if one_each || moves == Holds::No || second_writer(service, stack).is_some() {
+    if one_each || moves == HoldsOnNodes::No || second_writer(service, stack).is_some() {
         return;
     }
 
@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .given(moves)
             .report(volume, message)
-            .help(Action::ReplaceMount.advise(help) + single_node_choice(stack));
+            .help(SuggestedAction::ReplaceMount.advise(help) + single_node_choice(stack));
     }
 }
 

@@ -43,8 +43,8 @@
 
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Holds;
-use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
+use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{data_mount, is_writable, local_volume};
@@ -74,8 +74,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let nodes = &stack.surroundings.nodes;
     let moves = nodes.let_move(service);
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
-    let is_named = matches!(nodes, Nodes::Known { .. }) && !service.constraints().is_empty();
-    if moves == Holds::No || is_named {
+    let is_named = matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
+    if moves == HoldsOnNodes::No || is_named {
         return;
     }
 
@@ -128,12 +128,12 @@ fn volume_left_behind<'a>(
 /// that assumption, and turn other findings into warnings.
 pub(super) fn single_node_choice(stack: &Stack) -> &'static str {
     match stack.surroundings.nodes.are_several() {
-        Holds::WithMoreNodes(_) => {
+        HoldsOnNodes::WithMoreNodes(_) => {
             "\n\
              or, if there is only one node, list it in `nodes.yml`; with more nodes, other \
              local mounts have the same problem"
         }
-        Holds::No | Holds::Yes => "",
+        HoldsOnNodes::No | HoldsOnNodes::Yes => "",
     }
 }
 

@@ -36,7 +36,7 @@
 //! docker/compose#6811.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let has_known_path =
         |mount: &&Mount| !mount.has_type(MountType::NamedPipe) && !mount.place.is_unset();
     for mount in service.volumes.iter().filter(has_known_path) {
-        let Field::Known(target) = Field::of(&mount.target) else {
+        let FieldValue::Known(target) = FieldValue::of(&mount.target) else {
             continue;
         };
         let path = target.value.as_str();

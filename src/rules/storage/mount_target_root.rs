@@ -34,7 +34,7 @@
 //! Moby, `volume/mounts`: "destination can't be '/'".
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::is_root;
 
@@ -55,7 +55,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
-        let Field::Known(target) = Field::of(&mount.target) else {
+        let FieldValue::Known(target) = FieldValue::of(&mount.target) else {
             continue;
         };
         if !is_root(&target.value) {

@@ -118,7 +118,7 @@ pub(crate) struct MountedFile<'a> {
 
 /// What becomes of an edit to a mounted file if the spec of its service stays the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Uptake {
+pub(crate) enum ConfigUptake {
     /// It needs no restart.
     Applied,
     /// The tasks may keep the old settings.
@@ -128,9 +128,9 @@ pub(crate) enum Uptake {
 
 impl MountedFile<'_> {
     /// Says what the running tasks make of an edit.
-    pub(crate) fn uptake(&self, stack: &Stack) -> Uptake {
+    pub(crate) fn uptake(&self, stack: &Stack) -> ConfigUptake {
         if replicas(self.service) == Some(0) {
-            return Uptake::Applied;
+            return ConfigUptake::Applied;
         }
         if let Some(uptake) = self.by_reloading(stack) {
             return uptake;
@@ -138,31 +138,31 @@ impl MountedFile<'_> {
 
         if !self.is_config() {
             let is_source_code = stack.surroundings.nodes.are_for_development();
-            return if is_source_code { Uptake::Applied } else { Uptake::Unknown };
+            return if is_source_code { ConfigUptake::Applied } else { ConfigUptake::Unknown };
         }
         // A tag that only the deploy knows is probably new each time.
         let may_restart = self.service.image.iter().any(|it| it.place.is_unset());
-        if may_restart { Uptake::Unknown } else { Uptake::Stale }
+        if may_restart { ConfigUptake::Unknown } else { ConfigUptake::Stale }
     }
 
     /// Returns the uptake if the program may read the file again by itself.
-    fn by_reloading(&self, stack: &Stack) -> Option<Uptake> {
+    fn by_reloading(&self, stack: &Stack) -> Option<ConfigUptake> {
         if self.is_alone {
             return None;
         }
 
         if let Some(proxy) = proxy_of(self.service, stack) {
             if proxy.watches_target(&self.target) && !proxy.unread.contains(&self.target) {
-                return Some(Uptake::Applied);
+                return Some(ConfigUptake::Applied);
             }
             let is_read_once =
                 proxy.files.contains(&self.target) && !proxy.watches_target(&self.target);
-            return (!is_read_once).then_some(Uptake::Unknown);
+            return (!is_read_once).then_some(ConfigUptake::Unknown);
         }
 
         let mut reloads = known_or_base(self.service, stack)?.program().reloads.iter();
         let reload = reloads.find(|it| self.is_covered_by(it))?;
-        Some(if reload.is_uncertain { Uptake::Unknown } else { Uptake::Applied })
+        Some(if reload.is_uncertain { ConfigUptake::Unknown } else { ConfigUptake::Applied })
     }
 
     fn is_covered_by(&self, reload: &Reload) -> bool {

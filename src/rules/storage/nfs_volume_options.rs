@@ -44,12 +44,12 @@
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::Volume;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 
 use crate::models::mounts::{is_read_only, is_writable, volume_source};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -82,9 +82,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         if option("device").is_none() {
             let message =
                 format!("no node can mount the volume {name}, because `device` is missing");
-            found
-                .report(kind.place, message)
-                .help(Action::EditVolume.advise("add `device`, such as `device: \":/data\"`"));
+            found.report(kind.place, message).help(
+                SuggestedAction::EditVolume.advise("add `device`, such as `device: \":/data\"`"),
+            );
         }
 
         if is_nfs {
@@ -93,7 +93,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 check_soft(options, &volume.name, stack, found);
             }
         } else if let Some(options) = option("o")
-            && !Field::of(options).is_unknown()
+            && !FieldValue::of(options).is_unknown()
         {
             check_credentials_file(options, &name, found);
         }
@@ -107,16 +107,16 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
     let Some(options) = options else {
         found
             .report(kind.place, no_server())
-            .help(Action::EditVolume.advise("add `o: addr=SERVER,nfsvers=4.2`"));
+            .help(SuggestedAction::EditVolume.advise("add `o: addr=SERVER,nfsvers=4.2`"));
         return;
     };
 
     let mut words = options.value.split(',');
-    let is_known = !Field::of(options).is_unknown();
+    let is_known = !FieldValue::of(options).is_unknown();
     if is_known && !words.any(|it| it.starts_with("addr=")) {
         found
             .report(options.place, no_server())
-            .help(Action::EditVolume.advise("add `addr=SERVER` to `o`"));
+            .help(SuggestedAction::EditVolume.advise("add `addr=SERVER` to `o`"));
     }
 }
 
@@ -150,7 +150,7 @@ fn check_soft(options: &Text, volume: &str, stack: &Stack, found: &mut Findings)
         })
         .report_known_part(options.place, message(&format!("the volume {}", code(volume))))
         .note(note)
-        .help(Action::EditVolume.advise("replace `soft` with `hard`"))
+        .help(SuggestedAction::EditVolume.advise("replace `soft` with `hard`"))
         .fix(Patch::risky(with_hard(options), "use `hard`"));
 }
 
@@ -164,7 +164,7 @@ fn has_writer(volume: &str, stack: &Stack) -> bool {
 
 /// Returns the patch that replaces `soft` with `hard`.
 fn with_hard(options: &Text) -> Option<Patch> {
-    if Field::of(options).is_unknown() {
+    if FieldValue::of(options).is_unknown() {
         return None;
     }
 
@@ -187,7 +187,7 @@ fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
     found
         .report(options, message)
         .note("Only `mount.cifs` reads that file, and Docker does not run it.")
-        .help(Action::EditVolume.advise(
+        .help(SuggestedAction::EditVolume.advise(
             "use `username=USER,password=${PASSWORD}`, or mount the share on each node (see \
              `swarm-plan rules secret-in-driver-option`)",
         ));

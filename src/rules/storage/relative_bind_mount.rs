@@ -43,16 +43,16 @@
 //! `absPath` in the CLI's loader; moby/moby#29219.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
-use swarm_plan_core::stack::nodes::{Holds, Nodes};
+use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{bound_directory, ending, holds};
 use crate::models::services::may_be_global;
 use crate::models::words::path;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::fixes::version_for;
@@ -110,21 +110,21 @@ fn report(
 
     let nodes = &stack.surroundings.nodes;
     let must_leave = nodes.force_off_manager(service);
-    let moves = if must_leave { Holds::Yes } else { nodes.let_move(service) };
+    let moves = if must_leave { HoldsOnNodes::Yes } else { nodes.let_move(service) };
     let may_stay = !must_leave
-        && matches!(nodes, Nodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
+        && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, moves, found);
     let finding = found
         .given(moves)
         .mild_unless_added_if(may_stay)
-        .milder_if(moves == Holds::No, Severity::Info)
+        .milder_if(moves == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
     finding.note("Docker resolves the path on the machine that runs the deploy, not on the node.");
     finding.help(help);
 }
 
 /// Returns the help for a mount. `moves` says whether its service can change nodes.
-fn help(service: &Service, mount: &Mount, moves: Holds, found: &Findings) -> String {
+fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings) -> String {
     let source = text(mount.source.as_ref());
     let kind = ending(source).filter(|it| *it != "d");
     if is_settings(mount) {
@@ -139,14 +139,14 @@ fn help(service: &Service, mount: &Mount, moves: Holds, found: &Findings) -> Str
         );
     }
 
-    let pin = if moves == Holds::No {
+    let pin = if moves == HoldsOnNodes::No {
         ""
     } else if may_be_global(service) {
         " that exists on every node"
     } else {
         ", and a constraint for the nodes that have it"
     };
-    Action::ReplaceMount.advise(format!("use an absolute path{pin}"))
+    SuggestedAction::ReplaceMount.advise(format!("use an absolute path{pin}"))
 }
 
 /// Returns the source of a mount as it is written, without quotes and without the target that follows
@@ -174,7 +174,8 @@ fn is_of_shell(written: &str) -> bool {
 
 /// Whether Docker made the source absolute, because it is relative or has a relative default.
 fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
-    if Field::of(source).is_unknown() || source.value.is_empty() || source.value.contains("{{") {
+    if FieldValue::of(source).is_unknown() || source.value.is_empty() || source.value.contains("{{")
+    {
         return false;
     }
     if !written.starts_with('$') {

@@ -33,7 +33,7 @@
 
 use swarm_plan_core::image::{Kind, Product};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::{Field, could_be_anything};
+use swarm_plan_core::stack::field::{FieldValue, could_be_anything};
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -41,7 +41,7 @@ use crate::models::mounts::has_unknown_target;
 use crate::models::services::{
     has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, named, replicas,
 };
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
@@ -105,7 +105,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",
         )
-        .help(Action::RunOne(service, stack).advise(
+        .help(SuggestedAction::RunOne(service, stack).advise(
             "set up a cluster as the database's documentation describes, or run 1 replica",
         ));
 }
@@ -148,6 +148,6 @@ fn contains_any(text: &str, parts: &[&str]) -> bool {
 
 /// Whether a port may be published in host mode, so that clients use the replica on their own node.
 fn may_be_of_node(port: &Port) -> bool {
-    Field::of(&port.mode).may_be(|it| it == "host")
-        && Field::of(&port.published).may_be(|it| *it > 0)
+    FieldValue::of(&port.mode).may_be(|it| it == "host")
+        && FieldValue::of(&port.published).may_be(|it| *it > 0)
 }

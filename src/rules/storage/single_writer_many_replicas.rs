@@ -50,7 +50,7 @@ use crate::models::mounts::{
     data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
 };
 use crate::models::services::{known, may_have_one_per_node, named, replicas};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     // With 1 replica, a cluster loses its quorum.
     let (help, fix) = if !is_cluster(service, product) {
-        let run_one = Action::RunOne(service, stack);
+        let run_one = SuggestedAction::RunOne(service, stack);
         let patch = match written_count {
             Some(written) if is_sure && !written.place.is_interpolated() => {
                 found.site(written.span()).and_then(|site| run_one.offer(site.write("1")?))
@@ -101,7 +101,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         );
         (help, Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"))
     } else {
-        (Action::ReplaceMount.advise("give each member its own data directory"), None)
+        (SuggestedAction::ReplaceMount.advise("give each member its own data directory"), None)
     };
 
     let message = format!(

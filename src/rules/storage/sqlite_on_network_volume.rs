@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::mounts::host_path;
 use crate::models::mounts::{builtin_sqlite_path, innermost_mount, is_writable, volume_option};
 use crate::models::services::named;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .report(mount.place, message)
                 .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(
-                    Action::ReplaceMount.advise(
+                    SuggestedAction::ReplaceMount.advise(
                         "use a local volume with a new name and a placement constraint, or a database server",
                     ),
                 );

@@ -50,7 +50,7 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
 use crate::models::mounts::{volume, volume_source};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -88,7 +88,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 let message =
                     format!("nodes that already have the volume {name} will keep its old options");
                 found.report(volume.name.place, message).help(
-                    Action::RecreateVolume(mount, deployment.stack)
+                    SuggestedAction::RecreateVolume(mount, deployment.stack)
                         .advise("keep the old options, or give the volume a new name"),
                 );
             }

@@ -41,7 +41,7 @@ use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{Stack, Volume};
 
 use crate::models::words::{code, did_you_mean};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -82,7 +82,7 @@ fn check_unknown(options: &[Named<Text>], found: &mut Findings) {
     for unknown in options.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
         let help = did_you_mean(&unknown.name.value, KNOWN.iter().copied());
         let message = format!("the `local` driver has no option {}", code(&unknown.name.value));
-        found.report(unknown.name.place, message).help(Action::EditVolume.advise(
+        found.report(unknown.name.place, message).help(SuggestedAction::EditVolume.advise(
             help.unwrap_or_else(|| "remove it, or specify the `driver` that has it".into()),
         ));
     }
@@ -106,10 +106,12 @@ fn check_missing(options: &[Named<Text>], found: &mut Findings) {
 
     let own = &written.name.value;
     let message = format!("nodes will reject the volume option {} without `{missing}`", code(own));
-    found.report(written.name.place, message).help(Action::EditVolume.advise(match missing {
-        "type" => "add `type`, which is `none` for a directory of the node",
-        _ => "add `device`, the directory or the address to mount",
-    }));
+    found.report(written.name.place, message).help(SuggestedAction::EditVolume.advise(
+        match missing {
+            "type" => "add `type`, which is `none` for a directory of the node",
+            _ => "add `device`, the directory or the address to mount",
+        },
+    ));
 }
 
 fn check_cifs_port(options: &[Named<Text>], found: &mut Findings) {
@@ -120,9 +122,9 @@ fn check_cifs_port(options: &[Named<Text>], found: &mut Findings) {
     {
         let message =
             format!("nodes will reject a port in the address of a CIFS volume, here {port}");
-        found
-            .report(share.value.place, message)
-            .help(Action::EditVolume.advise(format!("write the port in `o`: `port={port}`")));
+        found.report(share.value.place, message).help(
+            SuggestedAction::EditVolume.advise(format!("write the port in `o`: `port={port}`")),
+        );
     }
 }
 

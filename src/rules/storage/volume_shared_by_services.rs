@@ -49,12 +49,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, is_true};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::models::mounts::{is_writable, local_volume};
 use crate::models::services::may_be_global;
 use crate::models::words::{code, together};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use std::collections::BTreeMap;
@@ -78,7 +78,7 @@ struct VolumeUser<'a> {
 }
 
 impl VolumeUser<'_> {
-    fn moves(&self, stack: &Stack) -> Holds {
+    fn moves(&self, stack: &Stack) -> HoldsOnNodes {
         stack.surroundings.nodes.let_move(self.service)
     }
 
@@ -118,7 +118,7 @@ fn are_meant_to_meet(users: &[VolumeUser], stack: &Stack) -> bool {
     let is_offered = users.iter().any(|it| it.may_be_global() && !is_true(&it.mount.read_only))
         && users.iter().all(|it| it.may_be_global() || !is_writable(it.mount));
 
-    users.iter().all(|it| it.moves(stack) == Holds::No)
+    users.iter().all(|it| it.moves(stack) == HoldsOnNodes::No)
         || is_offered
         || users.iter().all(VolumeUser::may_be_global)
 }
@@ -126,7 +126,7 @@ fn are_meant_to_meet(users: &[VolumeUser], stack: &Stack) -> bool {
 /// Reports a shared volume at the mount of a service that can move away from another user.
 fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Findings) {
     let (pinned, movable): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
-        users.iter().partition(|it| it.moves(stack) == Holds::No);
+        users.iter().partition(|it| it.moves(stack) == HoldsOnNodes::No);
     let (mount, other) = match (pinned.as_slice(), movable.as_slice()) {
         ([], [first, second, ..]) => (second.mount, first.mount),
         ([pinned, ..], [first, ..]) => (first.mount, pinned.mount),
@@ -143,8 +143,8 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Finding
     };
 
     found
-        .given(users.iter().map(|it| it.moves(stack)).max().unwrap_or(Holds::No))
+        .given(users.iter().map(|it| it.moves(stack)).max().unwrap_or(HoldsOnNodes::No))
         .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
         .related(other.place.span, "also mounted here")
-        .help(Action::ReplaceMount.advise(help));
+        .help(SuggestedAction::ReplaceMount.advise(help));
 }

@@ -35,7 +35,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, quoted};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-in-quotes",
@@ -51,7 +51,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     texts::each(stack, &mut |path, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         let ["services", _, "volumes", "[]"] = path else { return };
         let has_quotes = found.text(node.span()).starts_with(['"', '\'']);
         if !has_quotes || quoted(text) != text {

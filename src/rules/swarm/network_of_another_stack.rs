@@ -43,12 +43,12 @@
 //! Docker CLI 28.2.2, `cli/command/stack/swarm/deploy_composefile.go`.
 
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -78,7 +78,7 @@ enum Use {
     Joins(String),
 }
 
-impl Key for Use {
+impl NeighborKey for Use {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
         let joined =
             stack.services.iter().flat_map(|it| &it.names).map(|(network, _)| network.as_str());
@@ -101,7 +101,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some((other, tie)) = creators.next() else { continue };
 
         let stacks = [&*stack.surroundings.stack_name, &*other.name];
-        let subject = Subject::shared(name.value.clone(), stacks);
+        let subject = FindingSubject::shared(name.value.clone(), stacks);
         let message =
             format!("{} also creates the network {}", code(&other.file), code(&name.value));
         let finding = second_is_refused(found, subject, tie > Tie::Named, name, message);
@@ -118,8 +118,10 @@ fn check(stack: &Stack, found: &mut Findings) {
 /// Reports an external network that no stack creates, while one creates it with its own prefix.
 fn check_prefixes(stack: &Stack, found: &mut Findings) {
     let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
-    for network in stack.networks.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
-        let Field::Known(name) = Field::of(network.value.name.as_ref()) else { continue };
+    for network in
+        stack.networks.iter().filter(|it| FieldValue::of(it.external.as_ref()).is(|it| *it))
+    {
+        let FieldValue::Known(name) = FieldValue::of(network.value.name.as_ref()) else { continue };
         let Some(other) = first(Use::Prefixes(name.value.clone())) else { continue };
         // If other stacks expect the same name, someone creates it by hand.
         if first(Use::Joins(name.value.clone())).is_some() {

@@ -40,10 +40,10 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::guessed_stack;
 use crate::models::words::code;
-use crate::rules::advice::{Action, stack_placeholder_hint};
+use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -108,9 +108,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> String {
-    Action::Recreate(spec).advise(format!(
+    SuggestedAction::Recreate(spec).advise(format!(
         "run `{}` first{}",
-        Command::remove_service(swarm, &spec.name, guessed_stack),
+        SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),
         stack_placeholder_hint(guessed_stack)
     ))
 }

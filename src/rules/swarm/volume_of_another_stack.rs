@@ -48,15 +48,15 @@
 //! Docker CLI 28.2.2, `cli/compose/convert/volume.go`.
 
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{is_true, text};
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -84,7 +84,7 @@ enum Use {
     Mounts(String),
 }
 
-impl Key for Use {
+impl NeighborKey for Use {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
         let mounts = stack.services.iter().flat_map(|it| &it.service.volumes);
         let volumes = mounts.filter(|it| it.has_type(MountType::Volume));
@@ -97,7 +97,9 @@ impl Key for Use {
 
 fn check(stack: &Stack, found: &mut Findings) {
     let stack_that = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
-    for volume in stack.volumes.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
+    for volume in
+        stack.volumes.iter().filter(|it| FieldValue::of(it.external.as_ref()).is(|it| *it))
+    {
         let key = volume.name.value.as_str();
         let name = match &volume.value.name {
             Some(name) if name.place.is_unset() => continue,
@@ -121,6 +123,6 @@ fn check(stack: &Stack, found: &mut Findings) {
         found
             .report(volume.name.place, message)
             .note("Docker does not check this. A node without the volume creates an empty one.")
-            .help(Action::SwitchVolume.advise(format!("use `name: {real}`")));
+            .help(SuggestedAction::SwitchVolume.advise(format!("use `name: {real}`")));
     }
 }

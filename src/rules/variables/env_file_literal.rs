@@ -36,7 +36,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::source::{Named, Written};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
@@ -82,7 +82,7 @@ fn check_env_files(service: &Service, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
         let name = variable.name.value.as_str();
         let Some(value) = &variable.value else { continue };
-        if variable.from_shell || is_for_shell(name) || Field::of(value).is_unknown() {
+        if variable.from_shell || is_for_shell(name) || FieldValue::of(value).is_unknown() {
             continue;
         }
 

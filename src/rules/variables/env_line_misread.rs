@@ -42,7 +42,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading};
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
@@ -99,7 +99,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let patch = (!edits.is_empty()).then(|| Patch { edits, changes: Vec::new() });
         found
             .draft()
-            .about(Subject::named(&line.name))
+            .about(FindingSubject::named(&line.name))
             .mild_unless_added_if(is_unused)
             .report(line.span, message)
             .help(help)

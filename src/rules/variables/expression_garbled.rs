@@ -38,7 +38,7 @@ use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-garbled",
@@ -58,7 +58,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |_, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         // Give every variable a value, so that only errors of syntax remain.
         let substitution = substitute(text, &|_| Some("VALUE".to_owned()));
         if substitution.result.is_err() {

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
     id: "interpolated-twice",
@@ -55,7 +55,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |_, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         // Four dollar signs survive both rounds.
         let Some(at) = text.replace("$$$$", "....").find("$$") else { return };
         let span = found.part(text, &(at..at + 2), node.place);

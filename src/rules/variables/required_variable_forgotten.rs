@@ -45,7 +45,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::fixes::version_for;
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 /// The minor version of the file format 3 that added `x-` keys at the top level.
 const EXTENSIONS_SINCE: u8 = 4;
@@ -69,7 +69,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |_, item| {
-        if let Item::Text(text, node) = item
+        if let KeyOrText::Text(text, node) = item
             && text.contains('?')
             && text.contains('$')
         {

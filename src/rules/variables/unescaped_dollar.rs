@@ -42,7 +42,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::dollars::{Hash, doubled, is_meant_for_container};
+use crate::rules::shared::dollars::{PasswordHash, doubled, is_meant_for_container};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unescaped-dollar",
@@ -61,7 +61,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     for exposure in &stack.exposures {
         let stray = exposure.stray_variables(found.whole_text(exposure.span));
         let Some(first) = stray.first() else { continue };
-        let hash = Hash::around(*first, found);
+        let hash = PasswordHash::around(*first, found);
         let span = hash.as_ref().map_or(exposure.span, |it| it.span);
         if reported.insert(span) {
             report_secret(span, hash, stack, found);
@@ -72,7 +72,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if !is_meant_for_container(variable, stack, found) {
             continue;
         }
-        if let Some(hash) = Hash::around(variable.span, found) {
+        if let Some(hash) = PasswordHash::around(variable.span, found) {
             if reported.insert(hash.span) {
                 report_secret(hash.span, Some(hash), stack, found);
             }
@@ -97,7 +97,7 @@ fn report_variable(variable: &VariableUse, found: &mut Findings) {
 }
 
 /// Reports a password or a hash with dollar signs, without showing any part of it.
-fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Findings) {
+fn report_secret(span: Span, hash: Option<PasswordHash>, stack: &Stack, found: &mut Findings) {
     // `invalid-interpolation` reports those that Docker refuses.
     if refused(stack, span) {
         return;

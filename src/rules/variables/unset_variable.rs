@@ -46,7 +46,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Place, Span};
 use swarm_plan_core::stack::{Fact, Stack, VariableUse};
 
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::{change_to, code, guess, is_misspelling};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
@@ -119,7 +119,7 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
 
     let finding = found
         .draft()
-        .about(Subject::named(name))
+        .about(FindingSubject::named(name))
         .of_typo_if(meant.is_some())
         .milder_if(docker.is_none(), Severity::Warning)
         .report(place, format!("variable {} is not set and has no default", code(name)));
@@ -181,7 +181,7 @@ fn report_misspelled(
     let message = format!("nothing sets variable {}, but {} is set", code(name), code(meant));
     found
         .draft()
-        .about(Subject::named(name))
+        .about(FindingSubject::named(name))
         .milder(Severity::Warning)
         .report(Place { span: variable.span, ..variable.place }, message)
         .note(GIVEN)

@@ -45,7 +45,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Place;
-use swarm_plan_core::stack::loader::{Loss, LostVariable};
+use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::{code, listed};
@@ -72,16 +72,16 @@ fn check(stack: &Stack, found: &mut Findings) {
         stack.tool.misread_lines.iter().map(|it| it.name.as_str()).collect();
     let mut dropped = Vec::new();
     for lost in &stack.tool.lost_variables {
-        if matches!(lost.cause, Loss::NotLoaded { .. }) || !reported.insert(&lost.name) {
+        if matches!(lost.cause, VariableLoss::NotLoaded { .. }) || !reported.insert(&lost.name) {
             continue;
         }
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
 
         match lost.cause {
-            Loss::NotExported => not_exported(lost, used, found),
-            Loss::Sudo => dropped.push((lost, used)),
-            Loss::Forgotten => forgotten(&lost.name, &location(lost), stack, found),
-            Loss::NotLoaded { .. } => {}
+            VariableLoss::NotExported => not_exported(lost, used, found),
+            VariableLoss::Sudo => dropped.push((lost, used)),
+            VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, found),
+            VariableLoss::NotLoaded { .. } => {}
         }
     }
 
@@ -147,7 +147,7 @@ fn skipping_commands<'a>(
 ) -> BTreeMap<&'a str, SkippingCommands<'a>> {
     let mut by_command: BTreeMap<_, Vec<&VariableUse>> = BTreeMap::new();
     for lost in stack.tool.lost_variables.iter().filter(|it| !reported.contains(it.name.as_str())) {
-        let Loss::NotLoaded { is_certain } = lost.cause else { continue };
+        let VariableLoss::NotLoaded { is_certain } = lost.cause else { continue };
         let mut uses = stack.variables.iter();
         let first = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
         by_command.entry((&lost.path, lost.line)).or_default().extend(first);

@@ -1,7 +1,7 @@
 //! Finds confidential text, also if it is split, escaped or cut off, and replaces it with stars.
 //!
 //! A match by words covers only letters, digits and single punctuation marks between them, so JSON, XML and HTML stay
-//! valid and tables stay aligned. [`Public`] decides which matches stay readable.
+//! valid and tables stay aligned. [`PublicText`] decides which matches stay readable.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,11 +11,11 @@ use std::sync::OnceLock;
 use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::{is_odd, is_unmistakable};
-use swarm_plan_core::memo::{Matching, searcher};
+use swarm_plan_core::memo::{MultiSearchMode, searcher};
 
 use crate::secrecy::mask::forms::{add_forms, beginning};
-use crate::secrecy::mask::public::{Found, Public, TextKind};
-use crate::secrecy::mask::words::{self, Words, each_word, hash};
+use crate::secrecy::mask::public::{MatchedSecretPart, PublicText, TextKind};
+use crate::secrecy::mask::words::{self, WordSequence, each_word, hash};
 
 /// Shorter words occur by chance, in bytes.
 const MIN_WORD: usize = 4;
@@ -39,7 +39,7 @@ const MAX_VALUE_LENGTH: usize = 256;
 
 /// The confidential text to search for.
 #[derive(Debug, Default)]
-pub(super) struct Matcher {
+pub(super) struct SecretMatcher {
     /// Hashes of confidential lowercase words and of their fragments.
     words: FxHashSet<u64>,
     fragments: FxHashSet<u64>,
@@ -52,7 +52,7 @@ pub(super) struct Matcher {
     literal_finder: Option<AhoCorasick>,
 }
 
-impl Matcher {
+impl SecretMatcher {
     /// Creates a matcher for the values and messages of a stack with these secrets.
     pub(super) fn of_stack(secrets: &[&str]) -> Self {
         let mut matcher = Self::default();
@@ -62,7 +62,7 @@ impl Matcher {
         }
 
         let beginnings: BTreeSet<&str> = matcher.literals.iter().map(|it| beginning(it)).collect();
-        matcher.literal_finder = searcher(&beginnings, Matching::All);
+        matcher.literal_finder = searcher(&beginnings, MultiSearchMode::All);
         matcher
     }
 
@@ -78,7 +78,7 @@ impl Matcher {
         for form in [value, &value.replace('\\', r"\\")] {
             let start =
                 form.char_indices().nth(MAX_VALUE_LENGTH).map_or(form, |(end, _)| &form[..end]);
-            let joined = Words::new(start).joined.trim_end().to_owned();
+            let joined = WordSequence::new(start).joined.trim_end().to_owned();
             if joined.len() >= MIN_VALUE && (even_if_public || self.values.len() < MAX_VALUES) {
                 if !self.values.contains_key(&joined) {
                     self.value_finder.take();
@@ -117,7 +117,7 @@ impl Matcher {
         &self,
         text: &str,
         kind: TextKind,
-        public: &mut Public,
+        public: &mut PublicText,
     ) -> Vec<Range<usize>> {
         let mut ranges = self.find_words(text, kind, public);
         ranges.extend(self.find_literals(text, kind, public));
@@ -125,26 +125,33 @@ impl Matcher {
     }
 
     /// Returns the byte ranges of the words to hide: confidential words, and those that overlap a confidential value.
-    fn find_words(&self, text: &str, kind: TextKind, public: &mut Public) -> Vec<Range<usize>> {
+    fn find_words(&self, text: &str, kind: TextKind, public: &mut PublicText) -> Vec<Range<usize>> {
         if self.words.is_empty() && self.values.is_empty() {
             return Vec::new();
         }
-        let words = Words::new(text);
+        let words = WordSequence::new(text);
         let place = |index: usize| words.place(index);
 
         let mut hidden = BTreeSet::new();
         for (index, word) in words.iter().enumerate() {
-            if self.has_word(word) && !public.has(Found::Word(word), text, &place(index), kind) {
+            if self.has_word(word)
+                && !public.has(MatchedSecretPart::Word(word), text, &place(index), kind)
+            {
                 hidden.insert(index);
             }
         }
 
         // Searching the joined words finds a value whatever separates them.
-        let finder = self.value_finder.get_or_init(|| searcher(self.values.keys(), Matching::All));
+        let finder =
+            self.value_finder.get_or_init(|| searcher(self.values.keys(), MultiSearchMode::All));
         for hit in finder.iter().flat_map(|it| it.find_overlapping_iter(&words.joined)) {
             let value = &words.joined[hit.range()];
             let is_unique = self.values.get(value) == Some(&true);
-            let found = if is_unique { Found::Unique } else { Found::Phrase(value) };
+            let found = if is_unique {
+                MatchedSecretPart::Unique
+            } else {
+                MatchedSecretPart::Phrase(value)
+            };
 
             let indexes = words.overlapping(hit.range());
             let range = place(indexes.start).start..place(indexes.end - 1).end;
@@ -162,7 +169,12 @@ impl Matcher {
     }
 
     /// Returns the byte ranges of the secrets that appear with their punctuation, whole or cut off.
-    fn find_literals(&self, text: &str, kind: TextKind, public: &mut Public) -> Vec<Range<usize>> {
+    fn find_literals(
+        &self,
+        text: &str,
+        kind: TextKind,
+        public: &mut PublicText,
+    ) -> Vec<Range<usize>> {
         let mut ranges: Vec<Range<usize>> = Vec::new();
         for hit in self.literal_finder.iter().flat_map(|it| it.find_overlapping_iter(text)) {
             let is_covered = ranges
@@ -176,7 +188,7 @@ impl Matcher {
             let length = self.shared_length(&text[hit.start()..]).max(hit.len());
             let mut range = hit.start()..hit.start() + length;
             let literal = &text[range.clone()];
-            if public.has(Found::Literal(literal), text, &range, kind) {
+            if public.has(MatchedSecretPart::Literal(literal), text, &range, kind) {
                 continue;
             }
 

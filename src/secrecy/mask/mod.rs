@@ -1,8 +1,8 @@
 //! The mask of a stack, which hides its secrets in every output.
 //!
 //! Reports apply it to their values before they cut or format them. The [`stream`] hides the same secrets in
-//! the text that belongs to no single stack, such as the plan of a swarm. Both search with a [`Matcher`], and both leave
-//! readable what is [`Public`].
+//! the text that belongs to no single stack, such as the plan of a swarm. Both search with a [`SecretMatcher`], and both leave
+//! readable what is [`PublicText`].
 
 mod fields;
 mod forms;
@@ -19,8 +19,8 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::source::Sources;
 
-use crate::secrecy::mask::matcher::{Matcher, starred};
-use crate::secrecy::mask::public::{Public, TextKind};
+use crate::secrecy::mask::matcher::{SecretMatcher, starred};
+use crate::secrecy::mask::public::{PublicText, TextKind};
 
 /// The text of the program itself. Stars in place of one of its words would give a secret away.
 type Vocabulary = &'static LazyLock<String>;
@@ -88,23 +88,23 @@ impl Mask {
 
 /// The secrets of one version of a stack, and the rest of its files.
 struct VersionMask {
-    matcher: Arc<Matcher>,
-    public: RefCell<Public>,
+    matcher: Arc<SecretMatcher>,
+    public: RefCell<PublicText>,
 }
 
 impl VersionMask {
     /// Returns `None` if the version has no secrets.
     fn new(sources: &Sources, hidden: &Hidden, vocabulary: Vocabulary) -> Option<Self> {
         // Stacks that load one env file have the same secrets. Only what is public differs.
-        static MATCHERS: Memo<Arc<Matcher>> = Memo::new();
+        static MATCHERS: Memo<Arc<SecretMatcher>> = Memo::new();
 
         let all = distinct(secrets(sources, hidden));
         if all.is_empty() {
             return None;
         }
-        let matcher = MATCHERS.of_list(&all, || Arc::new(Matcher::of_stack(&all)));
+        let matcher = MATCHERS.of_list(&all, || Arc::new(SecretMatcher::of_stack(&all)));
 
-        let mut public = Public::new(vocabulary);
+        let mut public = PublicText::new(vocabulary);
         for (id, source) in sources.all() {
             let mut start = 0;
             for span in hidden.spans.iter().filter(|it| it.source == id) {

@@ -60,7 +60,7 @@ pub(super) enum TextKind {
 
 /// The part of a secret that was found in a text.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Found<'a> {
+pub(super) enum MatchedSecretPart<'a> {
     /// One lowercase word.
     Word(&'a str),
     /// Lowercase words with one space between them.
@@ -73,14 +73,14 @@ pub(super) enum Found<'a> {
 
 /// Decides which matches stay readable.
 #[derive(Debug)]
-pub(super) struct Public {
+pub(super) struct PublicText {
     vocabulary: Vocabulary,
     /// The texts that are not in `files` yet. They are indexed at the first match, which is rare.
     pending: Vec<String>,
     files: Index,
 }
 
-impl Public {
+impl PublicText {
     pub(super) fn new(vocabulary: Vocabulary) -> Self {
         Self { vocabulary, pending: Vec::new(), files: Index::default() }
     }
@@ -93,7 +93,7 @@ impl Public {
     /// Whether the match in these bytes of `text` is public.
     pub(super) fn has(
         &mut self,
-        found: Found,
+        found: MatchedSecretPart,
         text: &str,
         range: &Range<usize>,
         kind: TextKind,
@@ -101,7 +101,7 @@ impl Public {
         if is_in_name(text, range) {
             return true;
         }
-        if matches!(found, Found::Unique) {
+        if matches!(found, MatchedSecretPart::Unique) {
             return false;
         }
 
@@ -134,7 +134,7 @@ impl Public {
         is_quoted && code != *range && self.vocabulary.contains(&text[code.start - 1..=code.end])
     }
 
-    fn is_own_word(&self, found: Found) -> bool {
+    fn is_own_word(&self, found: MatchedSecretPart) -> bool {
         static OWN_WORDS: OnceLock<Mutex<Index>> = OnceLock::new();
 
         let index = OWN_WORDS.get_or_init(|| {
@@ -187,7 +187,7 @@ fn stands_as_value(before: &str, after: &str) -> bool {
     ends_word && (follows_option || before.ends_with(['=', ':']))
 }
 
-/// Public text, prepared for each kind of [`Found`].
+/// Public text, prepared for each kind of [`MatchedSecretPart`].
 #[derive(Debug, Default)]
 struct Index {
     words: FxHashSet<u64>,
@@ -205,12 +205,12 @@ impl Index {
         self.lowercase.push(&text.to_ascii_lowercase(), '\n');
     }
 
-    fn has(&mut self, found: Found) -> bool {
+    fn has(&mut self, found: MatchedSecretPart) -> bool {
         match found {
-            Found::Word(word) => self.words.contains(&hash(word.as_bytes())),
-            Found::Phrase(phrase) => self.joined.contains(phrase),
-            Found::Literal(text) => self.lowercase.contains(&text.to_ascii_lowercase()),
-            Found::Unique => false,
+            MatchedSecretPart::Word(word) => self.words.contains(&hash(word.as_bytes())),
+            MatchedSecretPart::Phrase(phrase) => self.joined.contains(phrase),
+            MatchedSecretPart::Literal(text) => self.lowercase.contains(&text.to_ascii_lowercase()),
+            MatchedSecretPart::Unique => false,
         }
     }
 }

@@ -20,8 +20,8 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::public_names::{NamingVariables, public_names};
 
 use crate::secrecy::mask::Vocabulary;
-use crate::secrecy::mask::matcher::{self, Matcher};
-use crate::secrecy::mask::public::{self, Public, TextKind};
+use crate::secrecy::mask::matcher::{self, SecretMatcher};
+use crate::secrecy::mask::public::{self, PublicText, TextKind};
 use crate::secrecy::{commands, confidential};
 
 /// Output is filtered when it is flushed, or at the end of a line after this many bytes.
@@ -29,8 +29,8 @@ const BUFFER: usize = 1 << 18;
 
 #[derive(Debug)]
 struct State {
-    matcher: Matcher,
-    public: Public,
+    matcher: SecretMatcher,
+    public: PublicText,
     /// The values of each variable that were already examined.
     variables: FxHashMap<String, FxHashSet<String>>,
     /// The secrets that [`add_located`] has added.
@@ -46,8 +46,8 @@ struct State {
 impl State {
     fn new(vocabulary: Vocabulary) -> Self {
         Self {
-            matcher: Matcher::default(),
-            public: Public::new(vocabulary),
+            matcher: SecretMatcher::default(),
+            public: PublicText::new(vocabulary),
             variables: FxHashMap::default(),
             located: FxHashSet::default(),
             of_process: Vec::new(),

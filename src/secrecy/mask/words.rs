@@ -10,14 +10,14 @@ use rustc_hash::FxBuildHasher;
 
 /// A string reduced to its words: runs of letters and digits, outside of escape sequences.
 #[derive(Debug, Default)]
-pub(super) struct Words {
+pub(super) struct WordSequence {
     /// The lowercase words, each followed by one space.
     pub joined: String,
     /// For each word, its start in `joined` and its bytes in the original text.
     pub places: Vec<(usize, Range<usize>)>,
 }
 
-impl Words {
+impl WordSequence {
     pub(super) fn new(text: &str) -> Self {
         let mut words = Self::default();
         for range in ranges(text) {

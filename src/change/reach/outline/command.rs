@@ -1,11 +1,11 @@
 //! One command of a script, with its program, its arguments and its redirections.
 
-use swarm_plan_core::shell::command::{Command, Redirect, Simple};
+use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{parse, quote, without_wrappers};
 
 use crate::change::reach::names::paths;
 use crate::repository::discovery::path;
-use crate::repository::discovery::programs::{Action, only_reads};
+use crate::repository::discovery::programs::{ProgramAction, only_reads};
 
 /// One stage of a pipeline. Variables in its words are not expanded.
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,7 @@ pub(in crate::change) struct ParsedCommand {
 }
 
 impl ParsedCommand {
-    pub(super) fn of(simple: &Simple) -> Self {
+    pub(super) fn of(simple: &SimpleCommand) -> Self {
         let start = without_wrappers(&simple.words).start;
         let mut command = Self { words: simple.words.clone(), start, ..Self::default() };
         command.redirect(&simple.redirects);
@@ -46,7 +46,7 @@ impl ParsedCommand {
         let mut commands = Vec::new();
         for command in &parse(script.strip_suffix(')').unwrap_or(script)).commands {
             match command {
-                Command::Pipe(stages) => {
+                ShellCommand::Pipe(stages) => {
                     commands.extend(stages.iter().filter_map(simple).map(Self::of));
                 }
                 other => commands.extend(simple(other).map(Self::of)),
@@ -105,7 +105,8 @@ impl ParsedCommand {
     /// Whether it might run a script that it names, unlike `chmod`, `scp` or `shellcheck`.
     pub(in crate::change) fn may_run_script(&self) -> bool {
         let program = self.program();
-        Action::of(program) == Action::RunsRemotely || !only_reads(program, self.arguments())
+        ProgramAction::of(program) == ProgramAction::RunsRemotely
+            || !only_reads(program, self.arguments())
     }
 
     /// Whether it reads a redirection or the output of another command, as in `-c <(render)`.
@@ -136,7 +137,7 @@ impl ParsedCommand {
         }
 
         // `scp stack.yml manager:/srv` writes to another machine.
-        let is_local_copy = matches!(Action::of(self.program()), Action::Copies(_))
+        let is_local_copy = matches!(ProgramAction::of(self.program()), ProgramAction::Copies(_))
             && !arguments.iter().any(|word| word.contains(':'));
         if is_local_copy || self.program() == "tee" {
             targets.extend(arguments.last().map(String::as_str));
@@ -169,7 +170,7 @@ pub(super) fn has_docker_command(text: &str) -> bool {
 }
 
 fn is_docker(word: &str) -> bool {
-    Action::of(path::name(bare(word))) == Action::Docker
+    ProgramAction::of(path::name(bare(word))) == ProgramAction::Docker
 }
 
 /// Removes the punctuation that other languages put around a word, as in `["docker", "stack", "deploy"]`.
@@ -177,8 +178,8 @@ fn bare(word: &str) -> &str {
     word.trim_matches(['"', '\'', '`', ',', '[', ']', '@'])
 }
 
-pub(super) fn simple(command: &Command) -> Option<&Simple> {
-    if let Command::Simple(it) = command { Some(it) } else { None }
+pub(super) fn simple(command: &ShellCommand) -> Option<&SimpleCommand> {
+    if let ShellCommand::Simple(it) = command { Some(it) } else { None }
 }
 
 pub(super) fn unquoted(word: &str) -> &str {

@@ -6,7 +6,7 @@
 use swarm_plan_core::shell::{quote, without_comment};
 
 use crate::change::reach::names::words;
-use crate::change::reach::outline::{Outline, Scope};
+use crate::change::reach::outline::{ScriptOutline, StatementScope};
 
 /// The most lines of one value.
 const MAX_LINES: usize = 200;
@@ -18,9 +18,9 @@ const MAX_FULL_VALUES: usize = 32;
 /// The starts of lines that make the more indented lines below them conditional.
 const CONDITIONS: [&str; 6] = ["if ", "ifeq", "ifneq", "elif", "else", "case "];
 
-impl Outline {
+impl ScriptOutline {
     /// Reads text in an unknown format line by line. The lines of a script are also parsed as shell commands.
-    pub(super) fn add_lines(&mut self, text: &str, scope: &Scope) {
+    pub(super) fn add_lines(&mut self, text: &str, scope: &StatementScope) {
         self.add_settings(text, scope);
         if self.is_script {
             text.replace("\\\n", " ").lines().for_each(|it| self.add_possible_script(it, scope));
@@ -28,9 +28,9 @@ impl Outline {
     }
 
     /// Adds each value with the lines that continue it, under the conditions that its indentation shows.
-    pub(super) fn add_settings(&mut self, text: &str, scope: &Scope) {
+    pub(super) fn add_settings(&mut self, text: &str, scope: &StatementScope) {
         let lines: Vec<_> = text.lines().map(without_comment).filter(|it| !it.is_empty()).collect();
-        let mut conditions: Vec<(usize, Scope)> = Vec::new();
+        let mut conditions: Vec<(usize, StatementScope)> = Vec::new();
         for (index, line) in lines.iter().enumerate() {
             let depth = indentation(line);
             conditions.retain(|(outer, _)| *outer < depth);
@@ -52,7 +52,7 @@ impl Outline {
     }
 
     /// Adds the values in one word of a command.
-    pub(super) fn add_assignments_in(&mut self, word: &str, scope: &Scope) {
+    pub(super) fn add_assignments_in(&mut self, word: &str, scope: &StatementScope) {
         if word.contains(['=', ':']) {
             assignments(word)
                 .for_each(|(name, value)| self.add_assignment(name, value.to_owned(), scope));

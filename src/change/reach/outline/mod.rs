@@ -17,9 +17,9 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::change::reach::names::{paths, words};
 use crate::change::reach::outline::command::ParsedCommand;
-use crate::change::reach::outline::syntax_error::{Position, SyntaxError};
-use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::{Recipe, path, recipes};
+use crate::change::reach::outline::syntax_error::{SyntaxError, SyntaxErrorPosition};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::{MakeRule, path, recipes};
 
 /// The maximum size in bytes of a script's statements. A script that exceeds it is only searched for assignments.
 const MAX_SIZE: usize = 8 << 20;
@@ -27,12 +27,12 @@ const MAX_SIZE: usize = 8 << 20;
 /// The most rules of one target whose prerequisites are followed.
 const MAX_RULES: usize = 64;
 
-/// The value of [`Scope::conditions_hash`] outside any `if` or `case`.
+/// The value of [`StatementScope::conditions_hash`] outside any `if` or `case`.
 const NO_CONDITIONS: u64 = 0;
 
 /// The context of a statement in its file.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Scope {
+pub(super) struct StatementScope {
     /// The name of its job or target, or `None` if it applies to all.
     pub job: Option<Arc<str>>,
     pub function: Option<Arc<str>>,
@@ -50,7 +50,7 @@ pub(super) struct Scope {
     depth: usize,
 }
 
-impl Scope {
+impl StatementScope {
     /// Returns this scope with one more enclosing condition.
     fn with_condition(&self, condition: impl Hash) -> Self {
         Self {
@@ -62,7 +62,7 @@ impl Scope {
 
 /// How a statement uses the files that it refers to, ordered from the least to the most possible influence on a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Effect {
+pub(super) enum FileUse {
     /// The statement is an assignment, such as `FILE=live.env`.
     Assignment,
     /// The files are only read, copied or checked, as in `cat live.env`.
@@ -79,8 +79,8 @@ pub(super) enum Effect {
 /// A pipeline of commands, or a value.
 #[derive(Debug)]
 pub(super) struct Statement {
-    pub scope: Scope,
-    pub file_use: Effect,
+    pub scope: StatementScope,
+    pub file_use: FileUse,
     /// What it looks like without comments and line breaks, for comparing versions and finding names.
     pub text: String,
     /// The stages of its pipeline. For a value, the commands that compute it.
@@ -88,7 +88,7 @@ pub(super) struct Statement {
     pub on_failure: OnFailure,
     /// Its words that can be paths.
     pub paths: Vec<String>,
-    pub referenced_paths: OnceLock<Named>,
+    pub referenced_paths: OnceLock<ReferencedPaths>,
 }
 
 impl Statement {
@@ -124,7 +124,7 @@ pub(super) enum OnFailure {
 
 /// What the paths of a statement refer to.
 #[derive(Debug, Default)]
-pub(super) struct Named {
+pub(super) struct ReferencedPaths {
     /// The files of the repository, other than those of stacks.
     pub files: Vec<String>,
     /// The paths, as they are written, that end in the name of a stack file.
@@ -135,7 +135,7 @@ pub(super) struct Named {
 
 /// A job or a target.
 #[derive(Debug)]
-pub(super) struct Part {
+pub(super) struct ScriptJob {
     pub name: Arc<str>,
     /// Starts at 1.
     pub line: usize,
@@ -145,9 +145,9 @@ pub(super) struct Part {
 
 /// The statements of one version of a file.
 #[derive(Debug, Default)]
-pub(super) struct Outline {
+pub(super) struct ScriptOutline {
     pub statements: Vec<Statement>,
-    pub jobs: Vec<Part>,
+    pub jobs: Vec<ScriptJob>,
     /// The indexes of the jobs, by each word of their names. A Make rule can have several targets.
     jobs_by_name: FxHashMap<String, Vec<usize>>,
     /// The indexes of the statements that set each variable. Those of a function are under `NAME()`.
@@ -165,23 +165,25 @@ pub(super) struct Outline {
     size: usize,
 }
 
-impl Outline {
+impl ScriptOutline {
     /// Builds the outline of `text`, in the format that the path `file` suggests.
     pub(super) fn of(file: &str, text: &str, is_script: bool) -> Self {
         let mut outline = Self { is_script, ..Self::default() };
         let is_posix = !matches!(file.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
         match kind(file) {
-            Some(Kind::Shell) if is_script && is_posix => {
-                outline.add_possible_script(text, &Scope::default());
+            Some(ScriptFormat::Shell) if is_script && is_posix => {
+                outline.add_possible_script(text, &StatementScope::default());
             }
-            Some(Kind::Yaml) if is_script => outline.add_yaml_file(file, text),
-            Some(kind @ (Kind::Make | Kind::Just)) => outline.add_makefile(kind, text),
-            _ => outline.add_lines(text, &Scope::default()),
+            Some(ScriptFormat::Yaml) if is_script => outline.add_yaml_file(file, text),
+            Some(kind @ (ScriptFormat::Make | ScriptFormat::Just)) => {
+                outline.add_makefile(kind, text)
+            }
+            _ => outline.add_lines(text, &StatementScope::default()),
         }
 
         if outline.exceeds_size_limit() {
             outline = Self::default();
-            outline.add_lines(text, &Scope::default());
+            outline.add_lines(text, &StatementScope::default());
         }
         outline
     }
@@ -189,7 +191,7 @@ impl Outline {
     /// Returns the outline of a file of settings with only the values of one variable.
     pub(super) fn of_name(text: &str, name: &str) -> Self {
         let mut outline = Self { wanted: Some(name.to_owned()), ..Self::default() };
-        outline.add_settings(text, &Scope::default());
+        outline.add_settings(text, &StatementScope::default());
         outline
     }
 
@@ -212,7 +214,7 @@ impl Outline {
     }
 
     /// Returns the jobs or targets that a text names.
-    pub(super) fn jobs_named_in<'a>(&'a self, text: &str) -> impl Iterator<Item = &'a Part> {
+    pub(super) fn jobs_named_in<'a>(&'a self, text: &str) -> impl Iterator<Item = &'a ScriptJob> {
         let names = text.split([' ', '\t', '\n', '"', '\'']).chain(words(text).map(|(_, it)| it));
         names.filter_map(|it| self.jobs_by_name.get(it)).flatten().map(|it| &self.jobs[*it])
     }
@@ -222,7 +224,7 @@ impl Outline {
     }
 
     /// Adds the statements of a Makefile or a justfile.
-    fn add_makefile(&mut self, kind: Kind, text: &str) {
+    fn add_makefile(&mut self, kind: ScriptFormat, text: &str) {
         // First add the recipes. Lines that belong to a target are blanked, so that only global lines remain.
         let mut global_lines: Vec<_> = text.lines().collect();
         let mut scope_by_target = FxHashMap::default();
@@ -249,7 +251,7 @@ impl Outline {
                 continue;
             }
 
-            if kind == Kind::Just {
+            if kind == ScriptFormat::Just {
                 // `deploy $TAG="1":` declares an exported parameter. With its `$`, it would look like a use of `TAG`.
                 self.add_assignments_in(&rest.replace('$', ""), scope);
             } else {
@@ -258,12 +260,17 @@ impl Outline {
             *line = "";
         }
 
-        self.add_lines(&global_lines.join("\n"), &Scope::default());
+        self.add_lines(&global_lines.join("\n"), &StatementScope::default());
     }
 
     /// Adds one rule of a Makefile or a justfile as a job, and returns the scope of its commands. `target` is the
     /// first of the rule's targets.
-    fn add_recipe(&mut self, kind: Kind, target: &str, recipe: &Recipe) -> Scope {
+    fn add_recipe(
+        &mut self,
+        kind: ScriptFormat,
+        target: &str,
+        recipe: &MakeRule,
+    ) -> StatementScope {
         /// Each `$@` becomes a copy of the target, so a huge target name would multiply the size of the script.
         const MAX_TARGET_BYTES: usize = 256;
         /// The prefixes that Make removes before it passes a line to the shell, as in `@echo done`.
@@ -281,13 +288,13 @@ impl Outline {
                 prerequisites.extend([" ", command]);
             }
         }
-        if kind == Kind::Make && target.len() < MAX_TARGET_BYTES {
+        if kind == ScriptFormat::Make && target.len() < MAX_TARGET_BYTES {
             script = script.replace("$@", target).replace("$$", "$");
         }
 
         // A rule for `deploy-%` or `$(STACKS)` cannot be looked up by name, so it applies to all jobs.
         let scope = if recipe.targets.contains(['%', '$']) {
-            Scope::default()
+            StatementScope::default()
         } else {
             // This is used to find the job that contains a line. A rule without commands contains none.
             let first_line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
@@ -298,7 +305,7 @@ impl Outline {
         // command `: site.conf > out.yml`, which only reads its argument.
         let header = ParsedCommand::synthetic(NO_OP, &recipe.needs, Some(&recipe.targets));
         let header_text = format!("{} > {}", recipe.needs, recipe.targets);
-        self.add_command(header_text, vec![header], Effect::Reads, &scope);
+        self.add_command(header_text, vec![header], FileUse::Reads, &scope);
 
         // A syntax error is reported at its line in the file, and not in the rebuilt script.
         let position_in_file = |script_line: usize| {
@@ -306,7 +313,7 @@ impl Outline {
                 .commands
                 .iter()
                 .flat_map(|(first, command)| *first..first + command.lines().count());
-            Position::Line(file_lines.nth(script_line).unwrap_or(1))
+            SyntaxErrorPosition::Line(file_lines.nth(script_line).unwrap_or(1))
         };
         self.add_checked_script(
             &yaml::normalize_template_expressions(&script),
@@ -317,7 +324,7 @@ impl Outline {
     }
 
     /// Adds a job or a target, and returns its scope.
-    fn add_job(&mut self, name: &str, line: usize, prerequisites: String) -> Scope {
+    fn add_job(&mut self, name: &str, line: usize, prerequisites: String) -> StatementScope {
         let name: Arc<str> = name.trim().into();
         for word in name.split_whitespace() {
             let indexes = self.jobs_by_name.entry(word.to_owned()).or_default();
@@ -325,19 +332,19 @@ impl Outline {
                 indexes.push(self.jobs.len());
             }
         }
-        self.jobs.push(Part { name: Arc::clone(&name), line, prerequisites });
-        Scope { job: Some(name), ..Scope::default() }
+        self.jobs.push(ScriptJob { name: Arc::clone(&name), line, prerequisites });
+        StatementScope { job: Some(name), ..StatementScope::default() }
     }
 
     /// Adds an assignment to the variable `name`. `text` is its value, and can start with the operator, as in `=1`.
-    fn add_assignment(&mut self, name: &str, text: String, scope: &Scope) {
+    fn add_assignment(&mut self, name: &str, text: String, scope: &StatementScope) {
         // In a settings file, a value refers to files only if it runs a command, as in `TAG=$(cat VERSION)`.
         let has_substitution = text.starts_with('=') && (text.contains("$(") || text.contains('`'));
         let paths = if self.is_script || has_substitution { paths(&text) } else { Vec::new() };
         self.assignments_by_name.entry(name.to_owned()).or_default().push(self.statements.len());
         let commands =
             if paths.is_empty() { Vec::new() } else { ParsedCommand::substituted_in(&text) };
-        self.push_statement(text, commands, paths, Effect::Assignment, scope);
+        self.push_statement(text, commands, paths, FileUse::Assignment, scope);
     }
 
     /// Adds a shell pipeline as one statement, and indexes it by the words that it mentions, the files that it writes
@@ -346,8 +353,8 @@ impl Outline {
         &mut self,
         text: String,
         stages: Vec<ParsedCommand>,
-        file_use: Effect,
-        scope: &Scope,
+        file_use: FileUse,
+        scope: &StatementScope,
     ) {
         // `echo "Edit live.env first"` does not use the file that it mentions.
         let is_message = matches!(&stages[..], [only] if only.is_message());
@@ -374,7 +381,7 @@ impl Outline {
         }
 
         // Moving a command into an `if` does not change what it produces, so that must not count as an edit of it.
-        let unconditional = Scope { conditions_hash: NO_CONDITIONS, ..scope.clone() };
+        let unconditional = StatementScope { conditions_hash: NO_CONDITIONS, ..scope.clone() };
         self.push_statement(text, stages, possible_paths, file_use, &unconditional);
     }
 
@@ -383,8 +390,8 @@ impl Outline {
         text: String,
         commands: Vec<ParsedCommand>,
         paths: Vec<String>,
-        file_use: Effect,
-        scope: &Scope,
+        file_use: FileUse,
+        scope: &StatementScope,
     ) {
         self.size += text.len() + size_of::<Statement>();
         let scope = scope.clone();

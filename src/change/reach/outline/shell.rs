@@ -8,16 +8,16 @@ use std::hash::BuildHasher;
 use std::slice::from_ref;
 
 use rustc_hash::FxBuildHasher;
-use swarm_plan_core::shell::command::{Command, Redirect, Simple};
-use swarm_plan_core::shell::{Target, parse, without_wrappers};
+use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
+use swarm_plan_core::shell::{WrapperTarget, parse, without_wrappers};
 
 use crate::change::reach::outline::command::{
     ParsedCommand, deploy_start, has_docker_command, is_read_only_program, simple, unquoted,
 };
-use crate::change::reach::outline::syntax_error::{Position, SyntaxError, line_index};
-use crate::change::reach::outline::{Effect, OnFailure, Outline, Scope};
+use crate::change::reach::outline::syntax_error::{SyntaxError, SyntaxErrorPosition, line_index};
+use crate::change::reach::outline::{FileUse, OnFailure, ScriptOutline, StatementScope};
 use crate::repository::discovery::path;
-use crate::repository::discovery::programs::{Action, only_reads};
+use crate::repository::discovery::programs::{ProgramAction, only_reads};
 
 /// The maximum nesting of scripts in strings, as in `ssh manager "sh -c '…'"`.
 const MAX_DEPTH: usize = 4;
@@ -27,14 +27,14 @@ const MAX_REDIRECTIONS: usize = 256;
 /// The most bytes of a pipeline whose commands are added to each statement of a block in it.
 const MAX_CONSUMERS: usize = 1024;
 
-impl Outline {
+impl ScriptOutline {
     /// Adds text that a shell certainly runs, and records its first syntax error. `locate` converts a zero-based line
     /// of `text` to a position in the file.
     pub(super) fn add_checked_script(
         &mut self,
         text: &str,
-        scope: &Scope,
-        locate: impl FnOnce(usize) -> Position,
+        scope: &StatementScope,
+        locate: impl FnOnce(usize) -> SyntaxErrorPosition,
     ) {
         if let Some(offset) = self.add_parsed(text, scope) {
             let position = locate(line_index(text, offset));
@@ -43,49 +43,52 @@ impl Outline {
     }
 
     /// Adds text that might be a shell script. Syntax errors are ignored, because it might be something else.
-    pub(super) fn add_possible_script(&mut self, text: &str, scope: &Scope) {
+    pub(super) fn add_possible_script(&mut self, text: &str, scope: &StatementScope) {
         self.add_parsed(text, scope);
     }
 
     /// Parses and adds a script. Returns the byte offset of its first syntax error.
-    fn add_parsed(&mut self, text: &str, scope: &Scope) -> Option<usize> {
+    fn add_parsed(&mut self, text: &str, scope: &StatementScope) -> Option<usize> {
         if scope.depth >= MAX_DEPTH || self.exceeds_size_limit() {
             return None;
         }
 
         let script = parse(text);
-        self.add_block(&script.commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
+        self.add_block(
+            &script.commands,
+            &StatementScope { depth: scope.depth + 1, ..scope.clone() },
+        );
         script.error
     }
 
     /// Adds the commands of a block, including those nested in conditions, loops and functions.
-    fn add_block(&mut self, commands: &[Command], scope: &Scope) {
+    fn add_block(&mut self, commands: &[ShellCommand], scope: &StatementScope) {
         for command in commands {
             match command {
-                Command::Simple(it) => self.add_simple_pipeline(&[it], scope),
-                Command::Pipe(stages) => self.add_pipeline(stages, scope),
-                Command::If { arms, otherwise } => self.add_branches(arms, otherwise, scope),
-                Command::Case { word, arms } => {
+                ShellCommand::Simple(it) => self.add_simple_pipeline(&[it], scope),
+                ShellCommand::Pipe(stages) => self.add_pipeline(stages, scope),
+                ShellCommand::If { arms, otherwise } => self.add_branches(arms, otherwise, scope),
+                ShellCommand::Case { word, arms } => {
                     let scope = scope.with_condition(word);
                     for (patterns, body) in arms {
                         self.add_block(body, &scope.with_condition(patterns));
                     }
                 }
-                Command::For { name, words, body } => {
+                ShellCommand::For { name, words, body } => {
                     // `for name in web api` counts as assigning `web api` to `name`.
                     self.add_assignment(name, words.join(" "), scope);
                     self.add_block(body, scope);
                 }
-                Command::While { head, body } => {
+                ShellCommand::While { head, body } => {
                     self.add_block(head, scope);
                     self.add_block(body, scope);
                 }
-                Command::Group { body, .. } => self.add_block(body, scope),
-                Command::Function { name, body } => {
+                ShellCommand::Group { body, .. } => self.add_block(body, scope),
+                ShellCommand::Function { name, body } => {
                     let function = Some(name.as_str().into());
-                    self.add_block(body, &Scope { function, ..scope.clone() });
+                    self.add_block(body, &StatementScope { function, ..scope.clone() });
                 }
-                Command::Redirected(inner, redirects) => {
+                ShellCommand::Redirected(inner, redirects) => {
                     // In `{ a; b; } > out.yml`, both commands write the file. Represent the redirection as a
                     // command without words that receives the output of each one.
                     let mut consumer = ParsedCommand::default();
@@ -98,13 +101,13 @@ impl Outline {
     }
 
     /// Adds the simple stages of a pipeline as one statement, and then each block as if it were piped into them.
-    fn add_pipeline(&mut self, stages: &[Command], scope: &Scope) {
+    fn add_pipeline(&mut self, stages: &[ShellCommand], scope: &StatementScope) {
         let simple: Vec<_> = stages.iter().filter_map(simple).collect();
         self.add_simple_pipeline(&simple, scope);
 
         let consumers = simple.iter().copied().map(ParsedCommand::of).collect();
         let scope = redirected_scope(scope, &format!(" | {}", pipeline_text(&simple)), consumers);
-        for block in stages.iter().filter(|it| !matches!(it, Command::Simple(_))) {
+        for block in stages.iter().filter(|it| !matches!(it, ShellCommand::Simple(_))) {
             self.add_block(from_ref(block), &scope);
         }
     }
@@ -115,9 +118,9 @@ impl Outline {
     /// `arms` has the condition (`head`) and the body of the `if` and of each `elif`. `otherwise` is the `else` body.
     fn add_branches(
         &mut self,
-        arms: &[(Vec<Command>, Vec<Command>)],
-        otherwise: &[Command],
-        scope: &Scope,
+        arms: &[(Vec<ShellCommand>, Vec<ShellCommand>)],
+        otherwise: &[ShellCommand],
+        scope: &StatementScope,
     ) {
         let mut scope = scope.clone();
         for (head, body) in arms {
@@ -149,7 +152,7 @@ impl Outline {
 
     /// Adds a pipeline such as `render site.conf | tee out.yml` as one statement, classified by how it uses its files.
     /// Assignments and inline scripts among its words become statements of their own.
-    fn add_simple_pipeline(&mut self, stages: &[&Simple], scope: &Scope) {
+    fn add_simple_pipeline(&mut self, stages: &[&SimpleCommand], scope: &StatementScope) {
         let text = pipeline_text(stages) + &scope.redirections;
         // `cat .env >> $GITHUB_ENV` turns its output into variables. `echo TAG=1 >> $GITHUB_ENV` is instead handled
         // as an ordinary assignment.
@@ -159,14 +162,16 @@ impl Outline {
 
         // File uses are ordered by how much they can influence a deploy, starting with the harmless `Reads`. The pipeline
         // gets the highest of its stages.
-        let mut file_use = Effect::Reads;
+        let mut file_use = FileUse::Reads;
         let mut outer_stages = Vec::new();
         for stage in stages {
             // Skip wrappers such as `sudo` and `env` to find the program. But in `env $(cat .env) docker …`, treat
             // `env` as the program, so that the substitution is recognized as a source of variables.
             let unwrapped = without_wrappers(&stage.words);
-            let env_wrapper =
-                unwrapped.wrappers.iter().find(|it| Action::of(it.name) == Action::Exports);
+            let env_wrapper = unwrapped
+                .wrappers
+                .iter()
+                .find(|it| ProgramAction::of(it.name) == ProgramAction::Exports);
             let program_index = match env_wrapper {
                 Some(env) if has_substitution => env.words.start,
                 _ => unwrapped.start,
@@ -177,12 +182,12 @@ impl Outline {
 
             let use_by_stage = match unwrapped.target {
                 // `bash -n deploy.sh` and `command -v render` run nothing.
-                Target::Nothing => Effect::Reads,
+                WrapperTarget::Nothing => FileUse::Reads,
                 // The script in `eval "$(sh vars.sh)"` can print any variable.
-                Target::ScriptFile if exports_output => Effect::GeneratesVariables,
+                WrapperTarget::ScriptFile if exports_output => FileUse::GeneratesVariables,
                 // `sh render.sh` counts at least as an unknown program, even without arguments.
-                Target::ScriptFile => classify_file_use(program, arguments, exports_output)
-                    .max(Effect::UnknownProgram),
+                WrapperTarget::ScriptFile => classify_file_use(program, arguments, exports_output)
+                    .max(FileUse::UnknownProgram),
                 _ => classify_file_use(program, arguments, exports_output),
             };
             file_use = file_use.max(use_by_stage);
@@ -207,7 +212,7 @@ impl Outline {
     }
 
     /// Adds the variables that the command `read NAME…` sets. The start of its `pipeline` stands for their value.
-    fn add_read_variables(&mut self, words: &[String], pipeline: &str, scope: &Scope) {
+    fn add_read_variables(&mut self, words: &[String], pipeline: &str, scope: &StatementScope) {
         const MAX_NAMES: usize = 16;
 
         for name in words.iter().skip(1).take(MAX_NAMES) {
@@ -219,7 +224,12 @@ impl Outline {
     /// Adds the inline scripts and the assignments in `command` as statements of their own, and returns the command
     /// without those scripts. For `ssh manager "cd /srv; ./up.sh"`, it adds `cd /srv` and `./up.sh`, and returns
     /// `ssh manager`. `program` is the name of the program that the command runs.
-    fn extract_inline_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
+    fn extract_inline_scripts(
+        &mut self,
+        command: &SimpleCommand,
+        program: &str,
+        scope: &StatementScope,
+    ) -> SimpleCommand {
         // A string of several words is a script if it is passed to `sh`, `ssh` or `eval`. It also is if it contains a
         // Docker command, as in `retry "docker pull web"`, unless a program such as `echo` treats it as data.
         let starts_shell = command.words.iter().any(|word| runs_script(word));
@@ -232,21 +242,24 @@ impl Outline {
         // `ssh live` counts as an edit of the calls in the script.
         let launcher_words: Vec<_> =
             command.words.iter().filter(|word| !word.contains(' ')).collect();
-        let inline_scope = Scope {
+        let inline_scope = StatementScope {
             launcher_hash: FxBuildHasher.hash_one((scope.launcher_hash, launcher_words)),
             ..scope.clone()
         };
 
-        let mut outer_command = Simple::default();
+        let mut outer_command = SimpleCommand::default();
         let mut previous_word = "";
         for word in &command.words {
             let text = unquoted(word);
             let is_quoted = text != word;
             if let Some(script) = substituted_script(text)
-                && Action::of(program) == Action::Exports
+                && ProgramAction::of(program) == ProgramAction::Exports
             {
                 // In `export $(cat .env)` and `source <(load)`, the output of the script becomes variables.
-                self.add_possible_script(script, &Scope { exports_output: true, ..scope.clone() });
+                self.add_possible_script(
+                    script,
+                    &StatementScope { exports_output: true, ..scope.clone() },
+                );
             } else if is_quoted && is_script(text) {
                 // The outer shell unescapes `\$` and `\"` before the inner one reads the script.
                 let script = text.replace("\\$", "$").replace("\\\"", "\"");
@@ -280,12 +293,16 @@ impl Outline {
 }
 
 /// Returns the scope of a block whose output goes to the `consumers`, which are written as `redirections`.
-fn redirected_scope(scope: &Scope, redirections: &str, mut consumers: Vec<ParsedCommand>) -> Scope {
+fn redirected_scope(
+    scope: &StatementScope,
+    redirections: &str,
+    mut consumers: Vec<ParsedCommand>,
+) -> StatementScope {
     // Each statement of the block gets a copy, so a generated pipeline of any length must not be repeated.
     if redirections.len() > MAX_CONSUMERS {
         consumers.clear();
     }
-    Scope {
+    StatementScope {
         redirections: redirections.chars().take(MAX_REDIRECTIONS).collect(),
         block_consumers: consumers.into(),
         ..scope.clone()
@@ -293,10 +310,10 @@ fn redirected_scope(scope: &Scope, redirections: &str, mut consumers: Vec<Parsed
 }
 
 /// Whether a branch ends the script with an error.
-fn exits_with_error(branch: &[Command]) -> bool {
+fn exits_with_error(branch: &[ShellCommand]) -> bool {
     match branch.last() {
-        Some(Command::Group { body, .. }) => exits_with_error(body),
-        Some(Command::Simple(last)) => {
+        Some(ShellCommand::Group { body, .. }) => exits_with_error(body),
+        Some(ShellCommand::Simple(last)) => {
             matches!(&last.words[..], [exit, code] if exit == "exit" && code != "0")
         }
         _ => false,
@@ -304,8 +321,8 @@ fn exits_with_error(branch: &[Command]) -> bool {
 }
 
 /// Whether the `b` of `a || b` at most prints a message.
-fn ignores_failure(branch: &[Command]) -> bool {
-    matches!(branch, [Command::Simple(only)] if matches!(ParsedCommand::of(only).program(), "true" | ":" | "echo"))
+fn ignores_failure(branch: &[ShellCommand]) -> bool {
+    matches!(branch, [ShellCommand::Simple(only)] if matches!(ParsedCommand::of(only).program(), "true" | ":" | "echo"))
 }
 
 /// Returns the script in `$(…)` or `<(…)`.
@@ -316,19 +333,19 @@ fn substituted_script(word: &str) -> Option<&str> {
 /// Whether a word names a program that takes a script as an argument or as its input.
 fn runs_script(word: &str) -> bool {
     word == "eval"
-        || without_wrappers(&[word]).target == Target::Input
-        || Action::of(path::name(word)) == Action::RunsRemotely
+        || without_wrappers(&[word]).target == WrapperTarget::Input
+        || ProgramAction::of(path::name(word)) == ProgramAction::RunsRemotely
 }
 
 /// Classifies how a program uses the files among its arguments. `exports_output` says that its output becomes
 /// variables.
-fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) -> Effect {
+fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) -> FileUse {
     // `pip install x` gets a package instead of a file, and `TAG := 1` is an assignment in another language.
     let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
-        && Action::of(program) != Action::Exports
+        && ProgramAction::of(program) != ProgramAction::Exports
         && !only_reads(program, arguments);
     if !is_unknown {
-        return if exports_output { Effect::LoadsVariables } else { Effect::Reads };
+        return if exports_output { FileUse::LoadsVariables } else { FileUse::Reads };
     }
 
     // A wrapper can add variables, as in `with-settings live.conf -- docker stack deploy`.
@@ -336,17 +353,19 @@ fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) 
     let is_wrapper =
         before_docker.is_some_and(|at| arguments[..at].concat().contains(char::is_alphabetic));
     // `sed`, `envsubst` and `xargs` only pass on the variables in their input, as in `export $(xargs < .env)`.
-    let is_filter =
-        matches!(Action::of(program), Action::Edits | Action::Renders | Action::SplitsWords);
+    let is_filter = matches!(
+        ProgramAction::of(program),
+        ProgramAction::Edits | ProgramAction::Renders | ProgramAction::SplitsWords
+    );
     if !is_filter && (exports_output || is_wrapper) {
-        Effect::GeneratesVariables
+        FileUse::GeneratesVariables
     } else {
-        Effect::UnknownProgram
+        FileUse::UnknownProgram
     }
 }
 
 /// Returns a pipeline as text, without its comments and line breaks.
-fn pipeline_text(stages: &[&Simple]) -> String {
+fn pipeline_text(stages: &[&SimpleCommand]) -> String {
     let stages = stages.iter().map(|it| it.words.join(" ") + &redirections(&it.redirects));
     stages.collect::<Vec<_>>().join(" | ")
 }

@@ -7,12 +7,12 @@ use std::sync::Arc;
 pub(in crate::change::reach) struct SyntaxError {
     /// The name of its job or target.
     pub job: Option<Arc<str>>,
-    pub(super) position: Position,
+    pub(super) position: SyntaxErrorPosition,
 }
 
 /// Where a syntax error is in its file.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Position {
+pub(super) enum SyntaxErrorPosition {
     /// Starts at 1.
     Line(usize),
     /// A zero-based `line` of the YAML string that starts at the byte offset `start`.
@@ -23,8 +23,8 @@ impl SyntaxError {
     /// Returns the line, counted from 1, given the text of the file.
     pub(in crate::change::reach) fn line(&self, text: &str) -> usize {
         match self.position {
-            Position::Line(line) => line,
-            Position::InString { start, line } => {
+            SyntaxErrorPosition::Line(line) => line,
+            SyntaxErrorPosition::InString { start, line } => {
                 let first = line_index(text, start) + 1;
                 // Only a literal block keeps its line breaks. Its text starts on the line after the `|`.
                 if text.as_bytes().get(start) == Some(&b'|') { first + 1 + line } else { first }

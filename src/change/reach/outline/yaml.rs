@@ -7,8 +7,8 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::change::reach::outline::command::{ParsedCommand, is_read_only_program};
-use crate::change::reach::outline::syntax_error::Position;
-use crate::change::reach::outline::{Effect, Outline, Scope};
+use crate::change::reach::outline::syntax_error::SyntaxErrorPosition;
+use crate::change::reach::outline::{FileUse, ScriptOutline, StatementScope};
 
 /// The most levels of a file that are read.
 const MAX_DEPTH: usize = 32;
@@ -31,7 +31,7 @@ const METADATA_KEYS: [&str; 10] = [
 const JOB_OR_STEP_KEYS: [&str; 8] =
     ["cmds", "extends", "jobs", "run", "script", "steps", "trigger", "uses"];
 
-impl Outline {
+impl ScriptOutline {
     /// Adds the statements of a YAML file. Invalid YAML, and anything after the second document, is read line by line.
     pub(super) fn add_yaml_file(&mut self, file: &str, text: &str) {
         let mut rest = text;
@@ -55,12 +55,12 @@ impl Outline {
             rest = rest.get(next.start()..).unwrap_or_default();
         }
 
-        self.add_lines(rest, &Scope::default());
+        self.add_lines(rest, &StatementScope::default());
     }
 
     /// Adds the jobs of a YAML document, and the entries that apply to all. `line_at` takes a byte offset.
     fn add_document(&mut self, root: &Node, line_at: impl Fn(usize) -> usize) {
-        let all = Scope::default();
+        let all = StatementScope::default();
         let Some(map) = root.as_map() else { return self.add_node(root, "", &all, 0) };
 
         for entry in &map.entries {
@@ -92,7 +92,7 @@ impl Outline {
         // later jobs. So both apply to every job.
         let scope =
             if name.starts_with('.') || text.contains("reports:") && text.contains("dotenv:") {
-                Scope::default()
+                StatementScope::default()
             } else {
                 self.add_job(
                     name,
@@ -105,7 +105,7 @@ impl Outline {
 
     /// Recursively adds the commands and the assignments in `node`. `key` is the nearest mapping key above the node,
     /// `scope` identifies its job, and `depth` is its nesting level.
-    fn add_node(&mut self, node: &Node, key: &str, scope: &Scope, depth: usize) {
+    fn add_node(&mut self, node: &Node, key: &str, scope: &StatementScope, depth: usize) {
         // `name: Deploy stack.yml` and `paths: [live.env]` mention files without using them.
         let is_metadata = key == "name" || METADATA_KEYS.contains(&key);
         if depth > MAX_DEPTH || self.exceeds_size_limit() || is_metadata {
@@ -116,7 +116,7 @@ impl Outline {
             // These keys certainly hold shell code, so a syntax error in it is recorded with its position.
             Value::Text(text) if matches!(key, "run" | "script" | "shell" | "cmds") => {
                 let start = self.document_start + node.span().start();
-                let locate = |line| Position::InString { start, line };
+                let locate = |line| SyntaxErrorPosition::InString { start, line };
                 self.add_checked_script(&normalize_template_expressions(text), scope, locate);
             }
             // Any other string might be a command or a path, as in `with: {args: ./up.sh}`. Errors are ignored.
@@ -146,7 +146,7 @@ impl Outline {
     }
 
     /// Adds the statement that a mapping stands for as a whole, if any. `key` is the mapping key above it.
-    fn add_step(&mut self, node: &Node, key: &str, scope: &Scope) {
+    fn add_step(&mut self, node: &Node, key: &str, scope: &StatementScope) {
         let text = |key: &str| node.get(key).and_then(Node::as_text);
         if let Some(action) = text("uses").and_then(|it| it.split('@').next()) {
             // A GitHub step, such as `uses: example/render@v1`.
@@ -162,7 +162,7 @@ impl Outline {
             self.add_command(
                 format!("{module} {options} > {target}"),
                 vec![command],
-                Effect::Reads,
+                FileUse::Reads,
                 scope,
             );
         } else if let Some(name) = text("register") {
@@ -178,7 +178,7 @@ impl Outline {
 
     /// Adds a GitHub step with `uses:` as a command. If the step has an `id`, its outputs count as computed from its
     /// inputs.
-    fn add_action(&mut self, action: &str, step: &Node, scope: &Scope) {
+    fn add_action(&mut self, action: &str, step: &Node, scope: &StatementScope) {
         let inputs = step.get("with").filter(|it| it.get("script").is_none());
         let inputs = inputs.map(|it| node_text(it, 0)).unwrap_or_default();
         if let Some(id) = step.get("id").and_then(Node::as_text) {
@@ -186,7 +186,7 @@ impl Outline {
         }
 
         let file_use =
-            if is_read_only_program(action) { Effect::Reads } else { Effect::UnknownProgram };
+            if is_read_only_program(action) { FileUse::Reads } else { FileUse::UnknownProgram };
         let name = action.to_lowercase();
         // The text lists the files that can define a local action such as `./ci/ship`, so that they are followed.
         let text = format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}");

@@ -19,7 +19,7 @@ use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::{terminal, write};
 use crate::deploy;
-use crate::output::{Comparison, Overview, PlanFormat, Reviewed, StackChange, View};
+use crate::output::{Comparison, Overview, PlanFormat, ReviewedComparison, StackChange, View};
 use crate::secrecy::mask::stream;
 
 pub(super) use names::use_saved_names;
@@ -144,8 +144,11 @@ fn differences_of_stack(diffs: &Counterparts<Value>) -> serde_json::Result<Vec<S
 }
 
 /// Returns the comparison as `--show-secrets` would show it.
-pub(super) fn unmasked<'a>(reviewed: &Reviewed<'a>) -> Reviewed<'a> {
-    Reviewed { comparison: Comparison { hidden: None, ..reviewed.comparison }, ..*reviewed }
+pub(super) fn unmasked<'a>(reviewed: &ReviewedComparison<'a>) -> ReviewedComparison<'a> {
+    ReviewedComparison {
+        comparison: Comparison { hidden: None, ..reviewed.comparison },
+        ..*reviewed
+    }
 }
 
 /// Returns the document for the changes of several stacks, whose reports are JSON.
@@ -156,7 +159,7 @@ pub(super) fn of_several(
 }
 
 /// Returns the document for the changes of one stack.
-pub(super) fn of_one(reviewed: &Reviewed) -> Result<CurrentChanges<String>, Error> {
+pub(super) fn of_one(reviewed: &ReviewedComparison) -> Result<CurrentChanges<String>, Error> {
     let changes = CurrentChanges { masked: reviewed, unmasked: &unmasked(reviewed) };
     render(&changes, |it, out| it.show(PlanFormat::Json, View::default(), out))
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use serde_json::Value;
 use swarm_plan_core::source::read_json;
 
-use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::deploy::{self, StackDeploy};
 use crate::repository::disk::stack_name;
 
@@ -14,7 +14,7 @@ use crate::repository::disk::stack_name;
 ///
 /// Earlier releases inferred the name `stacks` for `stacks/monitoring.yml`. The name is part of
 /// every service name, so the changes that they saved would never match under today's name.
-pub(in crate::cli::diff) fn use_saved_names(path: &Path, pairs: &mut [Pair]) {
+pub(in crate::cli::diff) fn use_saved_names(path: &Path, pairs: &mut [StackPair]) {
     let Some(saved) = saved_names(path) else { return };
     for pair in pairs {
         let is_unnamed = |it: &StackDeploy| it.name.is_none() && !saved.contains(&it.stack_name());
@@ -22,7 +22,7 @@ pub(in crate::cli::diff) fn use_saved_names(path: &Path, pairs: &mut [Pair]) {
         let directory_name = new.directory().ok().map(|it| stack_name(&it));
         let Some(name) = directory_name.filter(|it| saved.contains(it)) else { continue };
 
-        if let Old::Revision { deploy: Some(old), .. } = &mut pair.old {
+        if let OldSideSource::Revision { deploy: Some(old), .. } = &mut pair.old {
             old.name = Some(name.clone());
         }
         new.name = Some(name);

@@ -26,7 +26,7 @@ const COLLECTIONS: [&str; 10] = [
 
 /// The merged documents of a file. All spans refer to the whole file.
 #[derive(Default)]
-pub(super) struct Documents {
+pub(super) struct InventoryDocuments {
     pub root: Node,
     /// Syntax errors, and documents that cannot be combined.
     pub errors: Vec<Problem>,
@@ -36,7 +36,7 @@ pub(super) struct Documents {
     keys: FxHashMap<(String, String), Span>,
 }
 
-impl Documents {
+impl InventoryDocuments {
     /// Parses and merges the YAML documents or JSON values that follow one another in `text`.
     pub(super) fn read(source: SourceId, text: &str) -> Self {
         let mut all = Self::default();

@@ -3,12 +3,12 @@
 use crate::cluster::Firewall;
 use crate::cluster::firewall::{Allow, Peer, Policy, Ports, Transport};
 use crate::cluster::inventory::keys::{ALLOW, FIREWALL};
-use crate::cluster::inventory::reader::{Reader, plain};
+use crate::cluster::inventory::reader::{InventoryReader, plain};
 use crate::source::Spanned;
 use crate::yaml::{Node, Value};
 
 /// Reads a mapping with `default` and `allow`, or only the list of what is allowed.
-pub(super) fn read(reader: &mut Reader, node: &Node) -> Firewall {
+pub(super) fn read(reader: &mut InventoryReader, node: &Node) -> Firewall {
     let (default, rules) = if let Some(rules) = node.as_list() {
         (None, rules)
     } else {
@@ -26,7 +26,7 @@ pub(super) fn read(reader: &mut Reader, node: &Node) -> Firewall {
 }
 
 /// Reads a mapping with `from` and `ports`, or a port that is open to everyone.
-fn allow(reader: &mut Reader, node: &Node) -> Allow {
+fn allow(reader: &mut InventoryReader, node: &Node) -> Allow {
     let (from, items) = if matches!(node.value, Value::Int(_) | Value::Text(_)) {
         (None, std::slice::from_ref(node))
     } else {
@@ -43,7 +43,7 @@ fn allow(reader: &mut Reader, node: &Node) -> Allow {
 }
 
 /// Reads an item such as `80/tcp` or `7946/tcp+udp`. As in ufw, a port without a protocol is for both.
-fn ports(reader: &mut Reader, node: &Node) -> Vec<Ports> {
+fn ports(reader: &mut InventoryReader, node: &Node) -> Vec<Ports> {
     let text = plain(&node.value);
     let lower = text.to_ascii_lowercase();
     let written = lower.strip_suffix("/tcp+udp").unwrap_or(&lower);

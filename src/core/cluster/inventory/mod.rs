@@ -22,8 +22,8 @@ pub use schema::json_schema;
 #[doc(hidden)]
 pub use spelling::reported_architecture;
 
-use crate::cluster::inventory::documents::Documents;
-use crate::cluster::inventory::reader::{Reader, Record};
+use crate::cluster::inventory::documents::InventoryDocuments;
+use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{Cluster, Defaults, Kind, NodeStatus, Problem, Settings, Twice, inspect};
@@ -49,8 +49,8 @@ pub fn read_with_shared_paths(
         return (Cluster::default(), vec![problem]);
     }
 
-    let document = Documents::read(source, text);
-    let mut reader = Reader { text, problems: document.errors.clone() };
+    let document = InventoryDocuments::read(source, text);
+    let mut reader = InventoryReader { text, problems: document.errors.clone() };
     let cluster = any_format(&mut reader, &document.root, shared);
 
     for (key, first, again) in document.duplicates {
@@ -68,7 +68,11 @@ pub fn read_with_shared_paths(
 }
 
 /// Recognizes the format of a file and reads it: bare nodes, inspected nodes, a snapshot or an inventory.
-fn any_format(reader: &mut Reader, tree: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
+fn any_format(
+    reader: &mut InventoryReader,
+    tree: &yaml::Node,
+    shared: &mut SharedPaths,
+) -> Cluster {
     if has_only_nodes(tree) {
         let nodes = node::all(reader, "nodes", Some(tree), &Defaults::default());
         return Cluster { nodes, ..Cluster::default() };
@@ -104,7 +108,7 @@ fn duplicate_key(cluster: &Cluster, key: String, first: Span, again: Span) -> Ki
 /// Whether a file has a top-level key of an inventory, and cannot be a stack file, which shares some of them.
 #[doc(hidden)]
 pub fn has_section(text: &str) -> bool {
-    let root = Documents::read(SourceId::default(), text).root;
+    let root = InventoryDocuments::read(SourceId::default(), text).root;
     let Some(map) = root.as_map() else { return false };
 
     let services = root.get("services").and_then(yaml::Node::as_map);
@@ -135,17 +139,17 @@ fn has_only_nodes(root: &yaml::Node) -> bool {
 
 /// Reads a list of existing objects. Returns `None` if it is absent, or was not understood.
 fn existing<T>(
-    reader: &mut Reader,
-    root: Record,
+    reader: &mut InventoryReader,
+    root: InventoryRecord,
     key: &str,
-    read: impl FnOnce(&mut Reader, Option<&yaml::Node>) -> T,
+    read: impl FnOnce(&mut InventoryReader, Option<&yaml::Node>) -> T,
 ) -> Option<T> {
     let node = root.raw(key)?;
     reader.whole(|reader| read(reader, Some(node)))
 }
 
 /// Reads all sections of an inventory, and adds its `shared-paths` to `shared`.
-fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
+fn root(reader: &mut InventoryReader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
     cluster.defaults = defaults(reader, root);
@@ -165,7 +169,7 @@ fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Clu
     cluster
 }
 
-fn settings(reader: &mut Reader, root: Record) -> Settings {
+fn settings(reader: &mut InventoryReader, root: InventoryRecord) -> Settings {
     let Some(node) = root.get("cluster") else { return Settings::default() };
     let record = reader.record("cluster", node, &keys::CLUSTER);
     let port = reader.number(record, "data_path_port", 1..=65535);
@@ -180,7 +184,7 @@ fn settings(reader: &mut Reader, root: Record) -> Settings {
 }
 
 /// Checks that a value is a subnet such as `10.0.0.0/8`, and reports it if not.
-fn is_network(reader: &mut Reader, key: &str, text: &Spanned<String>) -> bool {
+fn is_network(reader: &mut InventoryReader, key: &str, text: &Spanned<String>) -> bool {
     use crate::value::constraint::Address;
     let is = matches!(Address::read(&text.value), Some(Address::Network(..)));
     if !is {
@@ -189,21 +193,21 @@ fn is_network(reader: &mut Reader, key: &str, text: &Spanned<String>) -> bool {
     is
 }
 
-fn defaults(reader: &mut Reader, root: Record) -> Defaults {
+fn defaults(reader: &mut InventoryReader, root: InventoryRecord) -> Defaults {
     let Some(node) = root.get("defaults") else { return Defaults::default() };
     let record = reader.record("defaults", node, &keys::DEFAULTS);
     Defaults { os: os(reader, record), arch: arch(reader, record), mtu: mtu(reader, record) }
 }
 
 /// Reads an operating system, and spells it as a node would report it.
-fn os(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
+fn os(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<String>> {
     let mut os = reader.text(record, "os")?;
     os.value.make_ascii_lowercase();
     Some(os)
 }
 
 /// Reads an architecture, and spells it as a node would report it.
-fn arch(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
+fn arch(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<String>> {
     let mut arch = reader.text(record, "arch")?;
     if let Some(reported) = reported_architecture(&arch.value) {
         reported.clone_into(&mut arch.value);
@@ -211,12 +215,16 @@ fn arch(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
     Some(arch)
 }
 
-fn mtu(reader: &mut Reader, record: Record) -> Option<Spanned<u32>> {
+fn mtu(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<u32>> {
     reader.number(record, "mtu", 68..=65535).map(|it| it.map(|it| it as u32))
 }
 
 /// Adds the absolute paths of `shared-paths` to `shared`, and reports the others.
-fn read_shared_paths(reader: &mut Reader, root: Record, shared: &mut SharedPaths) {
+fn read_shared_paths(
+    reader: &mut InventoryReader,
+    root: InventoryRecord,
+    shared: &mut SharedPaths,
+) {
     for path in reader.texts("shared-paths", root.get("shared-paths")) {
         if path.value.starts_with('/') {
             shared.add(&path.value);
@@ -229,7 +237,7 @@ fn read_shared_paths(reader: &mut Reader, root: Record, shared: &mut SharedPaths
 }
 
 /// Reports nodes that share an ID or an address.
-fn duplicates(reader: &mut Reader, cluster: &Cluster) {
+fn duplicates(reader: &mut InventoryReader, cluster: &Cluster) {
     let mut ids: BTreeMap<&str, Span> = BTreeMap::new();
     let mut addresses: BTreeMap<IpAddr, Span> = BTreeMap::new();
     for node in &cluster.nodes {

@@ -1,7 +1,7 @@
 //! Reads the `nodes` section of an inventory.
 
 use crate::cluster::inventory::keys::{CSI, NODE, RESERVED};
-use crate::cluster::inventory::reader::{Reader, Record};
+use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::inventory::{firewall, spelling};
 use crate::cluster::{
     Amount, Availability, Csi, Defaults, Generic, Kind, Node, NodeStatus, Platform, Plugin,
@@ -18,7 +18,7 @@ pub(super) const GROUPS: [(&str, Role); 2] =
 
 /// Reads a list of nodes, or a mapping from their names.
 pub(super) fn all(
-    reader: &mut Reader,
+    reader: &mut InventoryReader,
     key: &str,
     nodes: Option<&yaml::Node>,
     defaults: &Defaults,
@@ -36,7 +36,7 @@ pub(super) fn all(
 
 /// Sets the roles that depend on context: a node without one gets that of its section `key`, and
 /// `follower` can mean either role.
-fn infer_roles(reader: &Reader, key: &str, nodes: &mut [Named<Node>]) {
+fn infer_roles(reader: &InventoryReader, key: &str, nodes: &mut [Named<Node>]) {
     let role_of = |node: &Node| {
         let written = reader.text.get(node.role.span().range()).unwrap_or_default();
         written.trim_matches(['"', '\'']).to_ascii_lowercase()
@@ -57,7 +57,7 @@ fn infer_roles(reader: &Reader, key: &str, nodes: &mut [Named<Node>]) {
 }
 
 /// Reads a node under its name, or the list of a group such as `managers`.
-fn of_entry(reader: &mut Reader, entry: &Entry, defaults: &Defaults) -> Vec<Named<Node>> {
+fn of_entry(reader: &mut InventoryReader, entry: &Entry, defaults: &Defaults) -> Vec<Named<Node>> {
     if entry.node.as_list().is_some() && GROUPS.iter().any(|(group, _)| *group == entry.key.text) {
         return all(reader, &entry.key.text, Some(&entry.node), defaults);
     }
@@ -65,13 +65,13 @@ fn of_entry(reader: &mut Reader, entry: &Entry, defaults: &Defaults) -> Vec<Name
 }
 
 /// Reads a name with the mapping of its node, or with only its role.
-fn keyed(reader: &mut Reader, entry: &Entry, defaults: &Defaults) -> Named<Node> {
+fn keyed(reader: &mut InventoryReader, entry: &Entry, defaults: &Defaults) -> Named<Node> {
     let name = Spanned::new(entry.key.text.clone(), Place::at(entry.key.span));
     if entry.node.as_text().is_none() {
         let record = reader.record(&name.value, &entry.node, &NODE);
         return one(reader, name, record, defaults);
     }
-    let mut node = one(reader, name, Record::default(), defaults);
+    let mut node = one(reader, name, InventoryRecord::default(), defaults);
     node.value.role = role(reader, &entry.node).unwrap_or_default();
     node
 }
@@ -83,7 +83,11 @@ pub(super) fn has_role(node: &yaml::Node) -> bool {
 }
 
 /// Reads a list item, which is a name, a mapping with a `name` key, or a mapping from one name.
-fn listed(reader: &mut Reader, node: &yaml::Node, defaults: &Defaults) -> Option<Named<Node>> {
+fn listed(
+    reader: &mut InventoryReader,
+    node: &yaml::Node,
+    defaults: &Defaults,
+) -> Option<Named<Node>> {
     if let Some([only]) = node.as_map().map(|it| &it.entries[..])
         && (only.node.as_map().is_some() || has_role(&only.node))
         && !NODE.iter().any(|it| spelling::is_key(&only.key.text, it.name))
@@ -92,7 +96,7 @@ fn listed(reader: &mut Reader, node: &yaml::Node, defaults: &Defaults) -> Option
     }
 
     let (record, name) = if node.as_text().is_some() {
-        (Record::default(), Some(node))
+        (InventoryRecord::default(), Some(node))
     } else {
         let record = reader.record("a node", node, &NODE);
         (record, ["hostname", "id", "host"].into_iter().find_map(|it| record.get(it)))
@@ -113,9 +117,9 @@ pub(super) fn named<T>(entry: &Entry, value: T) -> Named<T> {
 
 /// Reads one node. Its ID and hostname default to its name.
 fn one(
-    reader: &mut Reader,
+    reader: &mut InventoryReader,
     name: Spanned<String>,
-    record: Record,
+    record: InventoryRecord,
     defaults: &Defaults,
 ) -> Named<Node> {
     let mut node = Node {
@@ -147,7 +151,11 @@ fn one(
     Named { name, value: node }
 }
 
-fn platform(reader: &mut Reader, record: Record, defaults: &Defaults) -> Option<Platform> {
+fn platform(
+    reader: &mut InventoryReader,
+    record: InventoryRecord,
+    defaults: &Defaults,
+) -> Option<Platform> {
     let os = super::os(reader, record).or_else(|| defaults.os.clone());
     let os = os.map_or_else(|| "linux".to_owned(), |it| it.value);
     let arch = super::arch(reader, record).or_else(|| defaults.arch.clone());
@@ -158,7 +166,7 @@ fn platform(reader: &mut Reader, record: Record, defaults: &Defaults) -> Option<
 }
 
 /// Reads the CPUs and the memory of a node, and the part that its system needs.
-fn read_resources(reader: &mut Reader, record: Record, node: &mut Node) {
+fn read_resources(reader: &mut InventoryReader, record: InventoryRecord, node: &mut Node) {
     let resources = record.get("resources").map(|it| reader.record("resources", it, &RESERVED));
     let resources = resources.unwrap_or_default();
     node.nano_cpus = cpus(reader, record).or(reader.cpus(resources, "cpus"));
@@ -171,7 +179,7 @@ fn read_resources(reader: &mut Reader, record: Record, node: &mut Node) {
     }
 }
 
-fn read_labels(reader: &mut Reader, record: Record, node: &mut Node) {
+fn read_labels(reader: &mut InventoryReader, record: InventoryRecord, node: &mut Node) {
     for key in ["labels", "engine_labels"] {
         for (place, name, value) in reader.labels(key, record.get(key)) {
             let map = if key == "labels" { &mut node.labels } else { &mut node.engine_labels };
@@ -182,7 +190,7 @@ fn read_labels(reader: &mut Reader, record: Record, node: &mut Node) {
 }
 
 /// Reads the Engine plugins and the CSI drivers of a node.
-fn read_plugins(reader: &mut Reader, record: Record, node: &mut Node) {
+fn read_plugins(reader: &mut InventoryReader, record: InventoryRecord, node: &mut Node) {
     let plugins = reader.whole(|reader| {
         let texts = reader.texts("plugins", record.get("plugins"));
         texts.into_iter().filter_map(|it| plugin(reader, &it)).collect()
@@ -193,7 +201,7 @@ fn read_plugins(reader: &mut Reader, record: Record, node: &mut Node) {
     node.csi = csi.iter().map(|it| driver(reader, it)).collect();
 }
 
-fn role(reader: &mut Reader, node: &yaml::Node) -> Option<Spanned<Role>> {
+fn role(reader: &mut InventoryReader, node: &yaml::Node) -> Option<Spanned<Role>> {
     reader.word_of("role", node, &["worker", "manager"], |word| match word {
         "worker" => Some(Role::Worker),
         "manager" => Some(Role::Manager),
@@ -201,7 +209,7 @@ fn role(reader: &mut Reader, node: &yaml::Node) -> Option<Spanned<Role>> {
     })
 }
 
-fn address(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
+fn address(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<String>> {
     let text = reader.text(record, "address")?;
     if text.value.parse::<IpAddr>().is_err() {
         reader.bad("address", text.value, text.place.span);
@@ -211,21 +219,24 @@ fn address(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
 }
 
 /// Reads `nano_cpus` or else `cpus`, in billionths of a CPU.
-pub(super) fn cpus(reader: &mut Reader, record: Record) -> Option<Spanned<i64>> {
+pub(super) fn cpus(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<i64>> {
     let exact = reader.number(record, "nano_cpus", 0..=i64::MAX as u64);
     let cpus = reader.cpus(record, "cpus");
     exact.map(|it| it.map(|it| it as i64)).or(cpus)
 }
 
 /// Reads `memory_bytes` or else `memory`, in bytes.
-pub(super) fn memory(reader: &mut Reader, record: Record) -> Option<Spanned<i64>> {
+pub(super) fn memory(
+    reader: &mut InventoryReader,
+    record: InventoryRecord,
+) -> Option<Spanned<i64>> {
     let exact = reader.number(record, "memory_bytes", 0..=i64::MAX as u64);
     let memory = reader.memory(record, "memory");
     exact.map(|it| it.map(|it| it as i64)).or(memory)
 }
 
 /// Reads `generic_resources`, which maps each kind to a count or a list of names.
-pub(super) fn generic(reader: &mut Reader, node: Option<&yaml::Node>) -> Vec<Generic> {
+pub(super) fn generic(reader: &mut InventoryReader, node: Option<&yaml::Node>) -> Vec<Generic> {
     let mut found = Vec::new();
     for entry in reader.entries("generic_resources", node) {
         let kind = entry.key.text.clone();
@@ -253,7 +264,7 @@ pub(super) fn generic(reader: &mut Reader, node: Option<&yaml::Node>) -> Vec<Gen
 }
 
 /// Parses a plugin such as `volume/local`. The type is case-insensitive.
-fn plugin(reader: &mut Reader, text: &Spanned<String>) -> Option<Plugin> {
+fn plugin(reader: &mut InventoryReader, text: &Spanned<String>) -> Option<Plugin> {
     let known = ["Volume", "Network", "Log", "Authorization"];
     let found = text.value.split_once('/').and_then(|(kind, name)| {
         let kind = known.iter().find(|it| it.eq_ignore_ascii_case(kind))?;
@@ -265,7 +276,7 @@ fn plugin(reader: &mut Reader, text: &Spanned<String>) -> Option<Plugin> {
     found
 }
 
-fn driver(reader: &mut Reader, node: &yaml::Node) -> Csi {
+fn driver(reader: &mut InventoryReader, node: &yaml::Node) -> Csi {
     let record = reader.record("csi", node, &CSI);
     let topology = reader.labels("topology", record.get("topology"));
     Csi {

@@ -2,12 +2,12 @@
 
 use crate::cluster::inventory::keys::{NETWORK, VOLUME};
 use crate::cluster::inventory::node::{named, plain};
-use crate::cluster::inventory::reader::Reader;
+use crate::cluster::inventory::reader::InventoryReader;
 use crate::cluster::{Availability, Network, Sharing, Volume, VolumeAvailability};
 use crate::source::{Named, Spanned};
 use crate::yaml::{Node, Value};
 
-pub(super) fn networks(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Network>> {
+pub(super) fn networks(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<Named<Network>> {
     if let Some(names) = names(reader, "networks", node) {
         let network = |name| Named { name, value: completed(Network::default()) };
         return names.into_iter().map(network).collect();
@@ -17,12 +17,16 @@ pub(super) fn networks(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Ne
 }
 
 /// Returns the names if the section is a list instead of a mapping.
-fn names(reader: &mut Reader, key: &str, node: Option<&Node>) -> Option<Vec<Spanned<String>>> {
+fn names(
+    reader: &mut InventoryReader,
+    key: &str,
+    node: Option<&Node>,
+) -> Option<Vec<Spanned<String>>> {
     let is_list = matches!(node?.value, Value::List(_));
     is_list.then(|| reader.texts(key, node))
 }
 
-fn network(reader: &mut Reader, name: &str, node: &Node) -> Network {
+fn network(reader: &mut InventoryReader, name: &str, node: &Node) -> Network {
     let record = reader.record(name, node, &NETWORK);
     let scope = reader.word(record, "scope", &["swarm", "local"], |word| {
         ["swarm", "local"].contains(&word).then(|| word.to_owned())
@@ -48,7 +52,7 @@ fn completed(mut network: Network) -> Network {
     network
 }
 
-pub(super) fn volumes(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Volume>> {
+pub(super) fn volumes(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<Named<Volume>> {
     if let Some(names) = names(reader, "volumes", node) {
         let volume = |name| Named { name, value: Volume::default() };
         return names.into_iter().map(volume).collect();
@@ -58,7 +62,7 @@ pub(super) fn volumes(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Vol
 }
 
 /// Reads the settings of a cluster volume.
-fn volume(reader: &mut Reader, name: &str, node: &Node) -> Volume {
+fn volume(reader: &mut InventoryReader, name: &str, node: &Node) -> Volume {
     let record = reader.record(name, node, &VOLUME);
     let text = |it: Option<Spanned<String>>| it.map(|it| it.value).unwrap_or_default();
     let availability =

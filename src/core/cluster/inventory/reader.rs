@@ -1,6 +1,6 @@
 //! Reads typed values from a YAML tree and reports invalid ones.
 
-use crate::cluster::inventory::keys::Key;
+use crate::cluster::inventory::keys::InventoryKey;
 use crate::cluster::inventory::spelling;
 use crate::cluster::{Kind, Problem};
 use crate::source::{Place, Span, Spanned};
@@ -9,7 +9,7 @@ use crate::yaml::{self, Map, Node, Value};
 use std::collections::BTreeMap;
 
 /// Reads values and collects their problems.
-pub(super) struct Reader<'t> {
+pub(super) struct InventoryReader<'t> {
     /// The text of the whole file.
     pub(super) text: &'t str,
     pub(super) problems: Vec<Problem>,
@@ -22,7 +22,7 @@ const MAX_CPUS: f64 = 9e9;
 /// forgotten.
 const MIN_MEMORY_WITHOUT_UNIT: i64 = 64 << 10;
 
-impl Reader<'_> {
+impl InventoryReader<'_> {
     pub(super) fn report(&mut self, kind: Kind, span: Span) {
         self.problems.push(Problem::new(kind, span));
     }
@@ -74,8 +74,8 @@ impl Reader<'_> {
         &mut self,
         key: &str,
         node: &'n Node,
-        keys: &'static [Key],
-    ) -> Record<'n> {
+        keys: &'static [InventoryKey],
+    ) -> InventoryRecord<'n> {
         let entries = self.entries(key, Some(node));
         let names = || keys.iter().map(|it| it.name);
 
@@ -98,10 +98,10 @@ impl Reader<'_> {
             }
         }
 
-        Record { map: node.as_map() }
+        InventoryRecord { map: node.as_map() }
     }
 
-    pub(super) fn text(&mut self, record: Record, key: &str) -> Option<Spanned<String>> {
+    pub(super) fn text(&mut self, record: InventoryRecord, key: &str) -> Option<Spanned<String>> {
         self.text_of(key, record.get(key)?)
     }
 
@@ -114,7 +114,7 @@ impl Reader<'_> {
     }
 
     /// Like [`Self::text`], for a value that people leave without quotes, as in `zone: 1`.
-    pub(super) fn scalar(&mut self, record: Record, key: &str) -> Option<Spanned<String>> {
+    pub(super) fn scalar(&mut self, record: InventoryRecord, key: &str) -> Option<Spanned<String>> {
         self.scalar_of(key, record.get(key)?)
     }
 
@@ -136,7 +136,7 @@ impl Reader<'_> {
         items.iter().filter_map(|it| self.text_of(key, it)).collect()
     }
 
-    pub(super) fn flag(&mut self, record: Record, key: &str) -> bool {
+    pub(super) fn flag(&mut self, record: InventoryRecord, key: &str) -> bool {
         let Some(node) = record.get(key) else { return false };
         if node.as_bool().is_none() {
             self.wrong(key, "true or false", node);
@@ -147,7 +147,7 @@ impl Reader<'_> {
     /// Reads a keyword with `read`. If it is invalid, the problem lists the `known` keywords.
     pub(super) fn word<T>(
         &mut self,
-        record: Record,
+        record: InventoryRecord,
         key: &str,
         known: &[&'static str],
         read: impl Fn(&str) -> Option<T>,
@@ -177,7 +177,7 @@ impl Reader<'_> {
 
     pub(super) fn number(
         &mut self,
-        record: Record,
+        record: InventoryRecord,
         key: &str,
         range: std::ops::RangeInclusive<u64>,
     ) -> Option<Spanned<u64>> {
@@ -200,7 +200,7 @@ impl Reader<'_> {
     }
 
     /// Reads a number of CPUs and returns it in billionths.
-    pub(super) fn cpus(&mut self, record: Record, key: &str) -> Option<Spanned<i64>> {
+    pub(super) fn cpus(&mut self, record: InventoryRecord, key: &str) -> Option<Spanned<i64>> {
         let node = record.get(key)?;
         let (Value::Int(_) | Value::Uint(_) | Value::Float(_) | Value::Text(_)) = node.value else {
             self.wrong(key, "a number", node);
@@ -218,7 +218,7 @@ impl Reader<'_> {
     }
 
     /// Reads an amount of memory and returns it in bytes.
-    pub(super) fn memory(&mut self, record: Record, key: &str) -> Option<Spanned<i64>> {
+    pub(super) fn memory(&mut self, record: InventoryRecord, key: &str) -> Option<Spanned<i64>> {
         let node = record.get(key)?;
         let (Value::Int(_) | Value::Uint(_) | Value::Float(_) | Value::Text(_)) = node.value else {
             self.wrong(key, "an amount of memory", node);
@@ -278,11 +278,11 @@ pub(super) type Label = Spanned<String>;
 
 /// A mapping whose keys have been validated.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Record<'n> {
+pub(super) struct InventoryRecord<'n> {
     map: Option<&'n Map>,
 }
 
-impl<'n> Record<'n> {
+impl<'n> InventoryRecord<'n> {
     /// Returns the value of a key, or `None` if it is absent or null.
     pub(super) fn get(self, key: &str) -> Option<&'n Node> {
         self.raw(key).filter(|it| !it.is_null())

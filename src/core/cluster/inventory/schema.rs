@@ -1,6 +1,6 @@
 //! Generates the JSON Schema that editors use to complete and validate inventories.
 
-use crate::cluster::inventory::keys::{ALLOW, FIREWALL, Key, NODE, ROOT, Shape};
+use crate::cluster::inventory::keys::{ALLOW, FIREWALL, InventoryKey, InventoryShape, NODE, ROOT};
 use serde_json::{Map, Value, json};
 
 /// An approximate pattern for the memory sizes that Docker accepts.
@@ -29,7 +29,7 @@ fn node() -> Value {
     node
 }
 
-fn record(keys: &'static [Key]) -> Value {
+fn record(keys: &'static [InventoryKey]) -> Value {
     let mut properties = Map::new();
     for key in keys {
         let mut value = shape(&key.shape);
@@ -46,43 +46,47 @@ fn record(keys: &'static [Key]) -> Value {
 }
 
 /// Returns the JSON Schema for a value of this shape.
-fn shape(shape: &'static Shape) -> Value {
+fn shape(shape: &'static InventoryShape) -> Value {
     let texts = json!({ "type": ["array", "null"], "items": { "type": "string" } });
     let map = |value: Value| json!({ "type": ["object", "null"], "additionalProperties": value });
     let labels = map(json!({ "type": ["string", "number", "boolean"] }));
     let port = json!({ "type": ["string", "integer"] });
 
     match shape {
-        Shape::Text => json!({ "type": ["string", "null"] }),
-        Shape::Scalar => json!({ "type": ["string", "number", "boolean", "null"] }),
-        Shape::Flag => json!({ "type": ["boolean", "null"] }),
-        Shape::Number(least, most) => {
+        InventoryShape::Text => json!({ "type": ["string", "null"] }),
+        InventoryShape::Scalar => json!({ "type": ["string", "number", "boolean", "null"] }),
+        InventoryShape::Flag => json!({ "type": ["boolean", "null"] }),
+        InventoryShape::Number(least, most) => {
             json!({ "type": ["integer", "null"], "minimum": least, "maximum": most })
         }
-        Shape::Cpus => {
+        InventoryShape::Cpus => {
             json!({ "type": ["number", "string", "null"], "minimum": 0, "pattern": CPUS })
         }
-        Shape::Memory => {
+        InventoryShape::Memory => {
             json!({ "type": ["integer", "string", "null"], "minimum": 0, "pattern": MEMORY })
         }
-        Shape::Word(words) => json!({ "enum": words }),
-        Shape::Texts => texts,
-        Shape::Labels => json!({ "anyOf": [labels, texts] }),
-        Shape::ListOfLabels => json!({ "type": ["array", "null"], "items": labels }),
-        Shape::Generic => map(json!({ "anyOf": [{ "type": "integer", "minimum": 0 }, texts] })),
-        Shape::Record(keys) => record(keys),
-        Shape::List(keys) => json!({ "type": ["array", "null"], "items": record(keys) }),
-        Shape::Nodes => {
+        InventoryShape::Word(words) => json!({ "enum": words }),
+        InventoryShape::Texts => texts,
+        InventoryShape::Labels => json!({ "anyOf": [labels, texts] }),
+        InventoryShape::ListOfLabels => json!({ "type": ["array", "null"], "items": labels }),
+        InventoryShape::Generic => {
+            map(json!({ "anyOf": [{ "type": "integer", "minimum": 0 }, texts] }))
+        }
+        InventoryShape::Record(keys) => record(keys),
+        InventoryShape::List(keys) => json!({ "type": ["array", "null"], "items": record(keys) }),
+        InventoryShape::Nodes => {
             let node = json!({ "anyOf": [{ "$ref": "#/definitions/node" }, { "type": "string" }] });
             json!({ "type": ["object", "array", "null"], "additionalProperties": node, "items": node })
         }
-        Shape::Firewall => json!({ "anyOf": [record(&FIREWALL), self::shape(&Shape::Rules)] }),
-        Shape::Rules => {
+        InventoryShape::Firewall => {
+            json!({ "anyOf": [record(&FIREWALL), self::shape(&InventoryShape::Rules)] })
+        }
+        InventoryShape::Rules => {
             json!({ "type": ["array", "null"], "items": { "anyOf": [record(&ALLOW), port] } })
         }
-        Shape::Ports => json!({ "type": ["array", "null"], "items": port }),
-        Shape::MapOrTexts(keys) => json!({ "anyOf": [map(record(keys)), texts] }),
-        Shape::Services(keys) => {
+        InventoryShape::Ports => json!({ "type": ["array", "null"], "items": port }),
+        InventoryShape::MapOrTexts(keys) => json!({ "anyOf": [map(record(keys)), texts] }),
+        InventoryShape::Services(keys) => {
             let full = json!({ "type": "object", "required": ["Spec"] });
             let spec = json!({ "type": "object", "required": ["TaskTemplate"] });
             let listed = json!({ "type": "array", "items": full });

@@ -3,7 +3,7 @@
 
 use crate::cluster::inventory::keys::{PUBLISHED, RESERVATIONS, SERVICE};
 use crate::cluster::inventory::node::{cpus, generic, memory, named};
-use crate::cluster::inventory::reader::{Reader, Record};
+use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::{Amount, Generic, Kind, Problem, Service};
 use crate::source::{Named, Place, Spanned};
 use crate::swarm::spec::{
@@ -13,7 +13,7 @@ use crate::swarm::spec::{
 use crate::value::keyword::ServiceMode;
 use crate::yaml::{Node, Value};
 
-pub(super) fn all(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Service>> {
+pub(super) fn all(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<Named<Service>> {
     if let Some(list) = node.and_then(Node::as_list) {
         return list.iter().filter_map(|it| listed(reader, it)).collect();
     }
@@ -22,7 +22,7 @@ pub(super) fn all(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Service
 }
 
 /// Like [`inspected`], but reports an invalid service to `reader`.
-fn listed(reader: &mut Reader, node: &Node) -> Option<Named<Service>> {
+fn listed(reader: &mut InventoryReader, node: &Node) -> Option<Named<Service>> {
     inspected(node).map_err(|it| reader.problems.push(it)).ok()
 }
 
@@ -33,14 +33,14 @@ pub(super) fn inspected(node: &Node) -> Result<Named<Service>, Problem> {
     Ok(Named { name, value })
 }
 
-fn one(reader: &mut Reader, name: &str, node: &Node) -> Option<Service> {
+fn one(reader: &mut InventoryReader, name: &str, node: &Node) -> Option<Service> {
     let is_full = ["Spec", "TaskTemplate", "Mode"].iter().any(|it| node.get(it).is_some());
     let mut service = if is_full { full(reader, node)? } else { short(reader, name, node) };
     name.clone_into(&mut service.spec.name);
     Some(service)
 }
 
-fn full(reader: &mut Reader, node: &Node) -> Option<Service> {
+fn full(reader: &mut InventoryReader, node: &Node) -> Option<Service> {
     read(node).map_err(|it| reader.problems.push(it)).ok()
 }
 
@@ -76,7 +76,7 @@ fn json(node: &Node) -> serde_json::Value {
 }
 
 /// Reads a service in the short form, such as `{image: nginx, replicas: 2}`, as a partial spec.
-fn short(reader: &mut Reader, name: &str, node: &Node) -> Service {
+fn short(reader: &mut InventoryReader, name: &str, node: &Node) -> Service {
     let record = reader.record(name, node, &SERVICE);
     let mut task_template = TaskSpec {
         placement: Some(Placement {
@@ -109,17 +109,17 @@ fn values(texts: Vec<Spanned<String>>) -> Vec<String> {
     texts.into_iter().map(|it| it.value).collect()
 }
 
-fn number(reader: &mut Reader, record: Record, key: &str) -> Option<u64> {
+fn number(reader: &mut InventoryReader, record: InventoryRecord, key: &str) -> Option<u64> {
     reader.number(record, key, 0..=i64::MAX as u64).map(|it| it.value)
 }
 
-fn mode(reader: &mut Reader, record: Record) -> Mode {
+fn mode(reader: &mut InventoryReader, record: InventoryRecord) -> Mode {
     let replicas = number(reader, record, "replicas");
     let mode = reader.word(record, "mode", ServiceMode::KEYWORDS, ServiceMode::parse);
     Mode::new(mode.map_or(ServiceMode::Replicated, |it| it.value), replicas)
 }
 
-fn reservations(reader: &mut Reader, record: Record) -> Option<Resources> {
+fn reservations(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Resources> {
     let record = reader.record("reservations", record.get("reservations")?, &RESERVATIONS);
     let count = |it: Generic| match it.amount {
         Amount::Count(value) => (it.kind, value),
@@ -139,7 +139,7 @@ fn reservations(reader: &mut Reader, record: Record) -> Option<Resources> {
     Some(Resources { reservations: Some(reservations), ..Resources::default() })
 }
 
-fn port(reader: &mut Reader, node: &Node) -> PortConfig {
+fn port(reader: &mut InventoryReader, node: &Node) -> PortConfig {
     let record = reader.record("ports", node, &PUBLISHED);
     let mut port = |key| reader.number(record, key, 1..=65535).map_or(0, |it| it.value as u32);
     let published_port = port("published");

@@ -1,7 +1,7 @@
 //! Reads the `tasks` section of an inventory.
 
 use crate::cluster::inventory::keys::TASK;
-use crate::cluster::inventory::reader::{Reader, Record};
+use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::{Cluster, Kind, Task, TaskState};
 use crate::source::Spanned;
 use crate::yaml::Node;
@@ -26,7 +26,11 @@ fn node_indexes(cluster: &Cluster) -> FxHashMap<&str, usize> {
 }
 
 /// Reads the tasks, and reports those whose node or service is not in `cluster`.
-pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -> Vec<Task> {
+pub(super) fn all(
+    reader: &mut InventoryReader,
+    node: Option<&Node>,
+    cluster: &Cluster,
+) -> Vec<Task> {
     let nodes = node_indexes(cluster);
     let services: Option<BTreeSet<&str>> = cluster
         .services
@@ -51,7 +55,7 @@ pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -
     tasks
 }
 
-fn one(reader: &mut Reader, node: &Node) -> Option<Task> {
+fn one(reader: &mut InventoryReader, node: &Node) -> Option<Task> {
     let record = reader.record("tasks", node, &TASK);
     node.as_map()?;
     let most = i64::MAX as u64;
@@ -69,8 +73,8 @@ fn one(reader: &mut Reader, node: &Node) -> Option<Task> {
 }
 
 fn required(
-    reader: &mut Reader,
-    record: Record,
+    reader: &mut InventoryReader,
+    record: InventoryRecord,
     key: &'static str,
     node: &Node,
 ) -> Option<Spanned<String>> {
@@ -80,7 +84,7 @@ fn required(
     reader.text(record, key)
 }
 
-fn state(reader: &mut Reader, record: Record, key: &str) -> TaskState {
+fn state(reader: &mut InventoryReader, record: InventoryRecord, key: &str) -> TaskState {
     let state = reader.word(record, key, &TaskState::WORDS, TaskState::read);
     state.map_or(TaskState::Running, |it| it.value)
 }

@@ -12,7 +12,7 @@ use crate::cluster::TaskState;
 /// Whether a task is running, and if not, why not.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Activity {
+pub enum TaskActivity {
     /// Swarm wants the task to run, and it has not started yet.
     Starting,
     /// Swarm wants the task to run, and it does. It can be of an older version than its service.
@@ -25,7 +25,7 @@ pub enum Activity {
     Ended,
 }
 
-impl Activity {
+impl TaskActivity {
     /// Classifies a task by its state, its desired state and the status of its node.
     pub fn new(state: TaskState, desired: TaskState, is_node_down: bool) -> Self {
         match (is_desired(desired), is_node_down) {

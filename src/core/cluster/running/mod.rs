@@ -10,7 +10,7 @@ pub(crate) mod times;
 pub(crate) mod versions;
 
 #[doc(hidden)]
-pub use activity::Activity;
+pub use activity::TaskActivity;
 #[doc(hidden)]
 pub use activity::{lost_managers, lost_workers};
 #[doc(hidden)]
@@ -19,7 +19,7 @@ pub use task::{RunningTask, Tasks};
 #[doc(hidden)]
 pub use times::unix_millis;
 #[doc(hidden)]
-pub use versions::{VersionState, Versions};
+pub use versions::{ServiceVersions, VersionState};
 
 use rustc_hash::FxHashMap;
 use serde_json::Value;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::cluster::TaskState;
-use crate::cluster::running::activity::{self, Activity, FORGOTTEN, NODE_DOWN};
+use crate::cluster::running::activity::{self, FORGOTTEN, NODE_DOWN, TaskActivity};
 use crate::cluster::running::crashes::{BETWEEN_CRASHES, BETWEEN_CRASHES_MARK, INTERRUPTED_MARK};
 use crate::cluster::running::expectation::{is_crash, is_failed_pull};
 use crate::swarm::spec::TaskSpec;
@@ -35,7 +35,7 @@ pub struct RunningTask {
 }
 
 /// A slot, or the id of a node for a task without a slot.
-pub(super) type Position<'a> = (Option<u64>, &'a str);
+pub(super) type TaskPosition<'a> = (Option<u64>, &'a str);
 
 impl RunningTask {
     /// Whether the task is running or expected to start.
@@ -45,7 +45,7 @@ impl RunningTask {
 
     /// Whether the task is running and has not been asked to stop.
     pub fn is_up(&self) -> bool {
-        self.activity() == Activity::Running
+        self.activity() == TaskActivity::Running
     }
 
     /// Whether the task is up, and is not merely between two crashes.
@@ -97,13 +97,13 @@ impl RunningTask {
         activity::is_desired(self.desired)
     }
 
-    pub(super) fn position(&self) -> Position<'_> {
+    pub(super) fn position(&self) -> TaskPosition<'_> {
         (self.slot, if self.slot.is_none() { &self.node } else { "" })
     }
 
-    fn activity(&self) -> Activity {
+    fn activity(&self) -> TaskActivity {
         // `read` has applied the status of the node to `state`.
-        Activity::new(self.state, self.desired, false)
+        TaskActivity::new(self.state, self.desired, false)
     }
 }
 
@@ -127,7 +127,7 @@ impl Tasks {
         most_common_error(self.all.iter().filter(|it| !up.contains(&it.position())))
     }
 
-    fn positions(&self, test: fn(&RunningTask) -> bool) -> BTreeSet<Position<'_>> {
+    fn positions(&self, test: fn(&RunningTask) -> bool) -> BTreeSet<TaskPosition<'_>> {
         self.all.iter().filter(|it| test(it)).map(RunningTask::position).collect()
     }
 }
@@ -155,9 +155,9 @@ pub(super) fn read(
     let desired = read_state("/DesiredState");
 
     let (state, error) =
-        match Activity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
-            Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),
-            Activity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
+        match TaskActivity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
+            TaskActivity::Stranded => (TaskState::Orphaned, NODE_DOWN),
+            TaskActivity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
             _ if value["Status"][INTERRUPTED_MARK] == true => (TaskState::Shutdown, ""),
             _ if value["Status"][BETWEEN_CRASHES_MARK] == true => (reported, BETWEEN_CRASHES),
             _ => (reported, text("/Status/Err")),

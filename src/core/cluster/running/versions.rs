@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
-use crate::cluster::running::task::Position;
+use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
 use crate::swarm::lifetime::Lifetime;
 use crate::swarm::spec::{ContainerSpec, Mode, Mount, TaskSpec};
@@ -29,7 +29,7 @@ pub enum VersionState {
 /// The versions of one service. A version is a task template.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-pub struct Versions<'a> {
+pub struct ServiceVersions<'a> {
     service: &'a RunningService,
     /// All its tasks, the oldest first.
     tasks: &'a [RunningTask],
@@ -39,7 +39,7 @@ pub struct Versions<'a> {
 impl RunningService {
     /// Returns its versions. If its tasks are unknown, none is known to serve or to have failed.
     #[doc(hidden)]
-    pub fn versions(&self) -> Versions<'_> {
+    pub fn versions(&self) -> ServiceVersions<'_> {
         let tasks = self.tasks.as_ref().map_or(&[][..], |it| &it.all);
         // The expectation is slow to compute, and matters only for a task that has exited with 0.
         let has_exited = tasks.iter().any(|it| it.state == TaskState::Complete);
@@ -49,7 +49,7 @@ impl RunningService {
             TaskExpectation::default()
         };
 
-        Versions { service: self, tasks, expectation }
+        ServiceVersions { service: self, tasks, expectation }
     }
 
     /// Whether Swarm starts no successor for a task that exits with 0.
@@ -59,7 +59,7 @@ impl RunningService {
     }
 }
 
-impl<'a> Versions<'a> {
+impl<'a> ServiceVersions<'a> {
     /// Returns the state of the version in the spec of the service.
     pub fn current(self) -> VersionState {
         self.state(&self.service.spec.task_template)
@@ -187,10 +187,10 @@ impl<'a> Versions<'a> {
     pub(super) fn by_slot(
         self,
         tasks: impl IntoIterator<Item = &'a RunningTask>,
-    ) -> BTreeMap<Position<'a>, Vec<&'a RunningTask>> {
+    ) -> BTreeMap<TaskPosition<'a>, Vec<&'a RunningTask>> {
         let is_replicated_job = matches!(self.service.spec.mode, Mode::ReplicatedJob(_));
 
-        let mut slots: BTreeMap<Position, Vec<&RunningTask>> = BTreeMap::new();
+        let mut slots: BTreeMap<TaskPosition, Vec<&RunningTask>> = BTreeMap::new();
         for task in tasks.into_iter().filter(|it| it.desired != TaskState::Remove) {
             // The API omits slot 0, the first slot of a job.
             let position = if is_replicated_job { (task.slot, "") } else { task.position() };

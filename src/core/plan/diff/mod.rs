@@ -381,14 +381,14 @@ pub struct KeptVolume {
 pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
     diff_with(
         request,
-        Circumstances { facts: SpecFacts::NONE, earlier: SpecFacts::NONE, removes_stack: false },
+        ExtraDiffInputs { facts: SpecFacts::NONE, earlier: SpecFacts::NONE, removes_stack: false },
     )
 }
 
 /// The inputs of a comparison for which [`Request`] has no fields.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-pub struct Circumstances<'a> {
+pub struct ExtraDiffInputs<'a> {
     pub facts: &'a SpecFacts,
     /// The facts about the running services, if they come from earlier stack files.
     pub earlier: &'a SpecFacts,
@@ -398,7 +398,7 @@ pub struct Circumstances<'a> {
 
 /// Like [`diff`], for a deploy in these circumstances.
 #[doc(hidden)]
-pub fn diff_with<'a>(request: &Request<'a>, circumstances: Circumstances<'a>) -> Diff<'a> {
+pub fn diff_with<'a>(request: &Request<'a>, circumstances: ExtraDiffInputs<'a>) -> Diff<'a> {
     if circumstances.removes_stack {
         return removal::diff(request, circumstances);
     }

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::diff::services::Pair;
+use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{Change, Outcome, Remark};
 use crate::swarm::spec::{PortConfig, ServiceSpec};
@@ -63,7 +63,7 @@ fn transitive_waits<'a>(
 pub(super) fn taken(
     context: &DiffContext,
     new: &ServiceSpec,
-    pair: Option<&Pair>,
+    pair: Option<&ServicePair>,
     change: &mut Change,
 ) -> Option<String> {
     if pair.is_some_and(|it| !it.changes_ports()) {

@@ -4,14 +4,14 @@ use rustc_hash::FxHashMap;
 
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
-    Change, Circumstances, Diff, Object, Outcome, Request, ServiceNote, Stage,
+    Change, Diff, ExtraDiffInputs, Object, Outcome, Request, ServiceNote, Stage,
 };
 
 /// Compares a stack with what runs before it is removed.
 ///
 /// Docker finds nothing of the stack, so only a deploy to the emptied swarm shows what it refuses.
 /// The comparison with the running stack shows which fields differ afterwards.
-pub(super) fn diff<'a>(request: &Request<'a>, facts: Circumstances<'a>) -> Diff<'a> {
+pub(super) fn diff<'a>(request: &Request<'a>, facts: ExtraDiffInputs<'a>) -> Diff<'a> {
     let mut diff = DiffContext::new(&Request { prune: true, ..*request }, facts).diff();
     let emptied = request.running.without_stack(request.name);
     let fresh = DiffContext::new(&Request { running: &emptied, ..*request }, facts).diff();

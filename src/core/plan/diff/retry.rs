@@ -1,8 +1,8 @@
 //! Recognizes the deploy of a version that has failed before.
 
 use crate::cluster::TaskState;
-use crate::cluster::running::{RunningTask, Versions, shortfall};
-use crate::plan::diff::services::Pair;
+use crate::cluster::running::{RunningTask, ServiceVersions, shortfall};
+use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
 use crate::plan::existing::compare_template;
 use crate::rollout::Effect;
@@ -44,7 +44,7 @@ impl Change {
 }
 
 /// Returns the note for a change that starts a version which has failed, or may have.
-pub(super) fn note(pair: &Pair, change: &Change) -> Option<ServiceNote> {
+pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
         return None;
     }
@@ -61,7 +61,12 @@ pub(super) fn note(pair: &Pair, change: &Change) -> Option<ServiceNote> {
         .then_some(ServiceNote::RolledBack)
 }
 
-fn kind(pair: &Pair, change: &Change, versions: Versions, failure: &RunningTask) -> RetryKind {
+fn kind(
+    pair: &ServicePair,
+    change: &Change,
+    versions: ServiceVersions,
+    failure: &RunningTask,
+) -> RetryKind {
     let is_current = is_deployed(pair, &pair.old.spec.task_template);
     if !is_current {
         return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
@@ -81,7 +86,7 @@ fn kind(pair: &Pair, change: &Change, versions: Versions, failure: &RunningTask)
 }
 
 /// Whether the tasks prove that the next one will fail too, unless the deploy changes another service.
-fn fails_again(pair: &Pair, versions: Versions, failure: &RunningTask) -> bool {
+fn fails_again(pair: &ServicePair, versions: ServiceVersions, failure: &RunningTask) -> bool {
     let version = versions.version_of(failure);
     let tasks = versions.tasks_of(version);
 
@@ -103,7 +108,7 @@ fn fails_again(pair: &Pair, versions: Versions, failure: &RunningTask) -> bool {
 }
 
 /// Whether the deploy sends this version.
-fn is_deployed(pair: &Pair, version: &TaskSpec) -> bool {
+fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
     // Ports belong to the service, and repair no task.
     let mut new = pair.new.clone();
     new.endpoint_spec = pair.old.made_from(version).endpoint_spec;
@@ -113,13 +118,13 @@ fn is_deployed(pair: &Pair, version: &TaskSpec) -> bool {
         && shortfall::constraints(&compared.spec) == pair.constraints()
 }
 
-fn was_rolled_back(pair: &Pair) -> bool {
+fn was_rolled_back(pair: &ServicePair) -> bool {
     pair.old.update.starts_with("rollback")
 }
 
 /// Whether the deploy may send the version that a rollback has given up: it is the same, or Swarm no longer
 /// knows which it was.
-fn may_be_given_up_version(pair: &Pair) -> bool {
+fn may_be_given_up_version(pair: &ServicePair) -> bool {
     let ended = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
     let newest_other = ended.filter_map(|it| it.template.as_deref()).next_back();
     let previous = pair.old.previous.as_ref().map(|it| &it.task_template);

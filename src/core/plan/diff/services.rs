@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use crate::cluster::running::RunningService;
 use crate::plan::diff::compare::{Difference, compare};
-use crate::plan::diff::tasks::Listed;
-use crate::plan::diff::unknown::{self, Differences};
+use crate::plan::diff::tasks::TasksByService;
+use crate::plan::diff::unknown::{self, SpecDifferences};
 use crate::plan::diff::{Field, FieldNote, Keyed, Outcome, normal, place, revealed, tasks};
 use crate::plan::effect::{self, Effect, Row};
 use crate::plan::stored_spec::as_replaced;
@@ -28,7 +28,7 @@ pub(super) const IMAGE_PATH: &str = "TaskTemplate.ContainerSpec.Image";
 
 /// The running and the new version of a service.
 #[derive(Clone, Copy)]
-pub(super) struct Pair<'a> {
+pub(super) struct ServicePair<'a> {
     pub(super) old: &'a RunningService,
     pub(super) new: &'a ServiceSpec,
     pub(super) facts: &'a ServiceFacts,
@@ -39,10 +39,10 @@ pub(super) struct Pair<'a> {
     pub(super) cluster: Option<&'a Cluster>,
     /// The cluster's nodes by id.
     pub(super) nodes: &'a FxHashMap<&'a str, &'a Node>,
-    pub(super) listed: &'a Listed<'a>,
+    pub(super) listed: &'a TasksByService<'a>,
 }
 
-impl Pair<'_> {
+impl ServicePair<'_> {
     /// Returns the placement constraints of the new version.
     pub(super) fn constraints(&self) -> Vec<String> {
         constraints(self.new)
@@ -108,7 +108,8 @@ impl Pair<'_> {
     pub(super) fn fields(&self) -> (Vec<Field>, BTreeSet<String>) {
         let before = self.before();
         let after = normal::service(self.new, self.new);
-        let Differences { mut certain, open, names } = unknown::differences(self, &before, &after);
+        let SpecDifferences { mut certain, open, names } =
+            unknown::differences(self, &before, &after);
 
         // A changed mode is one difference, the first, instead of one for each of its fields.
         if self.changes_mode() {

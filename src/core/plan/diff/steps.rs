@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use crate::cluster::Node;
 use crate::cluster::running::Running;
 use crate::plan::diff::objects::{self, DataKind};
-use crate::plan::diff::tasks::Listed;
+use crate::plan::diff::tasks::TasksByService;
 use crate::plan::diff::{
     Change, Diff, Halt, Object, Outcome, Request, Stage, Step, leftovers, rename, tasks, update,
 };
@@ -38,13 +38,13 @@ pub(super) struct DiffContext<'a> {
     pub(super) ports: FxHashMap<(u32, &'static str), Vec<&'a ServiceSpec>>,
     /// The nodes by ID.
     pub(super) nodes: FxHashMap<&'a str, &'a Node>,
-    pub(super) listed: Listed<'a>,
+    pub(super) listed: TasksByService<'a>,
 }
 
 impl<'a> DiffContext<'a> {
     /// Builds the indexes that all steps of a diff share.
-    pub(super) fn new(request: &Request<'a>, circumstances: super::Circumstances<'a>) -> Self {
-        let super::Circumstances { facts, earlier, .. } = circumstances;
+    pub(super) fn new(request: &Request<'a>, circumstances: super::ExtraDiffInputs<'a>) -> Self {
+        let super::ExtraDiffInputs { facts, earlier, .. } = circumstances;
         let request = *request;
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =

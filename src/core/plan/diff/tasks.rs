@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::running::{Activity, RunningTask, shortfall};
+use crate::cluster::running::{RunningTask, TaskActivity, shortfall};
 use crate::cluster::{Cluster, Node, NodeStatus, Task};
 use crate::plan::diff::normal;
-use crate::plan::diff::services::Pair;
+use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::existing;
 use crate::rollout::{self, Effect};
@@ -25,10 +25,10 @@ struct CurrentTask<'a> {
 }
 
 /// The cluster's tasks by service name, or `None` if the tasks are unknown.
-pub(super) type Listed<'a> = Option<BTreeMap<&'a str, Vec<&'a Task>>>;
+pub(super) type TasksByService<'a> = Option<BTreeMap<&'a str, Vec<&'a Task>>>;
 
 /// Groups the tasks by service, to avoid scanning all of them for each service.
-pub(super) fn by_service(cluster: Option<&Cluster>) -> Listed<'_> {
+pub(super) fn by_service(cluster: Option<&Cluster>) -> TasksByService<'_> {
     let mut listed: BTreeMap<&str, Vec<&Task>> = BTreeMap::new();
     for it in cluster?.tasks.as_ref()? {
         listed.entry(&it.service.value).or_default().push(it);
@@ -46,7 +46,7 @@ pub(super) fn wanted(spec: &ServiceSpec) -> Option<u64> {
 }
 
 /// Returns the number of tasks of a running service, or `None` if it is unknown.
-pub(super) fn count(pair: &Pair) -> Option<u64> {
+pub(super) fn count(pair: &ServicePair) -> Option<u64> {
     match current_tasks(pair) {
         Some(tasks) => Some(tasks.iter().map(|it| it.count).fold(0, u64::saturating_add)),
         None => wanted(&pair.old.spec),
@@ -63,7 +63,7 @@ pub(super) fn listed(spec: &ServiceSpec, context: &DiffContext) -> Option<u64> {
 }
 
 /// Whether no node can match both the old and the new constraints, whatever the nodes are.
-fn leaves_all_nodes(pair: &Pair) -> bool {
+fn leaves_all_nodes(pair: &ServicePair) -> bool {
     let read = |all: &[String]| -> Vec<Constraint> {
         all.iter().filter_map(|it| constraint::read(it).ok()).collect()
     };
@@ -73,7 +73,7 @@ fn leaves_all_nodes(pair: &Pair) -> bool {
 }
 
 /// Whether the tasks are only simulated, and new constraints exclude some of the nodes that they can be on, but not all.
-fn depends_on_guessed_nodes(pair: &Pair, constraints: &[String]) -> bool {
+fn depends_on_guessed_nodes(pair: &ServicePair, constraints: &[String]) -> bool {
     let Some(cluster) = pair.cluster else { return false };
     let is_simulated =
         pair.old.tasks.is_none() && cluster.running.as_ref().is_some_and(|it| !it.is_whole);
@@ -90,7 +90,7 @@ fn depends_on_guessed_nodes(pair: &Pair, constraints: &[String]) -> bool {
 
 /// Returns the number of tasks on nodes that fail `constraints`, or `None` if that depends on unknown
 /// nodes.
-pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
+pub(super) fn moved(pair: &ServicePair, constraints: &[String]) -> Option<u64> {
     let (Some(tasks), Some(_)) = (current_tasks(pair), pair.cluster) else {
         return if leaves_all_nodes(pair) { count(pair) } else { None };
     };
@@ -104,7 +104,7 @@ pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
 
 /// Returns how many tasks of a global service its new constraints start and stop, or `None` if the
 /// nodes or tasks are unknown.
-pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
+pub(super) fn started_and_stopped(pair: &ServicePair) -> Option<(u64, u64)> {
     let old = shortfall::constraints(&pair.old.spec);
     let new = pair.constraints();
     let occupied: BTreeSet<*const Node> =
@@ -120,7 +120,7 @@ pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
 }
 
 /// Returns how many tasks the update replaces, or `None` if that is unknown.
-pub(super) fn replaced(pair: &Pair) -> Option<u64> {
+pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
     let on_service = effect(pair, None, &after);
     let Some(tasks) = current_tasks(pair) else { return replaced_by_replicas(pair, on_service) };
@@ -152,7 +152,7 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
 
 /// Whether an update with this effect replaces a task on `node`, or `None` if that depends on unknown nodes.
 fn is_replaced(
-    pair: &Pair,
+    pair: &ServicePair,
     node: Option<&Node>,
     effect: Effect,
     constraints: &[String],
@@ -172,7 +172,7 @@ fn is_replaced(
 
 /// Returns the effect of the update on a task with this template, or with the service's if it is
 /// `None`.
-fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
+fn effect(pair: &ServicePair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
     match template {
         _ if pair.restarts_for_any_value() => Effect::Replace,
         None => rollout::effect(&pair.before(), after),
@@ -181,7 +181,7 @@ fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effe
 }
 
 /// Like [`replaced`], for a service whose tasks are not listed.
-fn replaced_by_replicas(pair: &Pair, effect: Effect) -> Option<u64> {
+fn replaced_by_replicas(pair: &ServicePair, effect: Effect) -> Option<u64> {
     let replicas = wanted(&pair.old.spec)?;
     match effect {
         Effect::Keep => Some(0),
@@ -223,7 +223,7 @@ fn is_allowed(node: Option<&Node>, constraints: &[String]) -> bool {
 }
 
 /// Returns the current tasks of a service, or `None` if they are unknown or have all ended.
-fn current_tasks<'a>(pair: &Pair<'a>) -> Option<Vec<CurrentTask<'a>>> {
+fn current_tasks<'a>(pair: &ServicePair<'a>) -> Option<Vec<CurrentTask<'a>>> {
     let tasks = match &pair.old.tasks {
         Some(tasks) => {
             let is_half_updated = pair.old.is_half_updated();
@@ -247,19 +247,19 @@ fn current_tasks<'a>(pair: &Pair<'a>) -> Option<Vec<CurrentTask<'a>>> {
 fn in_cluster<'a>(
     service: &str,
     cluster: &'a Cluster,
-    listed: &Listed<'a>,
+    listed: &TasksByService<'a>,
 ) -> Option<Vec<CurrentTask<'a>>> {
     let tasks = listed.as_ref()?.get(service).into_iter().flatten().copied();
     let present = |task: &'a Task| {
         let node = task.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value);
         let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
-        let activity = Activity::new(task.state, task.desired, is_node_down);
+        let activity = TaskActivity::new(task.state, task.desired, is_node_down);
         // Swarm replaces a stranded task on another node, so its slot still counts.
-        (activity.is_active() || activity == Activity::Stranded).then_some(CurrentTask {
+        (activity.is_active() || activity == TaskActivity::Stranded).then_some(CurrentTask {
             count: task.count,
             slot: task.slot,
             node,
-            is_up: activity == Activity::Running,
+            is_up: activity == TaskActivity::Running,
             template: None,
         })
     };

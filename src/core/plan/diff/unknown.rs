@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::normal;
-use crate::plan::diff::services::{Pair, effect_of};
+use crate::plan::diff::services::{ServicePair, effect_of};
 use crate::plan::effect::{self, Effect};
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::spec::ServiceSpec;
@@ -14,7 +14,7 @@ use crate::swarm::unknown::{fill, may_equal};
 
 /// The differences between two versions of a service.
 #[derive(Default)]
-pub(super) struct Differences {
+pub(super) struct SpecDifferences {
     /// Those that exist for every value of the unknown inputs.
     pub(super) certain: Vec<Difference>,
     /// Those that some values make disappear.
@@ -25,10 +25,14 @@ pub(super) struct Differences {
 
 /// Compares the normalized specs of a pair. A difference is open if it depends on an unknown value,
 /// such as that of a variable, and otherwise certain.
-pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec) -> Differences {
+pub(super) fn differences(
+    pair: &ServicePair,
+    before: &ServiceSpec,
+    after: &ServiceSpec,
+) -> SpecDifferences {
     let is_known = [pair.earlier, pair.facts].iter().all(|it| it.unknown.is_none());
     if is_known && pair.facts.written.is_none() && before == after {
-        return Differences::default();
+        return SpecDifferences::default();
     }
 
     let old_unknown = pair.earlier.unknown.clone().unwrap_or_default();
@@ -54,7 +58,7 @@ pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec
     open.extend(more);
 
     let names_in = |it| names.names_in(&text(it)).map(str::to_owned).collect::<Vec<_>>();
-    Differences { certain, names: open.iter().flat_map(names_in).collect(), open }
+    SpecDifferences { certain, names: open.iter().flat_map(names_in).collect(), open }
 }
 
 /// Keeps the differences that contain an unknown value.

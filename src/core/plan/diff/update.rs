@@ -1,7 +1,7 @@
 //! The last step of a deploy: Docker creates and updates services, and Swarm can refuse them.
 
 use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
-use crate::plan::diff::services::{IMAGE_PATH, Pair};
+use crate::plan::diff::services::{IMAGE_PATH, ServicePair};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
     Change, Field, FieldNote, Object, Outcome, Remark, Request, ServiceNote, normal, ports, retry,
@@ -48,7 +48,7 @@ fn change(
 
     let written = context.written.get(key).copied();
     let running = own_service(request, new);
-    let pair = running.as_deref().map(|old| Pair {
+    let pair = running.as_deref().map(|old| ServicePair {
         old,
         new,
         facts: context.facts.of(new),
@@ -95,7 +95,12 @@ fn own_service<'a>(request: &Request<'a>, new: &ServiceSpec) -> Option<Cow<'a, R
 }
 
 /// Notes that a global service matches no node, and so has no task after the deploy.
-fn note_no_node(request: &Request, new: &ServiceSpec, pair: Option<&Pair>, change: &mut Change) {
+fn note_no_node(
+    request: &Request,
+    new: &ServiceSpec,
+    pair: Option<&ServicePair>,
+    change: &mut Change,
+) {
     let Some(cluster) = request.cluster else { return };
     let is_global = new.mode.is_per_node();
     if !is_global || cluster.nodes.is_empty() || shortfall::matching_nodes(new, cluster) > 0 {
@@ -115,7 +120,7 @@ fn first_error(
     context: &DiffContext,
     key: &str,
     new: &ServiceSpec,
-    pair: Option<&Pair>,
+    pair: Option<&ServicePair>,
     clash: Option<&Refusal>,
     change: &mut Change,
 ) -> Option<Sentence> {
@@ -138,7 +143,7 @@ fn first_error(
 
     // The ports of an existing service are checked again only if they change.
     if let Some(clash) = clash
-        && pair.is_none_or(Pair::changes_ports)
+        && pair.is_none_or(ServicePair::changes_ports)
     {
         change.is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
         return Some(daemon_error(clash.to_string()));
@@ -148,7 +153,7 @@ fn first_error(
         return Some(daemon_error(taken));
     }
 
-    if pair.is_some_and(Pair::changes_mode) {
+    if pair.is_some_and(ServicePair::changes_mode) {
         let mode = "rpc error: code = Unimplemented desc = service mode change is not allowed";
         return Some(daemon_error(mode.to_owned()));
     }
@@ -163,8 +168,8 @@ fn first_error(
 }
 
 /// Adds what the update of a running service changes.
-fn updated(pair: &Pair, mut change: Change) -> Change {
-    let Pair { new, facts, .. } = *pair;
+fn updated(pair: &ServicePair, mut change: Change) -> Change {
+    let ServicePair { new, facts, .. } = *pair;
     change.tasks = tasks::count(pair);
     (change.fields, change.depends_on) = pair.fields();
     add_unpinned_image(pair, &mut change);
@@ -197,7 +202,7 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
 }
 
 /// Adds the image to the changed fields if it only loses the digest that the stack file gave it.
-fn add_unpinned_image(pair: &Pair, change: &mut Change) {
+fn add_unpinned_image(pair: &ServicePair, change: &mut Change) {
     let is_listed = change.fields.iter().any(|it| it.path == IMAGE_PATH);
     if !is_listed && let Some(field) = pair.unpinned_image() {
         change.fields.push(field);
@@ -227,7 +232,7 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 
 /// Corrects the outcome of changed constraints for a global service: they start and stop tasks, but
 /// restart none.
-fn apply_global_constraints(pair: &Pair, change: &mut Change) {
+fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
     let may_scale = counts != Some((0, 0));
     if !may_scale {
@@ -260,7 +265,7 @@ fn stops_all_tasks(change: &Change) -> bool {
 }
 
 /// Notes that an update that keeps the tasks overwrites the spec that a rollback would restore.
-fn note_lost_rollback(pair: &Pair, change: &mut Change) {
+fn note_lost_rollback(pair: &ServicePair, change: &mut Change) {
     let old = pair.old;
     let keeps_tasks = matches!(change.outcome, Outcome::None | Outcome::InPlace | Outcome::Scale);
     if !keeps_tasks {
@@ -282,10 +287,11 @@ fn note_lost_rollback(pair: &Pair, change: &mut Change) {
 }
 
 /// Returns the keys of the task template that changed from the `previous` spec to the running one.
-fn keys_of_last_update(pair: &Pair, previous: &ServiceSpec) -> Vec<String> {
+fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String> {
     let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
     let facts = &ServiceFacts::default();
-    let last_update = Pair { old: &previous, new: &pair.old.spec, facts, written: None, ..*pair };
+    let last_update =
+        ServicePair { old: &previous, new: &pair.old.spec, facts, written: None, ..*pair };
     let (fields, _) = last_update.fields();
 
     fields
@@ -298,7 +304,7 @@ fn keys_of_last_update(pair: &Pair, previous: &ServiceSpec) -> Vec<String> {
 
 /// Corrects the outcome by the existing tasks. After an unfinished update, even an unchanged file
 /// replaces the tasks of the old version. If no task stays, none is replaced.
-fn with_tasks(pair: &Pair, mut change: Change) -> Change {
+fn with_tasks(pair: &ServicePair, mut change: Change) -> Change {
     if pair.changes_mode() {
         return change;
     }
@@ -343,7 +349,7 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
 }
 
 /// Notes how many tasks a restart leaves alone, unless the number of replicas changes too.
-fn note_staying_tasks(pair: &Pair, change: &mut Change) {
+fn note_staying_tasks(pair: &ServicePair, change: &mut Change) {
     let is_scaled = tasks::wanted(&pair.old.spec) != tasks::wanted(pair.new);
     if is_scaled || change.outcome != Outcome::Restart {
         return;
@@ -357,7 +363,7 @@ fn note_staying_tasks(pair: &Pair, change: &mut Change) {
 }
 
 /// Reports tasks that are not running now. If the nodes are known, the plan reports pending tasks.
-fn not_running(pair: &Pair) -> Option<Remark> {
+fn not_running(pair: &ServicePair) -> Option<Remark> {
     let Shortfall { running, desired, error, is_pending, .. } = pair.old.shortfall(pair.cluster)?;
     let is_planned = is_pending && !pair.nodes.is_empty();
     let is_scaled_to_zero = tasks::wanted(pair.new) == Some(0);

@@ -8,7 +8,7 @@ use rustc_hash::FxHashSet;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::filter::ADMITTED;
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::run::Service;
+use crate::scheduler::run::SchedulerService;
 use crate::scheduler::state::State;
 
 /// The tasks of a service that need room in addition to the running ones.
@@ -66,7 +66,7 @@ struct Competitor<'s, 'a> {
 /// The test is conservative: `false` only means that no proof was found.
 pub(super) fn has_room<'s, 'a: 's>(
     state: &State<'a>,
-    services: impl Iterator<Item = &'s Service<'a>>,
+    services: impl Iterator<Item = &'s SchedulerService<'a>>,
     scope: TaskScope,
 ) -> bool {
     let services = services.filter(|service| service.demand.can_compete());
@@ -103,7 +103,7 @@ pub(super) fn has_room<'s, 'a: 's>(
 /// room from the others.
 pub(super) fn exceeds_capacity<'s, 'a: 's>(
     state: &State<'a>,
-    services: impl Iterator<Item = &'s Service<'a>>,
+    services: impl Iterator<Item = &'s SchedulerService<'a>>,
 ) -> bool {
     let free = || state.nodes.iter().map(CpusAndMemory::free_on);
     let fits_somewhere =
@@ -167,7 +167,7 @@ fn nodes_that_can_fill_up<'a>(
 }
 
 impl<'s, 'a> Competitor<'s, 'a> {
-    fn new(service: &'s Service<'a>, scope: TaskScope) -> Self {
+    fn new(service: &'s SchedulerService<'a>, scope: TaskScope) -> Self {
         let missing = service.pending() as u64;
         let all = missing + service.live.all().map(|(_, count)| u64::from(count)).sum::<u64>();
         let other_tasks = all.saturating_sub(1);

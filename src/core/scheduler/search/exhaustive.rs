@@ -6,7 +6,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::scheduler::choice::Choice;
-use crate::scheduler::run::Service;
+use crate::scheduler::run::SchedulerService;
 use crate::scheduler::search::SearchSpace;
 use crate::scheduler::search::results::TrialResult;
 use crate::scheduler::state::State;
@@ -29,7 +29,7 @@ impl SearchSpace<'_> {
     pub(super) fn is_small(&self) -> bool {
         self.active.len() <= MAX_SERVICES
             && self.state.nodes.len() <= MAX_NODES
-            && self.active_services().map(Service::pending).sum::<usize>() <= MAX_TASKS
+            && self.active_services().map(SchedulerService::pending).sum::<usize>() <= MAX_TASKS
     }
 
     /// Returns trials that cover every possible outcome, or `None` if that takes too long.
@@ -59,8 +59,8 @@ impl SearchSpace<'_> {
             let node = &self.state.nodes[node];
             (node.nano_cpus, node.memory_bytes, node.tasks)
         };
-        let treats_alike = |service: &Service| {
-            let Service { demand, live, nodes, failures, .. } = service;
+        let treats_alike = |service: &SchedulerService| {
+            let SchedulerService { demand, live, nodes, failures, .. } = service;
             let view = |node: u32| {
                 let refusal = self.state.first_refusal(demand, live, node);
                 (refusal, live.on(node), nodes.contains(&node), failures.get(&node))
@@ -123,7 +123,12 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
     }
 
     /// Adds the new tasks of a service to `loads`. Returns `None` if the result was reached before.
-    fn visit(&mut self, loads: &NodeLoads, index: usize, service: &Service) -> Option<NodeLoads> {
+    fn visit(
+        &mut self,
+        loads: &NodeLoads,
+        index: usize,
+        service: &SchedulerService,
+    ) -> Option<NodeLoads> {
         let column = self.space.active.iter().position(|&it| it == index)?;
         let mut counts = [0; MAX_NODES];
         for task in &service.placed {

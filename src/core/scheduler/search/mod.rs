@@ -2,7 +2,7 @@
 //!
 //! Docker creates the services of a stack in random order, and Swarm chooses randomly between
 //! equally good nodes. On a nearly full swarm, this decides whether every task gets a node. A
-//! [`Trial`] fixes both choices, so that a deploy can be replayed.
+//! [`SchedulingTrial`] fixes both choices, so that a deploy can be replayed.
 //!
 //! The search is skipped if `contention` proves that there is room. Otherwise it tries the `orders`
 //! with ties broken by name. Unless that finds both a success and a failure, it varies the ties too:
@@ -13,14 +13,14 @@ mod exhaustive;
 mod orders;
 mod results;
 
-pub(crate) use results::Trial;
+pub(crate) use results::SchedulingTrial;
 pub use results::{OrderCoverage, OrderMatters, PlacementSearch, UnluckyDeploy};
 
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::round_robin::RoundRobin;
-use crate::scheduler::run::{Run, Service};
+use crate::scheduler::run::{SchedulerRun, SchedulerService};
 use crate::scheduler::schedule::{Deploy, Options};
 use crate::scheduler::search::contention::TaskScope;
 use crate::scheduler::search::results::{PendingCounts, TrialResult};
@@ -68,7 +68,7 @@ pub(crate) struct DeployPosition {
 pub(crate) struct SearchSpace<'a> {
     state: State<'a>,
     /// The deployed services, with their missing tasks queued.
-    services: Vec<Service<'a>>,
+    services: Vec<SchedulerService<'a>>,
     positions: &'a [DeployPosition],
     /// The indexes of the services whose order is varied, because they get new tasks.
     active: Vec<usize>,
@@ -83,8 +83,8 @@ impl<'a> SearchSpace<'a> {
         options: &'a Options,
     ) -> Self {
         let empty = EmptyCluster::for_services(cluster, specs, options);
-        let Run { state, mut services, .. } =
-            Run::new(specs, empty, options, Choice::ByName).queue_tasks();
+        let SchedulerRun { state, mut services, .. } =
+            SchedulerRun::new(specs, empty, options, Choice::ByName).queue_tasks();
         services.truncate(specs.len());
 
         let mut active: Vec<_> =
@@ -118,8 +118,10 @@ impl<'a> SearchSpace<'a> {
         let affordable = SAMPLE_BUDGET / self.trial_cost();
         let fast_paths: Vec<_> =
             self.services.iter().map(|service| RoundRobin::new(service, &self.state)).collect();
-        let run =
-            |trial: Trial| TrialResult { pending: self.pending_after(&trial, &fast_paths), trial };
+        let run = |trial: SchedulingTrial| TrialResult {
+            pending: self.pending_after(&trial, &fast_paths),
+            trial,
+        };
         let mut search = PlacementSearch::new(self.positions);
         search.extend(self.trials_by_name(affordable.clamp(MIN_ORDERS, MAX_ORDERS)).map(run));
 
@@ -144,7 +146,7 @@ impl<'a> SearchSpace<'a> {
     pub(crate) fn search_with_updates(
         mut self,
         updated: &[usize],
-        simulate: &dyn Fn(&Trial) -> PendingCounts,
+        simulate: &dyn Fn(&SchedulingTrial) -> PendingCounts,
     ) -> PlacementSearch {
         let keeps_requirements = !self.removes_tasks()
             && updated.iter().all(|&it| self.services[it].keeps_requirements());
@@ -162,7 +164,7 @@ impl<'a> SearchSpace<'a> {
 
         // Rollouts are slow to simulate. A routine release, in which each new task fits where the old
         // one ran, is therefore only searched if it gets stuck.
-        let default_pending = simulate(Trial::DEFAULT);
+        let default_pending = simulate(SchedulingTrial::DEFAULT);
         if only_replaces && default_pending.is_empty() {
             return PlacementSearch::default();
         }
@@ -173,12 +175,12 @@ impl<'a> SearchSpace<'a> {
         let count = (SAMPLE_BUDGET / cost).min(MAX_ROLLOUTS);
 
         let mut search = PlacementSearch::new(self.positions);
-        let trials: Vec<Trial> = if count >= MIN_ORDERS {
+        let trials: Vec<SchedulingTrial> = if count >= MIN_ORDERS {
             self.trials_by_name(count).chain(self.random_trials(count)).collect()
         } else {
             // On a large swarm, add only the order that is most likely to end differently.
             let pending = default_pending.clone();
-            search.extend([TrialResult { trial: Trial::default(), pending }]);
+            search.extend([TrialResult { trial: SchedulingTrial::default(), pending }]);
             let should_fit = !default_pending.is_empty();
             std::iter::once(self.extreme_trial(should_fit))
                 .chain(self.random_trials(count))
@@ -217,21 +219,21 @@ impl<'a> SearchSpace<'a> {
         contention::has_room(&self.state, rivals.map(|&it| &self.services[it]), TaskScope::Missing)
     }
 
-    fn active_services(&self) -> impl Iterator<Item = &Service<'a>> {
+    fn active_services(&self) -> impl Iterator<Item = &SchedulerService<'a>> {
         self.active.iter().map(|&index| &self.services[index])
     }
 
     /// Estimates the work of one trial, as a number of placed tasks.
     fn trial_cost(&self) -> usize {
         let nodes = self.state.nodes.len();
-        let tasks: usize = self.active_services().map(Service::pending).sum();
+        let tasks: usize = self.active_services().map(SchedulerService::pending).sum();
         (nodes + tasks + self.active.len() * nodes / NODES_PER_TASK).max(1)
     }
 
     /// Runs a trial, and returns the tasks that get no node. `fast_paths` has an entry for each service.
     fn pending_after(
         &self,
-        trial: &Trial,
+        trial: &SchedulingTrial,
         fast_paths: &[Option<RoundRobin<'_, 'a>>],
     ) -> PendingCounts {
         let mut state = self.state.clone();
@@ -250,7 +252,12 @@ impl<'a> SearchSpace<'a> {
     }
 
     /// Places the tasks of one service in `state`, and returns a copy of the service with the result.
-    fn place(&self, index: usize, state: &mut State<'a>, ties: &mut Choice) -> Service<'a> {
+    fn place(
+        &self,
+        index: usize,
+        state: &mut State<'a>,
+        ties: &mut Choice,
+    ) -> SchedulerService<'a> {
         let mut service = self.services[index].clone();
         let counts_ties = false;
         service.place_queued_tasks(state, ties, counts_ties);

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::scheduler::choice::Choice;
-use crate::scheduler::search::{SearchSpace, Trial, contention};
+use crate::scheduler::search::{SchedulingTrial, SearchSpace, contention};
 
 /// The largest number of services for which every permutation is tried.
 const MAX_PERMUTED_SERVICES: usize = 4;
@@ -13,7 +13,7 @@ const PROMISING_ORDER_INTERVAL: u64 = 4;
 
 impl SearchSpace<'_> {
     /// Returns up to `count` different orders with ties broken by name, the default order first.
-    pub(super) fn trials_by_name(&self, count: usize) -> impl Iterator<Item = Trial> {
+    pub(super) fn trials_by_name(&self, count: usize) -> impl Iterator<Item = SchedulingTrial> {
         let is_few = self.active.len() <= MAX_PERMUTED_SERVICES;
         let mut orders = if is_few { permutations(&self.active) } else { Vec::new() };
         if !is_few || orders.len() > count {
@@ -29,7 +29,7 @@ impl SearchSpace<'_> {
     }
 
     /// Returns the order that is most likely to fit if `should_fit`, and otherwise the least likely.
-    pub(super) fn extreme_trial(&self, should_fit: bool) -> Trial {
+    pub(super) fn extreme_trial(&self, should_fit: bool) -> SchedulingTrial {
         let mut order = self.most_constrained_first();
         if !should_fit {
             order.reverse();
@@ -39,14 +39,14 @@ impl SearchSpace<'_> {
 
     /// Returns `count` trials with random ties. They shuffle the most promising order instead of the
     /// alphabetical one, so that renaming a service does not change the sample.
-    pub(super) fn random_trials(&self, count: usize) -> impl Iterator<Item = Trial> {
+    pub(super) fn random_trials(&self, count: usize) -> impl Iterator<Item = SchedulingTrial> {
         let promising = self.most_constrained_first();
         (0..count as u64).map(move |number| {
             let seed = number << u32::BITS;
             let keeps_order = number % PROMISING_ORDER_INTERVAL == 0;
             let order = if keeps_order { promising.clone() } else { shuffled(&promising, seed) };
             let ties = (seed + 1..).map(Choice::random);
-            Trial { steps: self.grouped_by_stack(order).into_iter().zip(ties).collect() }
+            SchedulingTrial { steps: self.grouped_by_stack(order).into_iter().zip(ties).collect() }
         })
     }
 
@@ -91,7 +91,7 @@ impl SearchSpace<'_> {
     }
 
     /// Returns the services that Docker can create next, after those in `trial`.
-    pub(super) fn next_services(&self, trial: &Trial) -> Vec<usize> {
+    pub(super) fn next_services(&self, trial: &SchedulingTrial) -> Vec<usize> {
         let mut remaining = self.active.clone();
         remaining.retain(|index| trial.steps.iter().all(|(done, _)| done != index));
 
@@ -107,8 +107,8 @@ impl SearchSpace<'_> {
     }
 }
 
-fn with_ties_by_name(order: Vec<usize>) -> Trial {
-    Trial { steps: order.into_iter().map(|index| (index, Choice::ByName)).collect() }
+fn with_ties_by_name(order: Vec<usize>) -> SchedulingTrial {
+    SchedulingTrial { steps: order.into_iter().map(|index| (index, Choice::ByName)).collect() }
 }
 
 fn shuffled(order: &[usize], seed: u64) -> Vec<usize> {

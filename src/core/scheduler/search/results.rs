@@ -11,13 +11,13 @@ pub(crate) type PendingCounts = Vec<(usize, usize)>;
 
 /// One way in which Docker and Swarm can run a deploy.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Trial {
+pub(crate) struct SchedulingTrial {
     /// The indexes of the services in the order of their creation, each with the way to break its
     /// ties between nodes. Empty for [`Self::DEFAULT`].
     pub(crate) steps: Vec<(usize, Choice)>,
 }
 
-impl Trial {
+impl SchedulingTrial {
     /// The deploy that [`schedule`](crate::scheduler::schedule()) simulates.
     pub(crate) const DEFAULT: &'static Self = &Self { steps: Vec::new() };
 
@@ -40,7 +40,7 @@ impl Trial {
 /// A trial and the tasks that it leaves pending.
 #[derive(Clone, Debug, Default)]
 pub(super) struct TrialResult {
-    pub(super) trial: Trial,
+    pub(super) trial: SchedulingTrial,
     pub(super) pending: PendingCounts,
 }
 
@@ -118,7 +118,7 @@ pub struct PlacementSearch {
     /// The index of the best result.
     best: usize,
     services_at_risk: OnceLock<BTreeSet<usize>>,
-    /// Whether [`Trial::DEFAULT`] is known to be as good as the best result.
+    /// Whether [`SchedulingTrial::DEFAULT`] is known to be as good as the best result.
     pub(super) is_default_best: bool,
     pub(super) coverage: Option<OrderCoverage>,
 }
@@ -162,10 +162,10 @@ impl PlacementSearch {
     }
 
     /// Returns the trial that all reports are based on.
-    pub(crate) fn best_trial(&self) -> &Trial {
+    pub(crate) fn best_trial(&self) -> &SchedulingTrial {
         match self.results.get(self.best) {
             Some(best) if !self.is_default_best => &best.trial,
-            _ => Trial::DEFAULT,
+            _ => SchedulingTrial::DEFAULT,
         }
     }
 

@@ -6,7 +6,7 @@ mod example;
 mod punctuation;
 
 use crate::secret::leak::{Gravity, LeakKind};
-use crate::secret::token::{Shape, table};
+use crate::secret::token::{TokenFormat, table};
 use crate::secret::{Context, Text, find, find_in_words};
 use example::example;
 use proptest::prelude::{any, prop_assert, proptest};
@@ -28,7 +28,7 @@ fn leaks(context: Context, name: &str, value: &str) -> Vec<String> {
     found.into_iter().map(|it| value[it.range].to_owned()).collect()
 }
 
-fn is(shape: &Shape, kind: LeakKind) -> bool {
+fn is(shape: &TokenFormat, kind: LeakKind) -> bool {
     match kind {
         LeakKind::Token { provider, kind } => (provider, kind) == (shape.provider, shape.kind),
         LeakKind::Hash { scheme } => scheme == shape.kind,
@@ -66,7 +66,7 @@ fn keywords_find_what_shapes_match() {
 fn finds_tokens_in_any_context() {
     // An earlier row of the table also matches these kinds.
     const SHARED: &[&str] = &["personal-access-token-routable", "cloud-token"];
-    let anywhere = |it: &&Shape| it.names().count() == 0 && !it.pattern.starts_with('^');
+    let anywhere = |it: &&TokenFormat| it.names().count() == 0 && !it.pattern.starts_with('^');
     for shape in table().shapes.iter().filter(anywhere) {
         let token = example(&shape.expression(), 7);
         let value = format!("see {} there", token.replace('$', "$$"));

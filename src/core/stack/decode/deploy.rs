@@ -2,7 +2,7 @@
 
 use crate::source::Spanned;
 use crate::stack::decode::number::{float, signed};
-use crate::stack::decode::{Decoder, Fields};
+use crate::stack::decode::{FieldsToDecode, StackDecoder};
 use crate::stack::fault::Misread;
 use crate::stack::model::{
     Deploy, GenericResource, Placement, Resource, Resources, RestartPolicy, UpdateConfig,
@@ -10,10 +10,10 @@ use crate::stack::model::{
 use crate::value::{constraint, size};
 use crate::yaml::{Node, Value};
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Returns `None` for null, which Docker treats as absent.
     pub(super) fn deploy(&mut self, node: &Node) -> Option<Deploy> {
-        let of = &Fields::of(node, "Deploy")?;
+        let of = &FieldsToDecode::of(node, "Deploy")?;
         Some(Deploy {
             place: node.place,
             mode: self.text(of, "mode", "Mode"),
@@ -28,9 +28,9 @@ impl Decoder<'_> {
         })
     }
 
-    fn update_config(&mut self, of: &Fields, key: &str) -> Option<UpdateConfig> {
+    fn update_config(&mut self, of: &FieldsToDecode, key: &str) -> Option<UpdateConfig> {
         let node = of.get(key)?;
-        let of = &Fields::of(node, of.path(key))?;
+        let of = &FieldsToDecode::of(node, of.path(key))?;
         let ratio = of.get("max_failure_ratio");
         Some(UpdateConfig {
             place: node.place,
@@ -44,18 +44,20 @@ impl Decoder<'_> {
         })
     }
 
-    fn resources(&mut self, of: &Fields) -> Resources {
+    fn resources(&mut self, of: &FieldsToDecode) -> Resources {
         let Some(node) = of.get("resources") else { return Resources::default() };
-        let Some(of) = &Fields::of(node, of.path("Resources")) else { return Resources::default() };
+        let Some(of) = &FieldsToDecode::of(node, of.path("Resources")) else {
+            return Resources::default();
+        };
         Resources {
             limits: self.resource(of, "limits", "Limits"),
             reservations: self.resource(of, "reservations", "Reservations"),
         }
     }
 
-    fn resource(&mut self, of: &Fields, key: &str, field: &str) -> Option<Resource> {
+    fn resource(&mut self, of: &FieldsToDecode, key: &str, field: &str) -> Option<Resource> {
         let node = of.get(key)?;
-        let of = &Fields::of(node, of.path(field))?;
+        let of = &FieldsToDecode::of(node, of.path(field))?;
         Some(Resource {
             place: node.place,
             cpus: self.text(of, "cpus", "cpus"),
@@ -66,7 +68,12 @@ impl Decoder<'_> {
     }
 
     /// Decodes a size such as `512M` into bytes.
-    pub(super) fn size(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<i64>> {
+    pub(super) fn size(
+        &mut self,
+        of: &FieldsToDecode,
+        key: &str,
+        field: &str,
+    ) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
         if self.is_unknown(text.place) {
             return Some(Spanned::new(1 << 30, text.place));
@@ -81,7 +88,7 @@ impl Decoder<'_> {
         }
     }
 
-    fn generic_resources(&mut self, of: &Fields) -> Vec<GenericResource> {
+    fn generic_resources(&mut self, of: &FieldsToDecode) -> Vec<GenericResource> {
         let Some(items) = of.get("generic_resources").and_then(Node::as_list) else {
             return Vec::new();
         };
@@ -92,7 +99,7 @@ impl Decoder<'_> {
             let mut resource = GenericResource { place: item.place, ..GenericResource::default() };
             let spec = item.get("discrete_resource_spec");
             let path = format!("{path}[{at}].discrete_resource_spec");
-            if let Some(of) = spec.and_then(|spec| Fields::of(spec, path)) {
+            if let Some(of) = spec.and_then(|spec| FieldsToDecode::of(spec, path)) {
                 resource.discrete = true;
                 resource.kind = self.text(&of, "kind", "Kind");
                 resource.value =
@@ -103,9 +110,9 @@ impl Decoder<'_> {
         found
     }
 
-    fn restart_policy(&mut self, of: &Fields) -> Option<RestartPolicy> {
+    fn restart_policy(&mut self, of: &FieldsToDecode) -> Option<RestartPolicy> {
         let node = of.get("restart_policy")?;
-        let of = &Fields::of(node, of.path("restart_policy"))?;
+        let of = &FieldsToDecode::of(node, of.path("restart_policy"))?;
         Some(RestartPolicy {
             place: node.place,
             condition: self.text(of, "condition", "Condition"),
@@ -116,9 +123,11 @@ impl Decoder<'_> {
     }
 
     /// Decodes `placement` from the fields of `deploy`.
-    fn placement(&mut self, of: &Fields) -> Placement {
+    fn placement(&mut self, of: &FieldsToDecode) -> Placement {
         let Some(node) = of.get("placement") else { return Placement::default() };
-        let Some(of) = &Fields::of(node, of.path("Placement")) else { return Placement::default() };
+        let Some(of) = &FieldsToDecode::of(node, of.path("Placement")) else {
+            return Placement::default();
+        };
 
         let preferences = of.get("preferences").and_then(Node::as_list).unwrap_or_default();
         let spread = |it: &Node| match it.get("spread") {

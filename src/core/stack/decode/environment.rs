@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::source::{Place, SourceId, Span, Spanned, Unreadable, Written};
 use crate::stack::decode::fields::scalar_text;
-use crate::stack::decode::{Decoder, Fields, key_text};
+use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
 use crate::stack::fact::Fact;
 use crate::stack::marks;
 use crate::stack::model::{Text, Texts, Variable};
@@ -17,15 +17,20 @@ use crate::yaml::Value;
 
 /// Whether variables are a service's environment or build arguments.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Scope {
+pub(super) enum VariableUsage {
     Service,
     Arguments,
 }
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Decodes the variables under `key`. The last duplicate wins. A service's variable without a
     /// value takes it from the shell.
-    pub(super) fn variables(&mut self, of: &Fields, key: &str, scope: Scope) -> Vec<Variable> {
+    pub(super) fn variables(
+        &mut self,
+        of: &FieldsToDecode,
+        key: &str,
+        scope: VariableUsage,
+    ) -> Vec<Variable> {
         let mut found = Vec::new();
         match of.get(key).map(|it| &it.value) {
             Some(Value::Map(map)) => {
@@ -49,7 +54,7 @@ impl Decoder<'_> {
         }
 
         let mut found = last_of_each_name(found);
-        if scope == Scope::Service {
+        if scope == VariableUsage::Service {
             for variable in &mut found {
                 self.take_from_shell(variable);
             }

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use crate::source::{Named, Place, Spanned, Written};
 use crate::stack::decode::number::{go_value, type_name};
-use crate::stack::decode::{Decoder, key_text};
+use crate::stack::decode::{StackDecoder, key_text};
 use crate::stack::fact::Fact;
 use crate::stack::fault::{Crash, Misread, Undecodable};
 use crate::stack::model::{Flag, Labels, Text, Texts};
@@ -13,14 +13,14 @@ use crate::yaml::{self, Map, Node, Value};
 
 /// A mapping, and its path in the messages of Docker's decoder.
 #[derive(Clone)]
-pub(in crate::stack) struct Fields<'n> {
+pub(in crate::stack) struct FieldsToDecode<'n> {
     pub map: &'n Map,
     pub path: String,
     /// Whether keys match case-insensitively. This matters only if the schema allows unknown keys.
     pub any_case: bool,
 }
 
-impl<'n> Fields<'n> {
+impl<'n> FieldsToDecode<'n> {
     pub(in crate::stack) fn of(node: &'n Node, path: impl Into<String>) -> Option<Self> {
         Some(Self { map: node.as_map()?, path: path.into(), any_case: false })
     }
@@ -45,7 +45,7 @@ impl<'n> Fields<'n> {
     }
 }
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Returns a node's string, or `None` for null. Any other type is reported as an error at
     /// `path`.
     pub(super) fn node_text(&mut self, node: &Node, path: impl FnOnce() -> String) -> Option<Text> {
@@ -115,11 +115,11 @@ impl Decoder<'_> {
         }
     }
 
-    pub(super) fn text(&mut self, of: &Fields, key: &str, field: &str) -> Option<Text> {
+    pub(super) fn text(&mut self, of: &FieldsToDecode, key: &str, field: &str) -> Option<Text> {
         of.get(key).and_then(|node| self.node_text(node, || of.path(field)))
     }
 
-    pub(super) fn flag(&mut self, of: &Fields, key: &str, field: &str) -> Flag {
+    pub(super) fn flag(&mut self, of: &FieldsToDecode, key: &str, field: &str) -> Flag {
         let node = of.get(key)?;
         match &node.value {
             Value::Bool(it) => Some(Spanned::new(*it, node.place)),
@@ -135,7 +135,7 @@ impl Decoder<'_> {
 
     /// Returns the strings of a list. The result is empty if the value is not a list, and items of
     /// other types are skipped.
-    pub(super) fn texts(&mut self, of: &Fields, key: &str, field: &str) -> Texts {
+    pub(super) fn texts(&mut self, of: &FieldsToDecode, key: &str, field: &str) -> Texts {
         let Some(items) = of.get(key).and_then(Node::as_list) else { return Vec::new() };
         let text = |(at, item): (usize, &Node)| {
             self.node_text(item, || format!("{}[{at}]", of.path(field)))
@@ -144,7 +144,12 @@ impl Decoder<'_> {
     }
 
     /// Decodes a string or a list of strings.
-    pub(super) fn text_or_texts(&mut self, of: &Fields, key: &str, field: &str) -> Option<Texts> {
+    pub(super) fn text_or_texts(
+        &mut self,
+        of: &FieldsToDecode,
+        key: &str,
+        field: &str,
+    ) -> Option<Texts> {
         match &of.get(key)?.value {
             Value::Text(_) => self.text(of, key, field).map(|it| vec![it]),
             Value::List(_) => Some(self.texts(of, key, field)),
@@ -153,7 +158,12 @@ impl Decoder<'_> {
     }
 
     /// Decodes a Go duration into nanoseconds.
-    pub(super) fn duration(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<i64>> {
+    pub(super) fn duration(
+        &mut self,
+        of: &FieldsToDecode,
+        key: &str,
+        field: &str,
+    ) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
         if self.is_unknown(text.place) {
             return Some(Spanned::new(duration::read("1m").unwrap_or_default(), text.place));
@@ -170,7 +180,7 @@ impl Decoder<'_> {
     }
 
     /// Decodes labels or options, given as a mapping of scalars or a list of `key=value`.
-    pub(super) fn labels(&mut self, of: &Fields, key: &str) -> Option<Labels> {
+    pub(super) fn labels(&mut self, of: &FieldsToDecode, key: &str) -> Option<Labels> {
         match &of.get(key)?.value {
             Value::Map(map) => {
                 let labels = map.entries.iter().map(|entry| {

@@ -5,16 +5,16 @@ use rustc_hash::FxHashSet;
 use crate::source::{Named, Spanned};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::go_value;
-use crate::stack::decode::{Decoder, Fields, key_text};
+use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
 use crate::stack::model::{Attachment, FileReference, Texts};
 use crate::value::extra_host;
 use crate::yaml::{Node, Value};
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Decodes a service's `secrets` or `configs`.
     pub(super) fn file_references(
         &mut self,
-        of: &Fields,
+        of: &FieldsToDecode,
         key: &str,
         field: &str,
     ) -> Vec<FileReference> {
@@ -23,7 +23,7 @@ impl Decoder<'_> {
 
         for (at, item) in items.iter().enumerate() {
             let mut reference = FileReference { place: item.place, ..FileReference::default() };
-            if let Some(of) = &Fields::open(item, format!("{field}[{at}]")) {
+            if let Some(of) = &FieldsToDecode::open(item, format!("{field}[{at}]")) {
                 reference.source = self.text(of, "source", "Source");
                 reference.target = self.text(of, "target", "Target");
                 reference.uid = self.text(of, "uid", "UID");
@@ -45,7 +45,7 @@ impl Decoder<'_> {
     }
 
     /// Decodes a service's `networks`. Entries in list form have no options.
-    pub(super) fn attachments(&mut self, of: &Fields) -> Vec<Named<Option<Attachment>>> {
+    pub(super) fn attachments(&mut self, of: &FieldsToDecode) -> Vec<Named<Option<Attachment>>> {
         let mut found: Vec<Named<Option<Attachment>>> = Vec::new();
         match of.get("networks").map(|it| &it.value) {
             Some(Value::List(items)) => {
@@ -70,7 +70,7 @@ impl Decoder<'_> {
     }
 
     fn attachment(&mut self, node: &Node, path: String) -> Option<Attachment> {
-        let of = &Fields::of(node, path)?;
+        let of = &FieldsToDecode::of(node, path)?;
         Some(Attachment {
             place: node.place,
             aliases: self.texts(of, "aliases", "Aliases"),
@@ -81,7 +81,7 @@ impl Decoder<'_> {
     }
 
     /// Decodes `extra_hosts` into `host:address` strings. Entries of a mapping are sorted.
-    pub(super) fn extra_hosts(&mut self, of: &Fields) -> Texts {
+    pub(super) fn extra_hosts(&mut self, of: &FieldsToDecode) -> Texts {
         match of.get("extra_hosts").map(|it| &it.value) {
             Some(Value::List(items)) => {
                 let mut found = Texts::new();

@@ -12,7 +12,7 @@ mod objects;
 mod port;
 mod service;
 
-pub(super) use fields::Fields;
+pub(super) use fields::FieldsToDecode;
 pub(super) use number::go_value;
 
 use std::collections::BTreeSet;
@@ -31,7 +31,7 @@ use crate::yaml::{Entry, Node};
 
 /// The sections of one file.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Sections {
+pub(super) struct FileSections {
     pub services: Vec<Named<Service>>,
     pub networks: Vec<Named<Network>>,
     pub volumes: Vec<Named<Volume>>,
@@ -41,7 +41,7 @@ pub(super) struct Sections {
 }
 
 /// The inputs for decoding one file, and the lists that collect its results.
-pub(super) struct Decoder<'a> {
+pub(super) struct StackDecoder<'a> {
     pub file: usize,
     /// The minor version of the schema.
     pub minor: u8,
@@ -62,10 +62,10 @@ pub(super) struct Decoder<'a> {
     pub service: Option<String>,
 }
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Decodes the top-level sections. `self.step` and `self.service` tell each problem where it arose.
-    pub(super) fn sections(&mut self, tree: &Node) -> Sections {
-        let mut sections = Sections::default();
+    pub(super) fn sections(&mut self, tree: &Node) -> FileSections {
+        let mut sections = FileSections::default();
         let services = entries(tree, "services");
         sections.services.reserve_exact(services.len());
         for entry in services {

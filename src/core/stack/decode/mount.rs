@@ -2,7 +2,7 @@
 
 use crate::source::{Place, Spanned, Written};
 use crate::stack::decode::number::signed;
-use crate::stack::decode::{Decoder, Fields};
+use crate::stack::decode::{FieldsToDecode, StackDecoder};
 use crate::stack::fact::Fact;
 use crate::stack::fault::Misread;
 use crate::stack::model::{Mount, Text, VolumeOptions, is_true, text};
@@ -10,8 +10,8 @@ use crate::value::keyword::MountType;
 use crate::value::{Part, mount, path};
 use crate::yaml::{Node, Value};
 
-impl Decoder<'_> {
-    pub(super) fn mounts(&mut self, of: &Fields) -> Vec<Mount> {
+impl StackDecoder<'_> {
+    pub(super) fn mounts(&mut self, of: &FieldsToDecode) -> Vec<Mount> {
         let items = of.get("volumes").and_then(Node::as_list).unwrap_or_default();
         let mut found = Vec::new();
         for (at, item) in items.iter().enumerate() {
@@ -86,7 +86,7 @@ impl Decoder<'_> {
 
     /// Decodes the mapping with the index `at` in `volumes`.
     fn long_mount(&mut self, item: &Node, at: usize) -> Option<Mount> {
-        let of = &Fields::of(item, format!("Volumes[{at}]"))?;
+        let of = &FieldsToDecode::of(item, format!("Volumes[{at}]"))?;
         let mut mount = Mount {
             place: item.place,
             kind: self.text(of, "type", "Type"),
@@ -98,7 +98,7 @@ impl Decoder<'_> {
         };
 
         let options = |key: &str, field: &str| {
-            of.get(key).and_then(|node| Fields::open(node, of.path(field)))
+            of.get(key).and_then(|node| FieldsToDecode::open(node, of.path(field)))
         };
         if let Some(of) = options("bind", "Bind") {
             mount.bind = Some(self.text(&of, "propagation", "Propagation"));
@@ -117,7 +117,7 @@ impl Decoder<'_> {
         Some(mount)
     }
 
-    fn volume_options(&mut self, of: &Fields) -> VolumeOptions {
+    fn volume_options(&mut self, of: &FieldsToDecode) -> VolumeOptions {
         let nocopy = self.flag(of, "nocopy", "nocopy");
         let subpath = self.text(of, "subpath", "subpath");
         VolumeOptions { nocopy: is_true(&nocopy), subpath }

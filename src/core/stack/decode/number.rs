@@ -1,20 +1,25 @@
 //! Converts numbers as Go does: integers wrap around, and fractions are truncated.
 
 use crate::source::Spanned;
-use crate::stack::decode::{Decoder, Fields};
+use crate::stack::decode::{FieldsToDecode, StackDecoder};
 use crate::stack::fact::Fact;
 use crate::value::number;
 use crate::yaml::{Node, Value};
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Decodes a 64-bit unsigned integer, and reports negative values.
-    pub(super) fn unsigned(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<u64>> {
+    pub(super) fn unsigned(
+        &mut self,
+        of: &FieldsToDecode,
+        key: &str,
+        field: &str,
+    ) -> Option<Spanned<u64>> {
         self.unsigned_of(of, key, field, 64)
     }
 
     fn unsigned_of(
         &mut self,
-        of: &Fields,
+        of: &FieldsToDecode,
         key: &str,
         field: &str,
         bits: u8,
@@ -36,7 +41,7 @@ impl Decoder<'_> {
     /// reported.
     pub(super) fn unsigned32(
         &mut self,
-        of: &Fields,
+        of: &FieldsToDecode,
         key: &str,
         field: &str,
     ) -> Option<Spanned<u32>> {
@@ -51,7 +56,7 @@ impl Decoder<'_> {
     }
 
     /// Decodes a 64-bit signed integer.
-    pub(super) fn signed(of: &Fields, key: &str) -> Option<Spanned<i64>> {
+    pub(super) fn signed(of: &FieldsToDecode, key: &str) -> Option<Spanned<i64>> {
         let node = of.get(key)?;
         signed(node).map(|it| Spanned::new(it, node.place))
     }

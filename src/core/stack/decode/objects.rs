@@ -2,20 +2,20 @@
 
 use crate::source::Spanned;
 use crate::stack::decode::number::type_name;
-use crate::stack::decode::{Decoder, Fields, extras, key_text};
+use crate::stack::decode::{FieldsToDecode, StackDecoder, extras, key_text};
 use crate::stack::fact::Fact;
 use crate::stack::fault::Undecodable;
 use crate::stack::model::{FileObject, Flag, Network, Text, Volume, is_true};
 use crate::stack::problem::Object;
 use crate::yaml::{Entry, Key, Map, Node, Value};
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     /// Decodes an entry of the top-level `networks`.
     pub(super) fn network(&mut self, entry: &Entry) -> Network {
         let node = &entry.node;
         let mut network = Network { place: node.place, ..Network::default() };
         let path = format!("[{}]", entry.key.text);
-        let Some(of) = &Fields::of(node, &path) else {
+        let Some(of) = &FieldsToDecode::of(node, &path) else {
             let found = match &node.value {
                 Value::Null => return network,
                 Value::List(_) => "slice",
@@ -32,7 +32,9 @@ impl Decoder<'_> {
         network.name = self.text(of, "name", "Name");
         network.driver = self.text(of, "driver", "Driver");
         network.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
-        if let Some(ipam) = of.get("ipam").and_then(|node| Fields::of(node, of.path("Ipam"))) {
+        if let Some(ipam) =
+            of.get("ipam").and_then(|node| FieldsToDecode::of(node, of.path("Ipam")))
+        {
             network.ipam_driver = self.text(&ipam, "driver", "Driver");
             network.subnets = self.subnets(&ipam);
         }
@@ -45,10 +47,10 @@ impl Decoder<'_> {
     }
 
     /// Decodes the subnet of each item of `ipam.config`.
-    fn subnets(&mut self, ipam: &Fields) -> Vec<Option<Text>> {
+    fn subnets(&mut self, ipam: &FieldsToDecode) -> Vec<Option<Text>> {
         let pools = ipam.get("config").and_then(Node::as_list).unwrap_or_default();
         let subnets = pools.iter().enumerate().map(|(at, pool)| {
-            let of = Fields::of(pool, format!("{}[{at}]", ipam.path("Config")))?;
+            let of = FieldsToDecode::of(pool, format!("{}[{at}]", ipam.path("Config")))?;
             self.text(&of, "subnet", "Subnet")
         });
         subnets.collect()
@@ -58,7 +60,9 @@ impl Decoder<'_> {
     pub(super) fn volume(&mut self, entry: &Entry) -> Volume {
         let node = &entry.node;
         let mut volume = Volume { place: node.place, ..Volume::default() };
-        let Some(of) = &Fields::of(node, format!("[{}]", entry.key.text)) else { return volume };
+        let Some(of) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
+            return volume;
+        };
 
         volume.name = self.text(of, "name", "Name");
         volume.driver = self.text(of, "driver", "Driver");
@@ -93,7 +97,9 @@ impl Decoder<'_> {
     fn file_object(&mut self, entry: &Entry, object: Object) -> FileObject {
         let node = &entry.node;
         let mut decoded = FileObject { place: node.place, ..FileObject::default() };
-        let Some(of) = &Fields::of(node, format!("[{}]", entry.key.text)) else { return decoded };
+        let Some(of) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
+            return decoded;
+        };
 
         decoded.name = self.text(of, "name", "Name");
         decoded.file = self.text(of, "file", "File");
@@ -127,7 +133,7 @@ impl Decoder<'_> {
     /// Returns the `external` flag of an object, and its name in the swarm.
     fn external(
         &mut self,
-        of: &Fields,
+        of: &FieldsToDecode,
         entry: &Entry,
         name: Option<Text>,
         object: Object,
@@ -188,7 +194,7 @@ impl Decoder<'_> {
         let Value::Map(range) = &mut node.value else { return };
         let path = format!("[{volume}].x-cluster-spec.capacity_range");
         let sizes = range.clone();
-        let of = Fields { map: &sizes, path, any_case: false };
+        let of = FieldsToDecode { map: &sizes, path, any_case: false };
 
         for Entry { key, node } in &mut range.entries {
             if let Some(bytes) = self.size(&of, &key.text, &key.text) {
@@ -211,7 +217,7 @@ fn key_in_conflict_with_external(volume: &Volume) -> Option<&'static str> {
     }
 }
 
-fn external_flag(of: &Fields) -> Flag {
+fn external_flag(of: &FieldsToDecode) -> Flag {
     let node = of.get("external")?;
     match node.value {
         Value::Bool(it) => Some(Spanned::new(it, node.place)),

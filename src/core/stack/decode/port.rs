@@ -3,7 +3,7 @@
 use crate::source::{Place, Spanned, Written};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::type_name;
-use crate::stack::decode::{Decoder, Fields};
+use crate::stack::decode::{FieldsToDecode, StackDecoder};
 use crate::stack::fact::Fact;
 use crate::stack::fault::Undecodable;
 use crate::stack::model::Port;
@@ -11,8 +11,8 @@ use crate::stack::placeholder;
 use crate::value::port;
 use crate::yaml::{Node, Value};
 
-impl Decoder<'_> {
-    pub(super) fn ports(&mut self, of: &Fields) -> Vec<Port> {
+impl StackDecoder<'_> {
+    pub(super) fn ports(&mut self, of: &FieldsToDecode) -> Vec<Port> {
         let items = of.get("ports").and_then(Node::as_list).unwrap_or_default();
         let mut found = Vec::new();
         for (at, item) in items.iter().enumerate() {
@@ -31,7 +31,7 @@ impl Decoder<'_> {
     }
 
     fn long_port(&mut self, item: &Node, at: usize) -> Option<Port> {
-        let of = &Fields::of(item, format!("Ports[{at}]"))?;
+        let of = &FieldsToDecode::of(item, format!("Ports[{at}]"))?;
         Some(Port {
             place: item.place,
             mode: self.text(of, "mode", "Mode"),

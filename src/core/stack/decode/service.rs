@@ -1,19 +1,19 @@
 //! Decodes a service, in the order in which Docker's decoder reports errors.
 
 use crate::source::{Named, Spanned};
-use crate::stack::decode::environment::Scope;
+use crate::stack::decode::environment::VariableUsage;
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::type_name;
-use crate::stack::decode::{Decoder, Fields, extras, key_text};
+use crate::stack::decode::{FieldsToDecode, StackDecoder, extras, key_text};
 use crate::stack::fact::Fact;
 use crate::stack::fault::{Crash, Misread, Undecodable};
 use crate::stack::model::{Build, CredentialSpec, Healthcheck, Logging, Service, Texts, Ulimit};
 use crate::value::shlex;
 use crate::yaml::{Node, Value};
 
-impl Decoder<'_> {
+impl StackDecoder<'_> {
     pub(super) fn service(&mut self, node: &Node) -> Service {
-        let Some(of) = &Fields::of(node, "") else {
+        let Some(of) = &FieldsToDecode::of(node, "") else {
             return Service { place: node.place, ..Service::default() };
         };
 
@@ -73,7 +73,7 @@ impl Decoder<'_> {
         service.extras = extras(node);
 
         // Docker reads env files only after the whole service is decoded.
-        let written = self.variables(of, "environment", Scope::Service);
+        let written = self.variables(of, "environment", VariableUsage::Service);
         service.environment = self.environment(&service.env_file, written);
         self.resolve_bind_sources(&mut service.volumes);
         service
@@ -85,11 +85,11 @@ impl Decoder<'_> {
             return Some(Build { context, ..Build::default() });
         }
 
-        let of = &Fields::open(node, "Build")?;
+        let of = &FieldsToDecode::open(node, "Build")?;
         Some(Build {
             context: self.text(of, "context", "Context"),
             dockerfile: self.text(of, "dockerfile", "Dockerfile"),
-            args: self.variables(of, "args", Scope::Arguments),
+            args: self.variables(of, "args", VariableUsage::Arguments),
             labels: self.labels(of, "labels").unwrap_or_default(),
             cache_from: self.texts(of, "cache_from", "cache_from"),
             extra_hosts: self.extra_hosts(of),
@@ -98,7 +98,7 @@ impl Decoder<'_> {
         })
     }
 
-    fn command(&mut self, of: &Fields, key: &str, field: &str) -> Option<Texts> {
+    fn command(&mut self, of: &FieldsToDecode, key: &str, field: &str) -> Option<Texts> {
         let node = of.get(key)?;
         let Value::Text(text) = &node.value else {
             return node.as_list().map(|_| self.texts(of, key, field));
@@ -117,7 +117,7 @@ impl Decoder<'_> {
     }
 
     fn credential_spec(&mut self, node: &Node) -> Option<CredentialSpec> {
-        let of = &Fields::of(node, "credential_spec")?;
+        let of = &FieldsToDecode::of(node, "credential_spec")?;
         Some(CredentialSpec {
             place: node.place,
             config: self.text(of, "config", "Config"),
@@ -127,7 +127,7 @@ impl Decoder<'_> {
     }
 
     fn healthcheck(&mut self, node: &Node) -> Option<Healthcheck> {
-        let of = &Fields::of(node, "HealthCheck")?;
+        let of = &FieldsToDecode::of(node, "HealthCheck")?;
         let shell = of.get("test").filter(|it| it.as_text().is_some());
         let test = match shell {
             Some(test) => {
@@ -151,12 +151,12 @@ impl Decoder<'_> {
     }
 
     fn logging(&mut self, node: &Node) -> Option<Logging> {
-        let of = &Fields::of(node, "Logging")?;
+        let of = &FieldsToDecode::of(node, "Logging")?;
         let driver = self.text(of, "driver", "Driver");
         Some(Logging { place: node.place, driver, options: self.labels(of, "options") })
     }
 
-    fn ulimits(&mut self, of: &Fields) -> Vec<Named<Ulimit>> {
+    fn ulimits(&mut self, of: &FieldsToDecode) -> Vec<Named<Ulimit>> {
         let Some(map) = of.get("ulimits").and_then(Node::as_map) else { return Vec::new() };
         let mut found = Vec::new();
         for entry in &map.entries {
@@ -208,7 +208,7 @@ impl Decoder<'_> {
     }
 }
 
-fn expose(of: &Fields) -> Texts {
+fn expose(of: &FieldsToDecode) -> Texts {
     let items = of.get("expose").and_then(Node::as_list).unwrap_or_default();
     let text = |it: &Node| scalar_text(it).map(|text| Spanned::new(text, it.place));
     items.iter().filter_map(text).collect()

@@ -11,7 +11,7 @@ use crate::source::{Files, Sources};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 use crate::stack::model::text;
-use crate::stack::neighborhood::Key;
+use crate::stack::neighborhood::NeighborKey;
 use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::yaml::Document;
 
@@ -143,7 +143,7 @@ fn secret_names(stack: &Stack) -> FxHashSet<&str> {
 #[derive(PartialEq, Eq, Hash)]
 struct UsedSecret(String);
 
-impl Key for UsedSecret {
+impl NeighborKey for UsedSecret {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
         it.service.secrets.iter().map(|it| Self(text(it.source.as_ref()).to_owned())).collect()
     }

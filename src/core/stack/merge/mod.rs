@@ -5,12 +5,12 @@ mod field;
 mod service;
 
 use crate::source::Named;
-use crate::stack::decode::Sections;
+use crate::stack::decode::FileSections;
 
 /// Merges files in order. If there are several, the services are sorted by name.
-pub(super) fn merge(files: Vec<Sections>) -> Sections {
+pub(super) fn merge(files: Vec<FileSections>) -> FileSections {
     let mut files = files.into_iter();
-    let Some(mut base) = files.next() else { return Sections::default() };
+    let Some(mut base) = files.next() else { return FileSections::default() };
     for over in files {
         services(&mut base.services, over.services);
         replace(&mut base.networks, over.networks);

@@ -208,13 +208,13 @@ pub struct TemplateFault {
     pub kind: TemplateFaultKind,
     /// Go's message, which repeats part of the value.
     words: String,
-    misuse: Option<Misuse>,
+    misuse: Option<TemplateMisuse>,
 }
 
 /// What is wrong with a placeholder whose fields all exist.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Misuse {
+pub enum TemplateMisuse {
     /// It compares values of different types.
     Comparison,
     /// It takes a part that a text does not have.
@@ -291,13 +291,13 @@ impl TemplateFault {
         Self { kind, words, misuse: None }
     }
 
-    pub(crate) fn with_misuse(self, misuse: Option<Misuse>) -> Self {
+    pub(crate) fn with_misuse(self, misuse: Option<TemplateMisuse>) -> Self {
         Self { misuse, ..self }
     }
 
     /// Returns the cause of a [`TemplateFaultKind::NoValue`] that is not an unknown field.
     #[doc(hidden)]
-    pub fn misuse(&self) -> Option<Misuse> {
+    pub fn misuse(&self) -> Option<TemplateMisuse> {
         self.misuse
     }
 }

@@ -3,12 +3,12 @@
 use crate::stack::model::{
     Deploy, GenericResource, Placement, Resource, RestartPolicy, Text, UpdateConfig,
 };
-use crate::stack::show::Fields;
+use crate::stack::show::ShownFields;
 use crate::value::duration;
 use crate::yaml::emit::Item;
 
 pub(super) fn item(deploy: &Deploy) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("mode", deploy.mode.as_ref());
     if let Some(replicas) = &deploy.replicas {
         out.always("replicas", Item::Int(replicas.value.into()));
@@ -21,7 +21,7 @@ pub(super) fn item(deploy: &Deploy) -> Item {
         out.always("rollback_config", update_config(rollback));
     }
 
-    let mut resources = Fields::default();
+    let mut resources = ShownFields::default();
     if let Some(limits) = &deploy.resources.limits {
         resources.always("limits", resource(limits));
     }
@@ -39,7 +39,7 @@ pub(super) fn item(deploy: &Deploy) -> Item {
 }
 
 fn update_config(it: &UpdateConfig) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     if let Some(it) = &it.parallelism {
         out.always("parallelism", Item::Int(it.value.into()));
     }
@@ -61,7 +61,7 @@ fn update_config(it: &UpdateConfig) -> Item {
 }
 
 fn resource(it: &Resource) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("cpus", it.cpus.as_ref());
     if let Some(it) = it.memory.as_ref().filter(|it| it.value != 0) {
         out.text("memory", &it.value.to_string());
@@ -74,9 +74,9 @@ fn resource(it: &Resource) -> Item {
 }
 
 fn generic(it: &GenericResource) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     if it.discrete {
-        let mut spec = Fields::default();
+        let mut spec = ShownFields::default();
         spec.always("kind", Item::text(crate::stack::model::text(it.kind.as_ref())));
         let value = it.value.as_ref().map_or(0, |it| it.value);
         spec.always("value", Item::Int(value.into()));
@@ -86,7 +86,7 @@ fn generic(it: &GenericResource) -> Item {
 }
 
 fn restart_policy(it: &RestartPolicy) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("condition", it.condition.as_ref());
     out.duration("delay", it.delay.as_ref());
     if let Some(it) = &it.max_attempts {
@@ -97,10 +97,10 @@ fn restart_policy(it: &RestartPolicy) -> Item {
 }
 
 fn placement(it: &Placement) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.texts("constraints", &it.constraints);
     let spread = |label: &Option<Text>| {
-        let mut out = Fields::default();
+        let mut out = ShownFields::default();
         out.word("spread", label.as_ref());
         out.item()
     };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::source::Named;
 use crate::stack::model::text;
-use crate::stack::show::{Fields, file_object, name, network, service, sorted, volume};
+use crate::stack::show::{ShownFields, file_object, name, network, service, sorted, volume};
 use crate::stack::{Service, Stack, Volume};
 use crate::yaml::emit::{self, Item};
 
@@ -14,7 +14,7 @@ use crate::yaml::emit::{self, Item};
 ///
 /// It has no `version`, because an old one does not allow the long syntax of ports and mounts.
 pub fn show_deployable(stack: &Stack, keys: &[&str]) -> String {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     let chosen = stack.services.iter().filter(|it| keys.contains(&it.name.value.as_str()));
     out.always("services", sorted(chosen.map(|it| (name(it), deployable(it))).collect()));
     out.section("networks", &stack.networks, network);

@@ -16,7 +16,7 @@ use crate::yaml::{Node, Value};
 
 /// Returns the output of `docker stack config` for the stack.
 pub fn show(stack: &Stack) -> String {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.text("version", &stack.version);
     let services = stack.services.iter().map(|it| (name(it), service::fields(it).item())).collect();
     out.always("services", sorted(services));
@@ -30,11 +30,11 @@ pub fn show(stack: &Stack) -> String {
 
 /// The fields of one record; empty values are left out.
 #[derive(Default)]
-struct Fields {
+struct ShownFields {
     entries: Vec<(String, Item)>,
 }
 
-impl Fields {
+impl ShownFields {
     fn item(self) -> Item {
         Item::Map(self.entries)
     }
@@ -135,15 +135,15 @@ fn node(it: &Node) -> Item {
 }
 
 fn network(network: &Network) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("name", network.name.as_ref());
     out.word("driver", network.driver.as_ref());
     out.labels("driver_opts", &network.driver_opts);
 
-    let mut ipam = Fields::default();
+    let mut ipam = ShownFields::default();
     ipam.word("driver", network.ipam_driver.as_ref());
     let pool = |subnet: &Option<Text>| {
-        let mut pool = Fields::default();
+        let mut pool = ShownFields::default();
         pool.word("subnet", subnet.as_ref());
         pool.item()
     };
@@ -161,7 +161,7 @@ fn network(network: &Network) -> Item {
 }
 
 fn volume(volume: &Volume) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("name", volume.name.as_ref());
     out.word("driver", volume.driver.as_ref());
     if let Some(options) = &volume.driver_opts {
@@ -190,7 +190,7 @@ fn node_in_order(it: &Node) -> Item {
 }
 
 fn file_object(it: &FileObject) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("name", it.name.as_ref());
     out.word("file", it.file.as_ref());
     out.flag("external", &it.external);

@@ -5,11 +5,11 @@ use crate::stack::model::{
     Attachment, Build, FileReference, Healthcheck, Logging, Mount, Port, Service, Ulimit,
     VolumeOptions,
 };
-use crate::stack::show::{Fields, deploy, name, sorted};
+use crate::stack::show::{ShownFields, deploy, name, sorted};
 use crate::yaml::emit::Item;
 
-pub(super) fn fields(service: &Named<Service>) -> Fields {
-    let mut out = Fields::default();
+pub(super) fn fields(service: &Named<Service>) -> ShownFields {
+    let mut out = ShownFields::default();
     if let Some(section) = &service.build {
         out.some("build", build(section));
     }
@@ -21,7 +21,7 @@ pub(super) fn fields(service: &Named<Service>) -> Fields {
     out.some("configs", Item::List(service.configs.iter().map(reference).collect()));
     out.word("container_name", service.container_name.as_ref());
     if let Some(spec) = &service.credential_spec {
-        let mut fields = Fields::default();
+        let mut fields = ShownFields::default();
         fields.word("config", spec.config.as_ref());
         fields.word("file", spec.file.as_ref());
         fields.word("registry", spec.registry.as_ref());
@@ -85,7 +85,7 @@ pub(super) fn fields(service: &Named<Service>) -> Fields {
 }
 
 fn build(it: &Build) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("context", it.context.as_ref());
     out.word("dockerfile", it.dockerfile.as_ref());
     out.variables("args", &it.args);
@@ -98,7 +98,7 @@ fn build(it: &Build) -> Item {
 }
 
 fn reference(it: &FileReference) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("source", it.source.as_ref());
     out.word("target", it.target.as_ref());
     out.word("uid", it.uid.as_ref());
@@ -110,7 +110,7 @@ fn reference(it: &FileReference) -> Item {
 }
 
 fn healthcheck(it: &Healthcheck) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.texts("test", &it.test);
     out.duration("timeout", it.timeout.as_ref());
     out.duration("interval", it.interval.as_ref());
@@ -124,7 +124,7 @@ fn healthcheck(it: &Healthcheck) -> Item {
 }
 
 fn logging(it: &Logging) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("driver", it.driver.as_ref());
     if let Some(options) = &it.options {
         out.labels("options", options);
@@ -134,7 +134,7 @@ fn logging(it: &Logging) -> Item {
 
 fn attachment(it: Option<&Attachment>) -> Item {
     let Some(it) = it else { return Item::Null };
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.texts("aliases", &it.aliases);
     out.labels("driver_opts", &it.driver_opts);
     out.word("ipv4_address", it.ipv4_address.as_ref());
@@ -143,7 +143,7 @@ fn attachment(it: Option<&Attachment>) -> Item {
 }
 
 fn port(it: &Port) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     let number = |port: &Option<crate::source::Spanned<u32>>| {
         Item::Int(port.as_ref().map_or(0, |it| it.value).into())
     };
@@ -161,14 +161,14 @@ fn ulimit(it: &Named<Ulimit>) -> Item {
     if it.single != 0 {
         return Item::Int(it.single.into());
     }
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.some("soft", Item::Int(it.soft.into()));
     out.some("hard", Item::Int(it.hard.into()));
     out.item()
 }
 
 fn mount(mount: &Mount) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.word("type", mount.kind.as_ref());
     out.word("source", mount.source.as_ref());
     out.word("target", mount.target.as_ref());
@@ -176,7 +176,7 @@ fn mount(mount: &Mount) -> Item {
     out.word("consistency", mount.consistency.as_ref());
 
     if let Some(propagation) = &mount.bind {
-        let mut bind = Fields::default();
+        let mut bind = ShownFields::default();
         bind.word("propagation", propagation.as_ref());
         out.always("bind", bind.item());
     }
@@ -184,7 +184,7 @@ fn mount(mount: &Mount) -> Item {
         out.always("volume", options(volume));
     }
     if let Some(size) = mount.tmpfs {
-        let mut tmpfs = Fields::default();
+        let mut tmpfs = ShownFields::default();
         tmpfs.some("size", Item::Int(size.into()));
         out.always("tmpfs", tmpfs.item());
     }
@@ -192,14 +192,14 @@ fn mount(mount: &Mount) -> Item {
         out.always("image", options(image));
     }
     if mount.cluster {
-        out.always("cluster", Fields::default().item());
+        out.always("cluster", ShownFields::default().item());
     }
 
     out.item()
 }
 
 fn options(it: &VolumeOptions) -> Item {
-    let mut out = Fields::default();
+    let mut out = ShownFields::default();
     out.some("nocopy", Item::Bool(it.nocopy));
     out.word("subpath", it.subpath.as_ref());
     out.item()

@@ -5,10 +5,10 @@ use std::net::IpAddr;
 use crate::image::build::may_equal;
 use crate::source::Named;
 use crate::stack::fault::CredentialFault;
-use crate::stack::field::Field;
+use crate::stack::field::FieldValue;
 use crate::stack::model::{FileObject, FileReference, Healthcheck, Service, is_true, text};
 use crate::stack::{Fact, Object};
-use crate::swarm::convert::{Converter, id_of, map, owned, plain};
+use crate::swarm::convert::{SpecConverter, id_of, map, owned, plain};
 use crate::swarm::spec::{
     ConfigReference, ContainerSpec, CredentialSpec, DnsConfig, FileTarget, HealthConfig,
     Privileges, RuntimeTarget, SecretReference, Ulimit,
@@ -16,7 +16,7 @@ use crate::swarm::spec::{
 use crate::value::capability;
 use crate::value::release::Release;
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     /// Converts the container fields for which conversion cannot fail.
     pub(super) fn container<'a>(&self, service: &'a Named<Service>) -> ContainerSpec {
         let labels = self.namespace_label(map(&service.labels));
@@ -184,7 +184,7 @@ impl Converter<'_> {
         let is_created =
             |declared: &Named<FileObject>| !is_true(&declared.external) && has_name(declared);
         let may_be_created = |declared: &Named<FileObject>| {
-            Field::of(declared.external.as_ref()).is_unknown() && has_name(declared)
+            FieldValue::of(declared.external.as_ref()).is_unknown() && has_name(declared)
         };
 
         // Without a list of what the swarm has, everything exists that is not known to be missing.

@@ -63,7 +63,7 @@ pub struct Input<'a> {
 /// Converts a stack. Never fails: returns the specs that could be converted, and a problem for
 /// everything that Docker refuses.
 pub fn convert(input: &Input) -> (Specs, Vec<Problem>) {
-    let mut converter = Converter {
+    let mut converter = SpecConverter {
         stack: input.stack,
         namespace: Namespace(input.namespace),
         existing: input.existing,
@@ -88,7 +88,7 @@ pub fn check_name(namespace: &str) -> Option<Problem> {
     Some(Problem::new(fact, Place::default()).refused(Release::default(), Step::Name))
 }
 
-struct Converter<'a> {
+struct SpecConverter<'a> {
     stack: &'a Stack,
     namespace: Namespace<'a>,
     existing: &'a Existing,
@@ -131,7 +131,7 @@ fn by_name<T>(all: &[Named<T>]) -> ByName<'_, T> {
     all.iter().rev().map(|it| (it.name.value.as_str(), it)).collect()
 }
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     fn specs(&mut self) -> Specs {
         let mut specs = Specs::default();
         self.networks(&mut specs);

@@ -4,14 +4,14 @@ use crate::source::{Named, Place};
 use crate::stack::fault::MountFault;
 use crate::stack::model::{Mount, Service, Volume, is_true, text};
 use crate::stack::{Fact, Object, Problem};
-use crate::swarm::convert::{Converter, map, owned};
+use crate::swarm::convert::{SpecConverter, map, owned};
 use crate::swarm::spec::{
     BindOptions, ClusterOptions, ImageOptions, Mount as MountSpec, TmpfsOptions, VolumeDriver,
     VolumeOptions,
 };
 use crate::value::keyword::MountType;
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     pub(super) fn mounts(&mut self, service: &Named<Service>) -> Vec<MountSpec> {
         let mut found = Vec::new();
         for mount in &service.volumes {

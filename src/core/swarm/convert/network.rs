@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use crate::source::{Named, Place};
-use crate::stack::field::Field;
+use crate::stack::field::FieldValue;
 use crate::stack::model::{Attachment, Network, Service, Text, is_true, text};
 use crate::stack::{Fact, Object, Problem, Stack, Step};
-use crate::swarm::convert::{Converter, map, owned};
+use crate::swarm::convert::{SpecConverter, map, owned};
 use crate::swarm::spec::{Ipam, IpamConfig, NetworkAttachment, NetworkSpec, Specs};
 use crate::swarm::validate;
 use crate::value::release::Release;
 
 const DEFAULT: &str = "default";
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     /// Adds the networks that services use to `specs`, and checks that the external ones exist.
     pub(super) fn networks(&mut self, specs: &mut Specs) {
         let empty = Network::default();
@@ -24,7 +24,7 @@ impl Converter<'_> {
             if is_true(&network.external) {
                 let real = owned(network.name.as_ref());
                 let place = defined.map_or(place, |it| it.name.place);
-                if !Field::of(network.external.as_ref()).is_unknown() {
+                if !FieldValue::of(network.external.as_ref()).is_unknown() {
                     self.look_up(&real, place);
                 }
                 specs.external_networks.push(real);

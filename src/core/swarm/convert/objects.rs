@@ -3,10 +3,10 @@
 use crate::source::{Named, Unreadable};
 use crate::stack::model::{FileObject, is_true, text};
 use crate::stack::{Fact, Object, Problem, Step};
-use crate::swarm::convert::{Converter, map, owned, path};
+use crate::swarm::convert::{SpecConverter, map, owned, path};
 use crate::swarm::spec::{ConfigSpec, Data, Driver, SecretSpec};
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     /// Returns the secrets that the stack creates, sorted by name. Those with an unreadable file are left out.
     pub(super) fn secrets(&mut self) -> Vec<SecretSpec> {
         let stack = self.stack;

@@ -5,14 +5,14 @@ use crate::stack::Fact;
 use crate::stack::fault::{Crash, Undecodable};
 use crate::stack::model::{Service, UpdateConfig, text};
 use crate::swarm::convert::task::{log_driver, placement};
-use crate::swarm::convert::{Converter, IMAGE_LABEL, map, owned};
+use crate::swarm::convert::{IMAGE_LABEL, SpecConverter, map, owned};
 use crate::swarm::spec::{
     EndpointSpec, GlobalMode, Mode, PortConfig, ServiceSpec, TaskSpec, UpdateConfig as UpdateSpec,
 };
 use crate::value::keyword::ServiceMode;
 use crate::value::release::Release;
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     /// Converts a service. The parts that can fail come first, in the order of Docker's errors.
     pub(super) fn service(&mut self, service: &Named<Service>) -> ServiceSpec {
         let secrets = self.secret_references(service);

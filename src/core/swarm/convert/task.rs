@@ -4,7 +4,7 @@ use crate::source::{Named, Place, Spanned};
 use crate::stack::Fact;
 use crate::stack::fault::Misread;
 use crate::stack::model::{Resource, Service, Text};
-use crate::swarm::convert::{Converter, map, owned, plain};
+use crate::swarm::convert::{SpecConverter, map, owned, plain};
 use crate::swarm::spec::{
     DiscreteResource, Driver, GenericResource, Limit, Placement, Preference, Reservations,
     Resources, RestartPolicy, SpreadOver,
@@ -12,7 +12,7 @@ use crate::swarm::spec::{
 use crate::value::restart::{self, Policy};
 use crate::value::{Misfit, cpus};
 
-impl Converter<'_> {
+impl SpecConverter<'_> {
     pub(super) fn resources(&mut self, service: &Named<Service>) -> Resources {
         let Some(deploy) = &service.deploy else { return Resources::default() };
         let resources = &deploy.resources;

@@ -1,7 +1,7 @@
 //! The unknown values of service specs.
 //!
 //! Free text, such as an image or a label, keeps its `${NAME}` in the spec. A value that the manager or
-//! the planner interprets cannot do that: it is left out of the spec, and kept next to it as a [`Part`].
+//! the planner interprets cannot do that: it is left out of the spec, and kept next to it as an [`UnknownSpecPart`].
 //! Planning with such a spec is optimistic, so what fails there fails for every value.
 
 mod pattern;
@@ -19,7 +19,7 @@ use crate::swarm::spec::{PortConfig, ServiceSpec};
 
 /// An unknown value that its spec does not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct UnknownSpecPart {
     /// The JSON pointer of the field, or of the list for an item.
     pub pointer: &'static str,
     /// The text as written, or the fields of an item that are needed to recognize it.
@@ -36,12 +36,12 @@ pub const CONSTRAINTS: &str = "/TaskTemplate/Placement/Constraints";
 
 /// What is unknown about one version of a service.
 #[derive(Clone, Debug, Default)]
-pub struct Unknowns {
+pub struct ServiceUnknowns {
     pub names: Arc<Placeholders>,
-    pub parts: Vec<Part>,
+    pub parts: Vec<UnknownSpecPart>,
 }
 
-impl Unknowns {
+impl ServiceUnknowns {
     /// Returns a spec as JSON with these parts in their places.
     pub(crate) fn complete(&self, spec: &ServiceSpec) -> Value {
         let mut json = serde_json::to_value(spec).unwrap_or_default();
@@ -87,7 +87,7 @@ impl Unknowns {
     }
 }
 
-impl Part {
+impl UnknownSpecPart {
     /// Writes a value into the place of this part.
     pub(crate) fn put(&self, value: Value, spec: &mut Value) {
         let mut place = spec;

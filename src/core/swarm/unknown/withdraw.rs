@@ -10,7 +10,7 @@ use crate::stack::placeholder::{self, Placeholders};
 use crate::stack::{Stack, Volume};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ContainerSpec, ServiceSpec, Specs};
-use crate::swarm::unknown::{CONSTRAINTS, MODE, PORTS, Part, Unknowns};
+use crate::swarm::unknown::{CONSTRAINTS, MODE, PORTS, ServiceUnknowns, UnknownSpecPart};
 use crate::value::constraint;
 use crate::value::keyword::MountType;
 use crate::value::namespace::Namespace;
@@ -36,7 +36,7 @@ pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut S
         work.lists(service, spec);
         work.fields(service, spec);
         let parts = std::mem::take(&mut work.parts);
-        facts.entry(spec).unknown = Some(Unknowns { names: Arc::clone(&names), parts });
+        facts.entry(spec).unknown = Some(ServiceUnknowns { names: Arc::clone(&names), parts });
     }
 }
 
@@ -46,7 +46,7 @@ struct Withdrawal<'a> {
     names: &'a Placeholders,
     /// The unknown drivers, by the key of their volume.
     drivers: rustc_hash::FxHashMap<&'a str, &'a str>,
-    parts: Vec<Part>,
+    parts: Vec<UnknownSpecPart>,
 }
 
 /// Returns the place of an optional value.
@@ -70,7 +70,7 @@ impl<'a> Withdrawal<'a> {
         if let Value::Object(fields) = &mut value {
             fields.retain(|_, it| !it.is_null() && *it != false && *it != "" && *it != 0);
         }
-        self.parts.push(Part { pointer, value, is_item: true });
+        self.parts.push(UnknownSpecPart { pointer, value, is_item: true });
     }
 
     /// Moves the unknown numbers, flags and keywords from `spec` to the parts, by way of their JSON pointers.
@@ -100,7 +100,7 @@ impl<'a> Withdrawal<'a> {
             {
                 fields.remove(key);
             }
-            self.parts.push(Part { pointer, value: text.into(), is_item: false });
+            self.parts.push(UnknownSpecPart { pointer, value: text.into(), is_item: false });
         }
 
         if let Ok(rest) = serde_json::from_value(json) {

@@ -6,7 +6,7 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
-use scan::{DollarSyntax, Scanner};
+use scan::{DollarScanner, DollarSyntax};
 
 use crate::value::quote::quote;
 
@@ -132,7 +132,7 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
     // One copy of the text, which all errors about its format share.
     let mut whole: Option<Arc<str>> = None;
 
-    for (range, found) in Scanner::new(text) {
+    for (range, found) in DollarScanner::new(text) {
         result.push_str(text.get(copied..range.start).unwrap_or_default());
         copied = range.end;
         let outcome = match found {

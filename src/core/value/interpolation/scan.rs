@@ -13,14 +13,14 @@ pub(super) enum DollarSyntax {
 }
 
 /// Iterates over the `$` signs of a string, in linear time.
-pub(super) struct Scanner<'a> {
+pub(super) struct DollarScanner<'a> {
     text: &'a str,
     at: usize,
     /// The result of the last search for `}`, cached so that scanning stays linear.
     brace: Option<usize>,
 }
 
-impl<'a> Scanner<'a> {
+impl<'a> DollarScanner<'a> {
     pub(super) fn new(text: &'a str) -> Self {
         Self { text, at: 0, brace: None }
     }
@@ -77,7 +77,7 @@ impl<'a> Scanner<'a> {
     }
 }
 
-impl Iterator for Scanner<'_> {
+impl Iterator for DollarScanner<'_> {
     type Item = (Range<usize>, DollarSyntax);
 
     fn next(&mut self) -> Option<Self::Item> {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::word::{BLANKS, Class, Flaw, Word};
+use super::word::{BLANKS, TemplateWord, TemplateWordError, TemplateWordKind};
 
 /// An action or a comment.
 #[derive(Debug)]
@@ -13,7 +13,7 @@ pub(crate) struct Action<'a> {
     /// reaches to the end of the template.
     pub range: Range<usize>,
     /// The words, including invalid ones. The last is `}}` or invalid. A valid comment has none.
-    pub words: Vec<Word<'a>>,
+    pub words: Vec<TemplateWord<'a>>,
     pub is_closed: bool,
 }
 
@@ -21,7 +21,12 @@ impl Action<'_> {
     /// Whether this is a comment, valid or not.
     pub(crate) fn is_comment(&self) -> bool {
         let class = self.words.first().map(|it| it.class);
-        matches!(class, None | Some(Class::Invalid(Flaw::OpenComment | Flaw::AfterComment)))
+        matches!(
+            class,
+            None | Some(TemplateWordKind::Invalid(
+                TemplateWordError::OpenComment | TemplateWordError::AfterComment
+            ))
+        )
     }
 }
 
@@ -53,17 +58,17 @@ fn after_end(rest: &str) -> Option<&str> {
 }
 
 /// Reads the comment at `at`. Returns its flaw, or else the text after the action.
-fn comment(template: &str, at: usize) -> (Vec<Word<'_>>, Option<&str>) {
+fn comment(template: &str, at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>) {
     let flaw = match template[at + 2..].split_once("*/").map(|(_, rest)| after_end(rest)) {
         Some(Some(after)) => return (Vec::new(), Some(after)),
-        Some(None) => Flaw::AfterComment,
-        None => Flaw::OpenComment,
+        Some(None) => TemplateWordError::AfterComment,
+        None => TemplateWordError::OpenComment,
     };
-    (vec![Word::invalid(flaw, at)], None)
+    (vec![TemplateWord::invalid(flaw, at)], None)
 }
 
 /// Reads the words from `at` to the end of the action, and returns them with the text after it.
-fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
+fn words(template: &str, mut at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>) {
     let mut words = Vec::new();
     let mut parentheses = 0_usize;
     loop {
@@ -71,8 +76,8 @@ fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
         if let Some(after) = after_end(rest) {
             // The last word is the `}}`, unless a parenthesis is still open.
             words.push(match parentheses {
-                0 => Word::read(template, at + rest.find('}').unwrap_or(0)),
-                _ => Word::invalid(Flaw::OpenParenthesis, at),
+                0 => TemplateWord::read(template, at + rest.find('}').unwrap_or(0)),
+                _ => TemplateWord::invalid(TemplateWordError::OpenParenthesis, at),
             });
             return (words, Some(after));
         }
@@ -81,12 +86,14 @@ fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
             continue;
         }
 
-        let mut word = Word::read(template, at);
+        let mut word = TemplateWord::read(template, at);
         match (word.class, parentheses) {
-            (Class::Open, _) => parentheses += 1,
-            (Class::Close, 0) => word.class = Class::Invalid(Flaw::ExtraParenthesis),
-            (Class::Close, _) => parentheses -= 1,
-            (Class::Invalid(_), _) => parentheses = 0,
+            (TemplateWordKind::Open, _) => parentheses += 1,
+            (TemplateWordKind::Close, 0) => {
+                word.class = TemplateWordKind::Invalid(TemplateWordError::ExtraParenthesis)
+            }
+            (TemplateWordKind::Close, _) => parentheses -= 1,
+            (TemplateWordKind::Invalid(_), _) => parentheses = 0,
             _ => {}
         }
 

@@ -9,7 +9,7 @@ pub(crate) mod word;
 use std::ops::Range;
 
 use action::actions;
-use word::Class;
+use word::TemplateWordKind;
 
 use crate::value::Part;
 
@@ -71,7 +71,7 @@ pub fn placeholders(text: &str) -> Vec<Placeholder> {
     for action in actions(text) {
         let range = action.range;
         let mut placeholder = Placeholder { range, fields: Vec::new(), problems: Vec::new() };
-        if matches!(action.words[..], [only] if only.class == Class::End) {
+        if matches!(action.words[..], [only] if only.class == TemplateWordKind::End) {
             placeholder.problems.push(Problem::Empty);
         }
 
@@ -79,16 +79,19 @@ pub fn placeholders(text: &str) -> Vec<Placeholder> {
         // refer to the template's data.
         let chains = action.words.chunk_by(|left, right| {
             left.is_followed_by_field(right)
-                && matches!(left.class, Class::Field | Class::Variable | Class::Close)
+                && matches!(
+                    left.class,
+                    TemplateWordKind::Field | TemplateWordKind::Variable | TemplateWordKind::Close
+                )
         });
         for chain in chains {
             let first = &chain[0];
             let last = &chain[chain.len() - 1];
             let part = || Part::of(text, first.at..last.end());
             match first.class {
-                Class::Field => placeholder.add_field(part(), rebound),
-                Class::Keyword => rebound |= REBINDING.contains(&first.text),
-                Class::Function if !FUNCTIONS.contains(&first.text) => {
+                TemplateWordKind::Field => placeholder.add_field(part(), rebound),
+                TemplateWordKind::Keyword => rebound |= REBINDING.contains(&first.text),
+                TemplateWordKind::Function if !FUNCTIONS.contains(&first.text) => {
                     placeholder.problems.push(Problem::UnknownFunction(part()));
                 }
                 _ => {}

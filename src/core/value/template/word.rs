@@ -23,15 +23,15 @@ static NUMBER: LazyLock<Option<Regex>> = LazyLock::new(|| {
 
 /// A word, with its place in the template.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Word<'a> {
-    pub class: Class,
+pub(crate) struct TemplateWord<'a> {
+    pub class: TemplateWordKind,
     /// The byte offset in the template.
     pub at: usize,
     pub text: &'a str,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Class {
+pub(crate) enum TemplateWordKind {
     /// `.Name`
     Field,
     /// `$name` or `$`
@@ -58,12 +58,12 @@ pub(crate) enum Class {
     End,
     /// Punctuation that has no meaning.
     Other,
-    Invalid(Flaw),
+    Invalid(TemplateWordError),
 }
 
 /// The reason why a word is invalid wherever it stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Flaw {
+pub(crate) enum TemplateWordError {
     /// The name is directly followed by this character.
     AfterName(char),
     /// A character that is neither part of a name nor visible ASCII.
@@ -84,7 +84,7 @@ pub(crate) enum Flaw {
     OpenAction,
 }
 
-impl<'a> Word<'a> {
+impl<'a> TemplateWord<'a> {
     /// Reads the word that starts at the byte offset `at`. It is empty only at the end of the
     /// template.
     pub(super) fn read(template: &'a str, at: usize) -> Self {
@@ -94,8 +94,8 @@ impl<'a> Word<'a> {
     }
 
     /// Returns an empty word that marks a flaw at the byte offset `at`.
-    pub(super) fn invalid(flaw: Flaw, at: usize) -> Self {
-        Self { class: Class::Invalid(flaw), at, text: "" }
+    pub(super) fn invalid(flaw: TemplateWordError, at: usize) -> Self {
+        Self { class: TemplateWordKind::Invalid(flaw), at, text: "" }
     }
 
     /// Returns the byte offset after the word.
@@ -105,33 +105,35 @@ impl<'a> Word<'a> {
 
     /// Whether `next` is a field with no blank before it, as in `$a.B`.
     pub(crate) fn is_followed_by_field(&self, next: &Self) -> bool {
-        next.class == Class::Field && next.at == self.end()
+        next.class == TemplateWordKind::Field && next.at == self.end()
     }
 }
 
 /// Returns the class of the first word of `rest`, and its length in bytes.
-fn classify(rest: &str) -> (Class, usize) {
+fn classify(rest: &str) -> (TemplateWordKind, usize) {
     let mut characters = rest.chars();
-    let Some(first) = characters.next() else { return (Class::Invalid(Flaw::OpenAction), 0) };
+    let Some(first) = characters.next() else {
+        return (TemplateWordKind::Invalid(TemplateWordError::OpenAction), 0);
+    };
     match (first, characters.next()) {
-        ('}', Some('}')) => (Class::End, 2),
-        (':', Some('=')) => (Class::Assignment, 2),
-        (':', _) => (Class::Invalid(Flaw::LoneColon), 1),
-        ('=', _) => (Class::Assignment, 1),
-        (',', _) => (Class::Comma, 1),
-        ('|', _) => (Class::Pipe, 1),
-        ('(', _) => (Class::Open, 1),
-        (')', _) => (Class::Close, 1),
-        ('"', _) => quoted(rest, first, Class::Text),
-        ('\'', _) => quoted(rest, first, Class::Character),
+        ('}', Some('}')) => (TemplateWordKind::End, 2),
+        (':', Some('=')) => (TemplateWordKind::Assignment, 2),
+        (':', _) => (TemplateWordKind::Invalid(TemplateWordError::LoneColon), 1),
+        ('=', _) => (TemplateWordKind::Assignment, 1),
+        (',', _) => (TemplateWordKind::Comma, 1),
+        ('|', _) => (TemplateWordKind::Pipe, 1),
+        ('(', _) => (TemplateWordKind::Open, 1),
+        (')', _) => (TemplateWordKind::Close, 1),
+        ('"', _) => quoted(rest, first, TemplateWordKind::Text),
+        ('\'', _) => quoted(rest, first, TemplateWordKind::Character),
         ('`', _) => match rest[1..].find('`') {
-            Some(inner) => (Class::Text, inner + 2),
-            None => (Class::Invalid(Flaw::OpenQuote(first)), 1),
+            Some(inner) => (TemplateWordKind::Text, inner + 2),
+            None => (TemplateWordKind::Invalid(TemplateWordError::OpenQuote(first)), 1),
         },
         ('+' | '-' | '0'..='9', _) | ('.', Some('0'..='9')) => number(rest),
         _ if matches!(first, '.' | '$') || is_in_name(first) => name(rest, first),
-        _ if first.is_ascii_graphic() => (Class::Other, 1),
-        _ => (Class::Invalid(Flaw::Character(first)), first.len_utf8()),
+        _ if first.is_ascii_graphic() => (TemplateWordKind::Other, 1),
+        _ => (TemplateWordKind::Invalid(TemplateWordError::Character(first)), first.len_utf8()),
     }
 }
 
@@ -139,34 +141,38 @@ fn is_in_name(c: char) -> bool {
     c == '_' || c.is_alphanumeric()
 }
 
-fn name(rest: &str, first: char) -> (Class, usize) {
+fn name(rest: &str, first: char) -> (TemplateWordKind, usize) {
     let after = rest[first.len_utf8()..].trim_start_matches(is_in_name);
     let name = &rest[..rest.len() - after.len()];
     let may_follow = |c: &char| BLANKS.contains(c) || "(),.:|".contains(*c);
     let intruder = after.chars().next().filter(|c| !may_follow(c) && !after.starts_with("}}"));
 
     let class = match (intruder, name) {
-        (Some(c), _) => Class::Invalid(Flaw::AfterName(c)),
-        (_, ".") => Class::Dot,
-        (_, "nil") => Class::Nil,
-        (_, "true" | "false") => Class::Bool,
-        _ if first == '.' => Class::Field,
-        _ if first == '$' => Class::Variable,
-        _ if KEYWORDS.contains(&name) => Class::Keyword,
-        _ => Class::Function,
+        (Some(c), _) => TemplateWordKind::Invalid(TemplateWordError::AfterName(c)),
+        (_, ".") => TemplateWordKind::Dot,
+        (_, "nil") => TemplateWordKind::Nil,
+        (_, "true" | "false") => TemplateWordKind::Bool,
+        _ if first == '.' => TemplateWordKind::Field,
+        _ if first == '$' => TemplateWordKind::Variable,
+        _ if KEYWORDS.contains(&name) => TemplateWordKind::Keyword,
+        _ => TemplateWordKind::Function,
     };
     (class, name.len())
 }
 
-fn number(rest: &str) -> (Class, usize) {
+fn number(rest: &str) -> (TemplateWordKind, usize) {
     let first = number_length(rest);
     // A complex number such as `1+2i` is one word.
     let is_sum = rest[first..].starts_with(['+', '-']);
     let length = if is_sum { first + number_length(&rest[first..]) } else { first };
     match rest[length..].chars().next() {
-        Some(c) if is_in_name(c) => (Class::Invalid(Flaw::Number), length + c.len_utf8()),
-        _ if is_sum && !rest[..length].ends_with('i') => (Class::Invalid(Flaw::Number), length),
-        _ => (Class::Number, length),
+        Some(c) if is_in_name(c) => {
+            (TemplateWordKind::Invalid(TemplateWordError::Number), length + c.len_utf8())
+        }
+        _ if is_sum && !rest[..length].ends_with('i') => {
+            (TemplateWordKind::Invalid(TemplateWordError::Number), length)
+        }
+        _ => (TemplateWordKind::Number, length),
     }
 }
 
@@ -177,7 +183,7 @@ pub(crate) fn number_length(text: &str) -> usize {
 }
 
 /// Reads a literal in which a backslash escapes the next character. It must end on its line.
-fn quoted(rest: &str, quote: char, class: Class) -> (Class, usize) {
+fn quoted(rest: &str, quote: char, class: TemplateWordKind) -> (TemplateWordKind, usize) {
     let mut is_escaped = false;
     let stop = rest[1..].find(|c| {
         let stops = c == '\n' || (c == quote && !is_escaped);
@@ -186,6 +192,9 @@ fn quoted(rest: &str, quote: char, class: Class) -> (Class, usize) {
     });
     match stop {
         Some(inner) if rest[1 + inner..].starts_with(quote) => (class, inner + 2),
-        _ => (Class::Invalid(Flaw::OpenQuote(quote)), stop.map_or(rest.len(), |it| it + 2)),
+        _ => (
+            TemplateWordKind::Invalid(TemplateWordError::OpenQuote(quote)),
+            stop.map_or(rest.len(), |it| it + 2),
+        ),
     }
 }

@@ -1,71 +1,72 @@
 //! Reads lists and mappings, by making the moves that the table in `grammar` prescribes.
 
 use super::Composer;
-use super::grammar::{After, Form, Gap, Move};
-use super::node::Position;
-use super::walk::Outcome;
-use crate::yaml::cursor::Mark;
-use crate::yaml::graph::{Children, Id};
+use super::grammar::{CollectionSyntax, EmptyNodeLocation, GrammarMove, LastRead};
+use super::node::NodePosition;
+use super::walk::ComposerResult;
+use crate::yaml::cursor::InputPosition;
+use crate::yaml::graph::{Children, GraphNodeId};
 
 /// A list or mapping that is still being read.
-pub(super) struct Collection {
+pub(super) struct OpenCollection {
     pub(super) children: Children,
-    form: Form,
-    start: Mark,
-    after: After,
+    form: CollectionSyntax,
+    start: InputPosition,
+    after: LastRead,
 }
 
-impl Collection {
-    pub(super) fn new(id: Id, form: Form, start: Mark) -> Self {
-        let after = if form == Form::Pair { After::KeyMark } else { After::Start };
+impl OpenCollection {
+    pub(super) fn new(id: GraphNodeId, form: CollectionSyntax, start: InputPosition) -> Self {
+        let after =
+            if form == CollectionSyntax::Pair { LastRead::KeyMark } else { LastRead::Start };
         Self { children: Children::of(id), form, start, after }
     }
 }
 
 impl Composer<'_> {
     /// Reads until no collection is open.
-    pub(super) fn fill_collections(&mut self) -> Outcome<()> {
+    pub(super) fn fill_collections(&mut self) -> ComposerResult<()> {
         // The last `-`, `?`, `:` or `,` that was passed, by which an omitted node is located.
-        let mut punctuation = Mark::default();
+        let mut punctuation = InputPosition::default();
         while let Some(innermost) = self.open.last_mut() {
             let form = innermost.form;
             let ahead = self.walk.ahead()?;
             let next = *self.walk.piece();
 
             match form.follow(innermost.after, ahead) {
-                Move::Pass(after) => {
+                GrammarMove::Pass(after) => {
                     innermost.after = after;
                     punctuation = next.start;
                     self.walk.advance();
                 }
-                Move::Node(after) => {
+                GrammarMove::Node(after) => {
                     innermost.after = after;
-                    self.node(Position::within(form))?;
+                    self.node(NodePosition::within(form))?;
                 }
-                Move::Empty(after, gap) => {
+                GrammarMove::Empty(after, gap) => {
                     innermost.after = after;
                     let mark = match gap {
-                        Gap::AtLast => punctuation,
-                        Gap::AfterLast => punctuation.next(),
-                        Gap::AtNext => next.start,
-                        Gap::SwallowsNext => {
+                        EmptyNodeLocation::AtLast => punctuation,
+                        EmptyNodeLocation::AfterLast => punctuation.next(),
+                        EmptyNodeLocation::AtNext => next.start,
+                        EmptyNodeLocation::SwallowsNext => {
                             self.walk.advance();
                             next.start.next()
                         }
                     };
                     self.empty(mark)?;
                 }
-                Move::OpenPair => {
-                    innermost.after = After::Entry;
+                GrammarMove::OpenPair => {
+                    innermost.after = LastRead::Entry;
                     self.walk.advance();
-                    self.begin(Form::Pair, next.start, &next)?;
+                    self.begin(CollectionSyntax::Pair, next.start, &next)?;
                 }
-                Move::Close => {
+                GrammarMove::Close => {
                     self.walk.advance();
                     self.close(form.is_flow().then_some(next.end));
                 }
-                Move::Leave => self.close(None),
-                Move::Refuse(problem) => {
+                GrammarMove::Leave => self.close(None),
+                GrammarMove::Refuse(problem) => {
                     return Err(self.walk.unexpected(problem, Some(innermost.start)));
                 }
             }

@@ -15,13 +15,13 @@
 //!
 //! A key mark is a `?`, or the mark that the outline puts on a key without one.
 
-use super::walk::Ahead;
-use crate::yaml::piece::Kind;
-use crate::yaml::problem::Problem;
+use super::walk::Lookahead;
+use crate::yaml::piece::YamlPieceKind;
+use crate::yaml::problem::GoYamlProblem;
 
 /// The syntax of a collection.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum CollectionSyntax {
     /// An indented list of `- item`.
     List,
     /// A list of `- item` at the column of the enclosing mapping.
@@ -38,7 +38,7 @@ pub(super) enum Form {
 
 /// What a collection has read last.
 #[derive(Clone, Copy)]
-pub(super) enum After {
+pub(super) enum LastRead {
     /// Its opening, or a comma.
     Start,
     Dash,
@@ -65,7 +65,7 @@ enum Next {
 
 /// Where Docker reports a node that is left out.
 #[derive(Clone, Copy)]
-pub(super) enum Gap {
+pub(super) enum EmptyNodeLocation {
     /// At the punctuation before it.
     AtLast,
     /// Right after that punctuation.
@@ -76,25 +76,25 @@ pub(super) enum Gap {
     SwallowsNext,
 }
 
-/// How a collection continues. An [`After`] is what it has read then.
+/// How a collection continues. A [`LastRead`] is what it has read then.
 #[derive(Clone, Copy)]
-pub(super) enum Move {
+pub(super) enum GrammarMove {
     /// The step is punctuation.
-    Pass(After),
+    Pass(LastRead),
     /// The step must start a child.
-    Node(After),
+    Node(LastRead),
     /// A child is left out before the step.
-    Empty(After, Gap),
-    /// The step starts an item of the form [`Form::Pair`].
+    Empty(LastRead, EmptyNodeLocation),
+    /// The step starts an item of the form [`CollectionSyntax::Pair`].
     OpenPair,
     /// The step is the last of the collection.
     Close,
     /// The collection has ended before the step.
     Leave,
-    Refuse(Problem),
+    Refuse(GoYamlProblem),
 }
 
-impl Form {
+impl CollectionSyntax {
     /// Whether the collection is in brackets or braces.
     pub(super) fn is_flow(self) -> bool {
         matches!(self, Self::Brackets | Self::Braces | Self::Pair)
@@ -104,52 +104,52 @@ impl Form {
     #[inline]
     #[rustfmt::skip]
     #[expect(clippy::match_same_arms, reason = "a table with one row for each case")]
-    pub(super) fn follow(self, after: After, ahead: Ahead) -> Move {
-        use After::{Colon, Dash, Entry, Key, KeyMark, LoneKey, Start};
-        use Form::{Braces, Brackets, FlushList, List, Map, Pair};
-        use Move::{Close, Empty, Leave, Node, OpenPair, Pass, Refuse};
+    pub(super) fn follow(self, after: LastRead, ahead: Lookahead) -> GrammarMove {
+        use LastRead::{Colon, Dash, Entry, Key, KeyMark, LoneKey, Start};
+        use CollectionSyntax::{Braces, Brackets, FlushList, List, Map, Pair};
+        use GrammarMove::{Close, Empty, Leave, Node, OpenPair, Pass, Refuse};
 
         match (after, self, self.classify(ahead)) {
             (Start | Entry, List | FlushList,  Next::Dash)    => Pass(Dash),
             (Start | Entry, Map,               Next::KeyMark) => Pass(KeyMark),
             (Start | Entry, FlushList | Pair,  _)             => Leave,
             (Start | Entry, _,                 Next::End)     => Close,
-            (Start | Entry, List,              _)             => Refuse(Problem::NoItem),
-            (Start | Entry, Map,               _)             => Refuse(Problem::NoKey),
+            (Start | Entry, List,              _)             => Refuse(GoYamlProblem::NoItem),
+            (Start | Entry, Map,               _)             => Refuse(GoYamlProblem::NoKey),
             (Start,         Brackets,          Next::KeyMark) => OpenPair,
             (Start,         Brackets,          _)             => Node(Entry),
             (Start,         Braces,            Next::KeyMark) => Pass(KeyMark),
             (Start,         Braces,            _)             => Node(LoneKey),
             (Entry,         Brackets | Braces, Next::Comma)   => Pass(Start),
-            (Entry,         Brackets,          _)             => Refuse(Problem::OpenList),
-            (Entry,         Braces,            _)             => Refuse(Problem::OpenMapping),
+            (Entry,         Brackets,          _)             => Refuse(GoYamlProblem::OpenList),
+            (Entry,         Braces,            _)             => Refuse(GoYamlProblem::OpenMapping),
             (Key,           _,                 Next::Colon)   => Pass(Colon),
-            (Key | LoneKey, _,                 _)             => Empty(Entry, Gap::AtNext),
+            (Key | LoneKey, _,                 _)             => Empty(Entry, EmptyNodeLocation::AtNext),
 
-            (Dash,    _,         Next::End | Next::Dash)                  => Empty(Entry, Gap::AfterLast),
-            (Dash,    FlushList, Next::Colon | Next::KeyMark)             => Empty(Entry, Gap::AfterLast),
+            (Dash,    _,         Next::End | Next::Dash)                  => Empty(Entry, EmptyNodeLocation::AfterLast),
+            (Dash,    FlushList, Next::Colon | Next::KeyMark)             => Empty(Entry, EmptyNodeLocation::AfterLast),
             (Dash,    _,         _)                                       => Node(Entry),
-            (KeyMark, Map,       Next::End | Next::Colon | Next::KeyMark) => Empty(Key, Gap::AfterLast),
-            (KeyMark, Braces,    Next::End | Next::Colon | Next::Comma)   => Empty(Key, Gap::AtNext),
-            (KeyMark, Pair,      Next::End | Next::Colon | Next::Comma)   => Empty(Key, Gap::SwallowsNext),
+            (KeyMark, Map,       Next::End | Next::Colon | Next::KeyMark) => Empty(Key, EmptyNodeLocation::AfterLast),
+            (KeyMark, Braces,    Next::End | Next::Colon | Next::Comma)   => Empty(Key, EmptyNodeLocation::AtNext),
+            (KeyMark, Pair,      Next::End | Next::Colon | Next::Comma)   => Empty(Key, EmptyNodeLocation::SwallowsNext),
             (KeyMark, _,         _)                                       => Node(Key),
-            (Colon,   Map,       Next::End | Next::Colon | Next::KeyMark) => Empty(Entry, Gap::AfterLast),
-            (Colon,   Braces,    Next::End | Next::Comma)                 => Empty(Entry, Gap::AtNext),
-            (Colon,   Pair,      Next::End | Next::Comma)                 => Empty(Entry, Gap::AtLast),
+            (Colon,   Map,       Next::End | Next::Colon | Next::KeyMark) => Empty(Entry, EmptyNodeLocation::AfterLast),
+            (Colon,   Braces,    Next::End | Next::Comma)                 => Empty(Entry, EmptyNodeLocation::AtNext),
+            (Colon,   Pair,      Next::End | Next::Comma)                 => Empty(Entry, EmptyNodeLocation::AtLast),
             (Colon,   _,         _)                                       => Node(Entry),
         }
     }
 
     #[inline]
-    fn classify(self, ahead: Ahead) -> Next {
+    fn classify(self, ahead: Lookahead) -> Next {
         match (ahead, self) {
-            (Ahead::Key | Ahead::Piece(Kind::Question), _) => Next::KeyMark,
-            (Ahead::Piece(Kind::Dash), _) => Next::Dash,
-            (Ahead::Piece(Kind::Colon), _) => Next::Colon,
-            (Ahead::Piece(Kind::Comma), _) => Next::Comma,
-            (Ahead::Piece(Kind::Dedent), Self::List | Self::FlushList | Self::Map)
-            | (Ahead::Piece(Kind::CloseList), Self::Brackets | Self::Pair)
-            | (Ahead::Piece(Kind::CloseMap), Self::Braces) => Next::End,
+            (Lookahead::Key | Lookahead::Piece(YamlPieceKind::Question), _) => Next::KeyMark,
+            (Lookahead::Piece(YamlPieceKind::Dash), _) => Next::Dash,
+            (Lookahead::Piece(YamlPieceKind::Colon), _) => Next::Colon,
+            (Lookahead::Piece(YamlPieceKind::Comma), _) => Next::Comma,
+            (Lookahead::Piece(YamlPieceKind::Dedent), Self::List | Self::FlushList | Self::Map)
+            | (Lookahead::Piece(YamlPieceKind::CloseList), Self::Brackets | Self::Pair)
+            | (Lookahead::Piece(YamlPieceKind::CloseMap), Self::Braces) => Next::End,
             _ => Next::Other,
         }
     }

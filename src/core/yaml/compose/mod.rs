@@ -10,41 +10,41 @@ mod walk;
 
 use std::collections::HashMap;
 
-use crate::yaml::graph::{Graph, MANY_NODES, MAX_NODES};
-use crate::yaml::lexeme::Detail;
-use crate::yaml::outline::{Extent, Outline};
-use crate::yaml::piece::Kind;
-use crate::yaml::problem::{Failure, ParseResult, Problem, Stage};
-use collection::Collection;
-use node::Position;
-use walk::{Ahead, Outcome, Stop, Walk};
+use crate::yaml::graph::{MANY_NODES, MAX_NODES, NodeGraph};
+use crate::yaml::lexeme::PieceDetail;
+use crate::yaml::outline::{OutlineExtent, YamlOutline};
+use crate::yaml::piece::YamlPieceKind;
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage, ParseResult};
+use collection::OpenCollection;
+use node::NodePosition;
+use walk::{ComposerResult, ComposerStop, Lookahead, OutlineCursor};
 
 /// The reason why parsing stopped.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ParseEnd {
-    pub(super) failure: Option<Box<Failure>>,
+    pub(super) failure: Option<Box<GoYamlError>>,
     /// The last quoted scalar that spans several lines. Its closing quote may really be the opening
     /// quote of a later scalar.
     pub(super) long_quote: Option<(usize, usize)>,
 }
 
 /// Parses the first document. After a failure, the graph holds the nodes before it.
-pub(super) fn compose(text: &str) -> (Graph<'_>, ParseEnd) {
+pub(super) fn compose(text: &str) -> (NodeGraph<'_>, ParseEnd) {
     first_document(text, false)
 }
 
 /// Like [`compose`], but also accepts JSON's surrogate pairs.
-pub(super) fn compose_json(text: &str) -> (Graph<'_>, ParseEnd) {
+pub(super) fn compose_json(text: &str) -> (NodeGraph<'_>, ParseEnd) {
     first_document(text, true)
 }
 
 /// Returns the first error in the first document.
-pub(super) fn first_failure(text: &str) -> Option<Box<Failure>> {
-    Composer::new(text, Extent::FirstDocument, false).document().err()
+pub(super) fn first_failure(text: &str) -> Option<Box<GoYamlError>> {
+    Composer::new(text, OutlineExtent::FirstDocument, false).document().err()
 }
 
-fn first_document(text: &str, is_json: bool) -> (Graph<'_>, ParseEnd) {
-    let mut composer = Composer::new(text, Extent::FirstDocument, is_json);
+fn first_document(text: &str, is_json: bool) -> (NodeGraph<'_>, ParseEnd) {
+    let mut composer = Composer::new(text, OutlineExtent::FirstDocument, is_json);
     let failure = composer.document().err();
     let Composer { mut graph, walk, .. } = composer;
     if failure.is_some() || graph.beyond.is_some() {
@@ -53,10 +53,10 @@ fn first_document(text: &str, is_json: bool) -> (Graph<'_>, ParseEnd) {
 
     let (mut outline, step) = walk.finish();
     // Beyond an error in the grammar, what looks like a quote or comment may be anything.
-    if let Some(failure) = failure.as_ref().filter(|it| it.stage == Stage::Parser) {
+    if let Some(failure) = failure.as_ref().filter(|it| it.stage == GoYamlStage::Parser) {
         let quote = outline.long_quote.map(|(start, _)| start as u32);
         if quote.max(outline.comments.last().map(|it| it.start)) > Some(failure.at.at) {
-            outline = Outline::of(text, Extent::Step(step), is_json);
+            outline = YamlOutline::of(text, OutlineExtent::Step(step), is_json);
         }
     }
 
@@ -68,20 +68,26 @@ fn first_document(text: &str, is_json: bool) -> (Graph<'_>, ParseEnd) {
 /// Builds the documents of an input, one after the other.
 pub(super) struct Composer<'t> {
     text: &'t str,
-    walk: Walk<'t>,
-    pub(super) graph: Graph<'t>,
+    walk: OutlineCursor<'t>,
+    pub(super) graph: NodeGraph<'t>,
     /// The lists and mappings that enclose the next node.
-    open: Vec<Collection>,
+    open: Vec<OpenCollection>,
     /// The prefixes that the current document's directives give to tag handles.
     handles: HashMap<&'t str, String>,
 }
 
 impl<'t> Composer<'t> {
-    pub(super) fn new(text: &'t str, extent: Extent, is_json: bool) -> Self {
-        let outline = Outline::of(text, extent, is_json);
-        let mut graph = Graph::default();
+    pub(super) fn new(text: &'t str, extent: OutlineExtent, is_json: bool) -> Self {
+        let outline = YamlOutline::of(text, extent, is_json);
+        let mut graph = NodeGraph::default();
         graph.nodes.reserve(outline.pieces.len().min(MANY_NODES));
-        Self { text, walk: Walk::new(outline), graph, open: Vec::new(), handles: HashMap::new() }
+        Self {
+            text,
+            walk: OutlineCursor::new(outline),
+            graph,
+            open: Vec::new(),
+            handles: HashMap::new(),
+        }
     }
 
     /// Adds the next document to the graph. Returns `false` at the end of the input.
@@ -93,8 +99,8 @@ impl<'t> Composer<'t> {
 
         match outcome {
             Ok(found) => Ok(found),
-            Err(Stop::Failed(failure)) => Err(failure),
-            Err(Stop::Full(start, end)) => {
+            Err(ComposerStop::Failed(failure)) => Err(failure),
+            Err(ComposerStop::Full(start, end)) => {
                 self.graph.beyond = Some((start, end));
                 Ok(true)
             }
@@ -102,27 +108,35 @@ impl<'t> Composer<'t> {
     }
 
     /// Reads the next document into the graph. Returns `false` if there is none.
-    fn read_document(&mut self) -> Outcome<bool> {
+    fn read_document(&mut self) -> ComposerResult<bool> {
         let is_first = self.graph.root.is_none();
         // Skip any `...` that ends the previous document.
-        while !is_first && self.walk.eat(Kind::Dots)?.is_some() {}
+        while !is_first && self.walk.eat(YamlPieceKind::Dots)?.is_some() {}
 
         match self.walk.ahead()? {
-            Ahead::Piece(Kind::End) => {
+            Lookahead::Piece(YamlPieceKind::End) => {
                 self.graph.end = self.walk.piece().start.at;
                 return Ok(false);
             }
             // Only the first document may omit its `---`.
-            ahead if is_first && !ahead.is_any(&[Kind::Directive, Kind::Dashes]) => {
-                self.node(Position::Block)?;
+            ahead
+                if is_first
+                    && !ahead.is_any(&[YamlPieceKind::Directive, YamlPieceKind::Dashes]) =>
+            {
+                self.node(NodePosition::Block)?;
             }
             _ => {
                 self.preamble()?;
-                let boundaries = [Kind::Directive, Kind::Dashes, Kind::Dots, Kind::End];
+                let boundaries = [
+                    YamlPieceKind::Directive,
+                    YamlPieceKind::Dashes,
+                    YamlPieceKind::Dots,
+                    YamlPieceKind::End,
+                ];
                 if self.walk.ahead()?.is_any(&boundaries) {
                     self.empty(self.walk.piece().start)?;
                 } else {
-                    self.node(Position::Block)?;
+                    self.node(NodePosition::Block)?;
                 }
             }
         }
@@ -135,21 +149,21 @@ impl<'t> Composer<'t> {
     }
 
     /// Reads the directives of a document, and its `---`.
-    fn preamble(&mut self) -> Outcome<()> {
+    fn preamble(&mut self) -> ComposerResult<()> {
         self.handles.clear();
         let mut has_version = false;
-        while self.walk.ahead()? == Ahead::Piece(Kind::Directive) {
+        while self.walk.ahead()? == Lookahead::Piece(YamlPieceKind::Directive) {
             let problem = match self.walk.detail() {
-                Some(Detail::Handle { handle, prefix }) => {
+                Some(PieceDetail::Handle { handle, prefix }) => {
                     let is_repeated = self.handles.insert(handle, prefix).is_some();
-                    is_repeated.then_some(Problem::SecondHandle)
+                    is_repeated.then_some(GoYamlProblem::SecondHandle)
                 }
-                _ if has_version => Some(Problem::SecondVersion),
-                Some(Detail::Version { is_supported: true }) => {
+                _ if has_version => Some(GoYamlProblem::SecondVersion),
+                Some(PieceDetail::Version { is_supported: true }) => {
                     has_version = true;
                     None
                 }
-                _ => Some(Problem::OtherVersion),
+                _ => Some(GoYamlProblem::OtherVersion),
             };
 
             if let Some(problem) = problem {
@@ -158,9 +172,9 @@ impl<'t> Composer<'t> {
             self.walk.advance();
         }
 
-        match self.walk.eat(Kind::Dashes)? {
+        match self.walk.eat(YamlPieceKind::Dashes)? {
             Some(_) => Ok(()),
-            None => Err(self.walk.unexpected(Problem::NoDocumentStart, None)),
+            None => Err(self.walk.unexpected(GoYamlProblem::NoDocumentStart, None)),
         }
     }
 }

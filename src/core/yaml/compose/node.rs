@@ -3,21 +3,21 @@
 use std::borrow::Cow;
 
 use super::Composer;
-use super::collection::Collection;
-use super::grammar::Form;
-use super::walk::{Ahead, Outcome, Stop};
-use crate::yaml::cursor::Mark;
-use crate::yaml::graph::{Id, NONE, Shape};
-use crate::yaml::lexeme::Detail;
-use crate::yaml::piece::{Kind, Piece, Style};
-use crate::yaml::problem::Problem;
+use super::collection::OpenCollection;
+use super::grammar::CollectionSyntax;
+use super::walk::{ComposerResult, ComposerStop, Lookahead};
+use crate::yaml::cursor::InputPosition;
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE};
+use crate::yaml::lexeme::PieceDetail;
+use crate::yaml::piece::{ScalarStyle, YamlPiece, YamlPieceKind};
+use crate::yaml::problem::GoYamlProblem;
 
 /// The prefix that `!!` stands for.
 const STANDARD_TAGS: &str = "tag:yaml.org,2002:";
 
 /// The place of a node, which decides the collections that may start there.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Position {
+pub(super) enum NodePosition {
     /// The root, or an item of a list without brackets.
     Block,
     /// A key or value of a mapping without brackets. A list may have the mapping's own column.
@@ -25,13 +25,15 @@ pub(super) enum Position {
     Brackets,
 }
 
-impl Position {
+impl NodePosition {
     /// Returns the place of the children of a collection.
-    pub(super) fn within(form: Form) -> Self {
+    pub(super) fn within(form: CollectionSyntax) -> Self {
         match form {
-            Form::List | Form::FlushList => Self::Block,
-            Form::Map => Self::Entry,
-            Form::Brackets | Form::Braces | Form::Pair => Self::Brackets,
+            CollectionSyntax::List | CollectionSyntax::FlushList => Self::Block,
+            CollectionSyntax::Map => Self::Entry,
+            CollectionSyntax::Brackets | CollectionSyntax::Braces | CollectionSyntax::Pair => {
+                Self::Brackets
+            }
         }
     }
 }
@@ -39,34 +41,40 @@ impl Position {
 /// The anchor and tag of a node.
 #[derive(Default)]
 struct Properties {
-    anchor: Option<Piece>,
+    anchor: Option<YamlPiece>,
     tag: Option<String>,
 }
 
 impl<'t> Composer<'t> {
     /// Adds the node that starts at the next step. A list or mapping is left open.
     #[inline]
-    pub(super) fn node(&mut self, position: Position) -> Outcome<()> {
+    pub(super) fn node(&mut self, position: NodePosition) -> ComposerResult<()> {
         let ahead = self.walk.ahead()?;
         let mark = self.walk.piece().start;
         match ahead {
-            Ahead::Piece(Kind::Alias) => {
-                let Piece { end, .. } = *self.walk.piece();
+            Lookahead::Piece(YamlPieceKind::Alias) => {
+                let YamlPiece { end, .. } = *self.walk.piece();
                 let shape = self.graph.alias(self.name(self.walk.piece()), mark.at, end);
                 self.walk.advance();
                 self.add(shape, mark, mark.at, end)?;
             }
-            Ahead::Piece(Kind::Anchor | Kind::Tag) => self.node_with_properties(position, mark)?,
+            Lookahead::Piece(YamlPieceKind::Anchor | YamlPieceKind::Tag) => {
+                self.node_with_properties(position, mark)?
+            }
             _ => {
                 if self.content(position, mark)?.is_none() {
-                    return Err(self.walk.unexpected(Problem::NoNode, Some(mark)));
+                    return Err(self.walk.unexpected(GoYamlProblem::NoNode, Some(mark)));
                 }
             }
         }
         Ok(())
     }
 
-    fn node_with_properties(&mut self, position: Position, mark: Mark) -> Outcome<()> {
+    fn node_with_properties(
+        &mut self,
+        position: NodePosition,
+        mark: InputPosition,
+    ) -> ComposerResult<()> {
         let Properties { anchor, tag } = self.properties(mark)?;
         let id = match self.content(position, mark)? {
             Some(id) => id,
@@ -78,15 +86,17 @@ impl<'t> Composer<'t> {
     }
 
     /// Reads at most one anchor and one tag, in either order, for the node that starts at `mark`.
-    fn properties(&mut self, mark: Mark) -> Outcome<Properties> {
+    fn properties(&mut self, mark: InputPosition) -> ComposerResult<Properties> {
         let mut found = Properties::default();
         let mut written = None;
         loop {
             let ahead = self.walk.ahead()?;
             let piece = *self.walk.piece();
             match ahead {
-                Ahead::Piece(Kind::Anchor) if found.anchor.is_none() => found.anchor = Some(piece),
-                Ahead::Piece(Kind::Tag) if written.is_none() => {
+                Lookahead::Piece(YamlPieceKind::Anchor) if found.anchor.is_none() => {
+                    found.anchor = Some(piece)
+                }
+                Lookahead::Piece(YamlPieceKind::Tag) if written.is_none() => {
                     written = self.walk.detail().map(|it| (it, piece.start));
                 }
                 _ => break,
@@ -94,8 +104,8 @@ impl<'t> Composer<'t> {
             self.walk.advance();
         }
 
-        if let Some((Detail::Tag { handle, suffix }, at)) = written {
-            let unknown = || Stop::at(Problem::UnknownHandle, Some(mark), at);
+        if let Some((PieceDetail::Tag { handle, suffix }, at)) = written {
+            let unknown = || ComposerStop::at(GoYamlProblem::UnknownHandle, Some(mark), at);
             found.tag = Some(self.expand(handle, &suffix).ok_or_else(unknown)?);
         }
         Ok(found)
@@ -115,23 +125,27 @@ impl<'t> Composer<'t> {
 
     /// Adds the scalar or collection at the next step, if there is one. Docker reports it at `mark`.
     #[inline]
-    fn content(&mut self, position: Position, mark: Mark) -> Outcome<Option<Id>> {
+    fn content(
+        &mut self,
+        position: NodePosition,
+        mark: InputPosition,
+    ) -> ComposerResult<Option<GraphNodeId>> {
         let ahead = self.walk.ahead()?;
         let piece = *self.walk.piece();
         let form = match ahead {
-            Ahead::Piece(Kind::Scalar(style)) => {
+            Lookahead::Piece(YamlPieceKind::Scalar(style)) => {
                 let shape = self.scalar(&piece, style);
                 self.walk.advance();
                 return self.add(shape, mark, piece.start.at, piece.end).map(Some);
             }
-            Ahead::Piece(Kind::Dash) if position == Position::Entry => {
-                return self.begin(Form::FlushList, mark, &piece).map(Some);
+            Lookahead::Piece(YamlPieceKind::Dash) if position == NodePosition::Entry => {
+                return self.begin(CollectionSyntax::FlushList, mark, &piece).map(Some);
             }
-            Ahead::Piece(Kind::OpenList) => Form::Brackets,
-            Ahead::Piece(Kind::OpenMap) => Form::Braces,
-            Ahead::Block if position == Position::Brackets => return Ok(None),
-            Ahead::Block if piece.kind == Kind::Dash => Form::List,
-            Ahead::Block => Form::Map,
+            Lookahead::Piece(YamlPieceKind::OpenList) => CollectionSyntax::Brackets,
+            Lookahead::Piece(YamlPieceKind::OpenMap) => CollectionSyntax::Braces,
+            Lookahead::Block if position == NodePosition::Brackets => return Ok(None),
+            Lookahead::Block if piece.kind == YamlPieceKind::Dash => CollectionSyntax::List,
+            Lookahead::Block => CollectionSyntax::Map,
             _ => return Ok(None),
         };
 
@@ -140,47 +154,60 @@ impl<'t> Composer<'t> {
     }
 
     #[inline]
-    fn scalar(&mut self, piece: &Piece, style: Style) -> Shape<'t> {
-        if let Some(Detail::Text(text, verbatim)) = self.walk.detail() {
-            return Shape::Scalar { text, style, verbatim };
+    fn scalar(&mut self, piece: &YamlPiece, style: ScalarStyle) -> GraphNodeShape<'t> {
+        if let Some(PieceDetail::Text(text, verbatim)) = self.walk.detail() {
+            return GraphNodeShape::Scalar { text, style, verbatim };
         }
-        let quote = u32::from(style != Style::Plain);
+        let quote = u32::from(style != ScalarStyle::Plain);
         let start = piece.start.at + quote;
         let end = piece.end - quote;
         let text = Cow::Borrowed(&self.text[start as usize..end as usize]);
-        Shape::Scalar { text, style, verbatim: Some(start) }
+        GraphNodeShape::Scalar { text, style, verbatim: Some(start) }
     }
 
     /// Returns the name of an anchor or alias.
-    fn name(&self, piece: &Piece) -> &'t str {
+    fn name(&self, piece: &YamlPiece) -> &'t str {
         &self.text[piece.start.at as usize + 1..piece.end as usize]
     }
 
     /// Adds a node that was left out, such as the value of `key:`. Docker reports it at `mark`.
-    pub(super) fn empty(&mut self, mark: Mark) -> Outcome<()> {
+    pub(super) fn empty(&mut self, mark: InputPosition) -> ComposerResult<()> {
         let at = self.walk.last_end();
         self.add(EMPTY, mark, at, at).map(drop)
     }
 
     /// Adds a collection whose first piece is `first`, and leaves it open.
-    pub(super) fn begin(&mut self, form: Form, mark: Mark, first: &Piece) -> Outcome<Id> {
+    pub(super) fn begin(
+        &mut self,
+        form: CollectionSyntax,
+        mark: InputPosition,
+        first: &YamlPiece,
+    ) -> ComposerResult<GraphNodeId> {
         let flow = form.is_flow();
         let shape = match form {
-            Form::List | Form::FlushList | Form::Brackets => {
-                Shape::List { flow, first: NONE, len: 0 }
+            CollectionSyntax::List | CollectionSyntax::FlushList | CollectionSyntax::Brackets => {
+                GraphNodeShape::List { flow, first: NONE, len: 0 }
             }
-            Form::Map | Form::Braces | Form::Pair => Shape::Map { flow, first: NONE, len: 0 },
+            CollectionSyntax::Map | CollectionSyntax::Braces | CollectionSyntax::Pair => {
+                GraphNodeShape::Map { flow, first: NONE, len: 0 }
+            }
         };
         let start = first.start;
         let id = self.add(shape, mark, start.at, start.at)?;
-        self.open.push(Collection::new(id, form, start));
+        self.open.push(OpenCollection::new(id, form, start));
         Ok(id)
     }
 
     /// Adds a node to the innermost open collection, or else as the root.
     #[inline]
-    fn add(&mut self, shape: Shape<'t>, mark: Mark, start: u32, end: u32) -> Outcome<Id> {
-        let id = self.graph.add(shape, mark, start, end).ok_or(Stop::Full(start, end))?;
+    fn add(
+        &mut self,
+        shape: GraphNodeShape<'t>,
+        mark: InputPosition,
+        start: u32,
+        end: u32,
+    ) -> ComposerResult<GraphNodeId> {
+        let id = self.graph.add(shape, mark, start, end).ok_or(ComposerStop::Full(start, end))?;
         match self.open.last_mut() {
             Some(parent) => self.graph.link(&mut parent.children, id),
             None => self.graph.root = Some(id),
@@ -190,4 +217,5 @@ impl<'t> Composer<'t> {
 }
 
 /// The shape of a node without content.
-const EMPTY: Shape = Shape::Scalar { text: Cow::Borrowed(""), style: Style::Plain, verbatim: None };
+const EMPTY: GraphNodeShape =
+    GraphNodeShape::Scalar { text: Cow::Borrowed(""), style: ScalarStyle::Plain, verbatim: None };

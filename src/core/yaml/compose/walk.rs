@@ -1,86 +1,90 @@
 //! Steps through the pieces of an outline and the marks on them.
 
-use crate::yaml::cursor::Mark;
-use crate::yaml::lexeme::Detail;
-use crate::yaml::outline::Outline;
-use crate::yaml::piece::{Kind, Piece};
-use crate::yaml::problem::{Failure, Problem, Stage};
+use crate::yaml::cursor::InputPosition;
+use crate::yaml::lexeme::PieceDetail;
+use crate::yaml::outline::YamlOutline;
+use crate::yaml::piece::{YamlPiece, YamlPieceKind};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 
 /// The reason why a document cannot be completed.
-pub(super) enum Stop {
-    Failed(Box<Failure>),
+pub(super) enum ComposerStop {
+    Failed(Box<GoYamlError>),
     /// The document is too large from this byte range on.
     Full(u32, u32),
 }
 
-impl Stop {
+impl ComposerStop {
     /// Returns an error in the grammar, for a construct that began at `context`.
     #[cold]
-    pub(super) fn at(problem: Problem, context: Option<Mark>, at: Mark) -> Self {
-        Self::Failed(Box::new(Failure { stage: Stage::Parser, problem, context, at }))
+    pub(super) fn at(
+        problem: GoYamlProblem,
+        context: Option<InputPosition>,
+        at: InputPosition,
+    ) -> Self {
+        Self::Failed(Box::new(GoYamlError { stage: GoYamlStage::Parser, problem, context, at }))
     }
 }
 
-pub(super) type Outcome<T> = Result<T, Stop>;
+pub(super) type ComposerResult<T> = Result<T, ComposerStop>;
 
 /// The next step. The marks of a piece come before the piece itself.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Ahead {
+pub(super) enum Lookahead {
     /// The start of an indented block.
     Block,
     /// The start of a key without `?`.
     Key,
-    Piece(Kind),
+    Piece(YamlPieceKind),
 }
 
-impl Ahead {
+impl Lookahead {
     #[inline]
-    pub(super) fn is_any(self, kinds: &[Kind]) -> bool {
+    pub(super) fn is_any(self, kinds: &[YamlPieceKind]) -> bool {
         matches!(self, Self::Piece(kind) if kinds.contains(&kind))
     }
 }
 
 /// A position in an outline. It clears the marks that it passes.
-pub(super) struct Walk<'t> {
-    outline: Outline<'t>,
+pub(super) struct OutlineCursor<'t> {
+    outline: YamlOutline<'t>,
     /// The index of the current piece.
     index: usize,
     /// The number of steps taken.
     step: usize,
 }
 
-impl<'t> Walk<'t> {
-    pub(super) fn new(outline: Outline<'t>) -> Self {
+impl<'t> OutlineCursor<'t> {
+    pub(super) fn new(outline: YamlOutline<'t>) -> Self {
         Self { outline, index: 0, step: 0 }
     }
 
     /// Returns the outline, and the number of steps taken.
-    pub(super) fn finish(self) -> (Outline<'t>, usize) {
+    pub(super) fn finish(self) -> (YamlOutline<'t>, usize) {
         (self.outline, self.step)
     }
 
     /// Returns the next step, or the reason why the outline has none.
     #[inline]
-    pub(super) fn ahead(&self) -> Outcome<Ahead> {
+    pub(super) fn ahead(&self) -> ComposerResult<Lookahead> {
         if self.step >= self.outline.steps {
             return Err(self.end());
         }
         Ok(match self.piece() {
-            Piece { opens_block: true, .. } => Ahead::Block,
-            Piece { is_key: true, .. } => Ahead::Key,
-            piece => Ahead::Piece(piece.kind),
+            YamlPiece { opens_block: true, .. } => Lookahead::Block,
+            YamlPiece { is_key: true, .. } => Lookahead::Key,
+            piece => Lookahead::Piece(piece.kind),
         })
     }
 
     #[cold]
-    fn end(&self) -> Stop {
-        let full = || Stop::Full(self.piece().start.at, self.piece().end);
-        self.outline.failure.clone().map_or_else(full, Stop::Failed)
+    fn end(&self) -> ComposerStop {
+        let full = || ComposerStop::Full(self.piece().start.at, self.piece().end);
+        self.outline.failure.clone().map_or_else(full, ComposerStop::Failed)
     }
 
     /// Returns the piece of the step that [`Self::ahead`] has returned.
     #[inline]
-    pub(super) fn piece(&self) -> &Piece {
+    pub(super) fn piece(&self) -> &YamlPiece {
         &self.outline.pieces[self.index]
     }
 
@@ -91,10 +95,10 @@ impl<'t> Walk<'t> {
 
     /// Takes the detail of that piece out of the outline.
     #[inline]
-    pub(super) fn detail(&mut self) -> Option<Detail<'t>> {
+    pub(super) fn detail(&mut self) -> Option<PieceDetail<'t>> {
         let link = self.piece().link as usize;
         let detail = self.outline.details.get_mut(link)?;
-        Some(std::mem::replace(detail, Detail::Text("".into(), None)))
+        Some(std::mem::replace(detail, PieceDetail::Text("".into(), None)))
     }
 
     /// Takes the step that [`Self::ahead`] has returned.
@@ -109,8 +113,8 @@ impl<'t> Walk<'t> {
 
     /// Takes the next step if it is a piece of this kind, and returns the piece.
     #[inline]
-    pub(super) fn eat(&mut self, kind: Kind) -> Outcome<Option<Piece>> {
-        if self.ahead()? != Ahead::Piece(kind) {
+    pub(super) fn eat(&mut self, kind: YamlPieceKind) -> ComposerResult<Option<YamlPiece>> {
+        if self.ahead()? != Lookahead::Piece(kind) {
             return Ok(None);
         }
         let piece = *self.piece();
@@ -119,7 +123,11 @@ impl<'t> Walk<'t> {
     }
 
     /// Returns an error at the current piece, for a construct that began at `context`.
-    pub(super) fn unexpected(&self, problem: Problem, context: Option<Mark>) -> Stop {
-        Stop::at(problem, context, self.piece().start)
+    pub(super) fn unexpected(
+        &self,
+        problem: GoYamlProblem,
+        context: Option<InputPosition>,
+    ) -> ComposerStop {
+        ComposerStop::at(problem, context, self.piece().start)
     }
 }

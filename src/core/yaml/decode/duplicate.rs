@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use super::Decoder;
-use super::route::Route;
+use super::YamlDecoder;
+use super::route::AliasPath;
 use crate::yaml::Duplicate;
-use crate::yaml::graph::{Id, Shape};
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape};
 
 /// The maximum number of lines kept of go-yaml's error about duplicates.
 const MAX_REFUSALS: usize = 1000;
@@ -13,17 +13,22 @@ const MAX_REFUSALS: usize = 1000;
 /// The largest mapping whose keys are compared pairwise.
 const MAX_PAIRWISE_KEYS: usize = 8;
 
-impl Decoder<'_, '_> {
+impl YamlDecoder<'_, '_> {
     /// Records the duplicates in a mapping. Returns the sorted IDs of the keys that repeat an
     /// earlier one.
-    pub(super) fn find_duplicates(&mut self, id: Id, route: Route) -> Vec<Id> {
+    pub(super) fn find_duplicates(
+        &mut self,
+        id: GraphNodeId,
+        route: AliasPath,
+    ) -> Vec<GraphNodeId> {
         if self.are_few_and_distinct(id) {
             return Vec::new();
         }
 
         // In each group, the first key is the original, and the others repeat it.
         let groups = self.equal_keys(id);
-        let mut repeated: Vec<Id> = groups.iter().flat_map(|it| it[1..].iter().copied()).collect();
+        let mut repeated: Vec<GraphNodeId> =
+            groups.iter().flat_map(|it| it[1..].iter().copied()).collect();
         if repeated.is_empty() {
             return repeated;
         }
@@ -46,7 +51,7 @@ impl Decoder<'_, '_> {
     }
 
     /// Fast path for the common case, which needs no allocation.
-    fn are_few_and_distinct(&self, id: Id) -> bool {
+    fn are_few_and_distinct(&self, id: GraphNodeId) -> bool {
         let mut before = [(0, ""); MAX_PAIRWISE_KEYS];
         for (at, key) in self.graph.keys(id).enumerate() {
             let key = self.identity(key);
@@ -60,7 +65,7 @@ impl Decoder<'_, '_> {
 
     /// Returns the groups of two or more keys that go-yaml considers equal: same node kind and same
     /// string.
-    fn equal_keys(&self, id: Id) -> Vec<Vec<Id>> {
+    fn equal_keys(&self, id: GraphNodeId) -> Vec<Vec<GraphNodeId>> {
         let keys = self.graph.keys(id);
         let mut sorted: Vec<_> = keys.map(|key| (self.identity(key), key)).collect();
         sorted.sort_unstable();
@@ -71,17 +76,17 @@ impl Decoder<'_, '_> {
             .collect()
     }
 
-    fn identity(&self, id: Id) -> (u8, &str) {
+    fn identity(&self, id: GraphNodeId) -> (u8, &str) {
         match &self.graph.node(id).shape {
-            Shape::Scalar { text, .. } => (0, text),
-            Shape::Alias { name, .. } => (1, name),
-            Shape::List { .. } => (2, ""),
-            Shape::Map { .. } => (3, ""),
+            GraphNodeShape::Scalar { text, .. } => (0, text),
+            GraphNodeShape::Alias { name, .. } => (1, name),
+            GraphNodeShape::List { .. } => (2, ""),
+            GraphNodeShape::Map { .. } => (3, ""),
         }
     }
 
-    fn duplicate(&self, first: Id, again: Id) -> Duplicate {
-        let line = |id: Id| self.graph.node(id).line as usize;
+    fn duplicate(&self, first: GraphNodeId, again: GraphNodeId) -> Duplicate {
+        let line = |id: GraphNodeId| self.graph.node(id).line as usize;
         let (_, key) = self.identity(again);
         Duplicate {
             key: key.to_owned(),
@@ -92,8 +97,8 @@ impl Decoder<'_, '_> {
     }
 
     /// Adds go-yaml's error lines, one for every pair of equal keys, sorted by the earlier key.
-    fn refuse(&mut self, groups: &[Vec<Id>]) {
-        let mut pairs: Vec<(Id, Id)> = groups
+    fn refuse(&mut self, groups: &[Vec<GraphNodeId>]) {
+        let mut pairs: Vec<(GraphNodeId, GraphNodeId)> = groups
             .iter()
             .flat_map(|same| {
                 let pairs =

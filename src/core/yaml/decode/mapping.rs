@@ -3,16 +3,16 @@
 
 use std::collections::HashSet;
 
-use super::Decoder;
-use super::merge::{Base, is_merge_key};
-use super::route::Route;
-use crate::yaml::graph::{Id, NONE, Shape};
+use super::YamlDecoder;
+use super::merge::{MergeSource, is_merge_key};
+use super::route::AliasPath;
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE};
 use crate::yaml::node::{Entry, Key, Map, Value};
 use crate::yaml::{resolve, syntax};
 
-impl Decoder<'_, '_> {
+impl YamlDecoder<'_, '_> {
     /// Decodes the mapping `id`, which has `size` entries of its own.
-    pub(super) fn mapping(&mut self, id: Id, size: usize, route: Route) -> Map {
+    pub(super) fn mapping(&mut self, id: GraphNodeId, size: usize, route: AliasPath) -> Map {
         let mut entries = Vec::with_capacity(size);
         // Docker turns inherited keys into strings if all of the mapping's own keys are strings.
         let as_text = self.graph.keys(id).all(|it| is_text(self.tag(it)));
@@ -47,18 +47,19 @@ impl Decoder<'_, '_> {
     /// that continues inside it.
     fn layer(
         &mut self,
-        id: Id,
-        route: Route,
+        id: GraphNodeId,
+        route: AliasPath,
         as_text: bool,
         entries: &mut Vec<Entry>,
         mut is_visible: impl FnMut(&Key) -> bool,
-    ) -> Route {
+    ) -> AliasPath {
         let graph = self.graph;
         let repeated = self.find_duplicates(id, route);
-        let route = Route { is_muted: route.is_muted || !repeated.is_empty(), ..route };
+        let route = AliasPath { is_muted: route.is_muted || !repeated.is_empty(), ..route };
 
-        let is_entry =
-            |key: Id| !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err();
+        let is_entry = |key: GraphNodeId| {
+            !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err()
+        };
         for (key, value) in graph.pairs(id).filter(|&(key, _)| is_entry(key)) {
             if let Some(key) = self.key(key, as_text, route).filter(&mut is_visible) {
                 entries.push(Entry { key, node: self.node(value, route.deeper()) });
@@ -68,11 +69,16 @@ impl Decoder<'_, '_> {
     }
 
     /// Returns the mapping that a base stands for and the route to it, or reports why there is none.
-    fn reach_base(&mut self, id: Id, base: Base, route: Route) -> Option<(Id, Route)> {
-        if self.is_too_deep(id, route) || base == Base::Unknown {
+    fn reach_base(
+        &mut self,
+        id: GraphNodeId,
+        base: MergeSource,
+        route: AliasPath,
+    ) -> Option<(GraphNodeId, AliasPath)> {
+        if self.is_too_deep(id, route) || base == MergeSource::Unknown {
             return None;
         }
-        if base == Base::Invalid {
+        if base == MergeSource::Invalid {
             let message = "a merge key needs a mapping, or a list of mappings";
             let problem = "map merge requires map or sequence of maps as the value".to_owned();
             self.report_as(id, route, message, problem, "write `<<: *name` or `<<: [*a, *b]`");
@@ -85,13 +91,13 @@ impl Decoder<'_, '_> {
         }
         // The first alias says more about where an entry comes from than the merge key does.
         let via = if route.is_copy() { route.via } else { None };
-        let (target, route) = self.jump(id, Route { via, ..route })?;
+        let (target, route) = self.jump(id, AliasPath { via, ..route })?;
         self.charge_node(route);
         Some((target, route))
     }
 
     /// Decodes a key. Returns `None` if it is not a scalar, or if it is null and is wanted `as_text`.
-    fn key(&mut self, id: Id, as_text: bool, route: Route) -> Option<Key> {
+    fn key(&mut self, id: GraphNodeId, as_text: bool, route: AliasPath) -> Option<Key> {
         // The key may be an alias, whose anchor may be unknown.
         let written = self.graph.resolved(id);
         if written == NONE {
@@ -99,8 +105,9 @@ impl Decoder<'_, '_> {
         }
 
         let node = self.graph.node(written);
-        let Shape::Scalar { text, .. } = &node.shape else {
-            let kind = if matches!(node.shape, Shape::List { .. }) { "list" } else { "mapping" };
+        let GraphNodeShape::Scalar { text, .. } = &node.shape else {
+            let kind =
+                if matches!(node.shape, GraphNodeShape::List { .. }) { "list" } else { "mapping" };
             self.refuse_key(id, kind, route);
             return None;
         };
@@ -123,7 +130,7 @@ impl Decoder<'_, '_> {
     }
 
     /// Reports a key that is a collection, after the errors inside it.
-    fn refuse_key(&mut self, id: Id, kind: &str, route: Route) {
+    fn refuse_key(&mut self, id: GraphNodeId, kind: &str, route: AliasPath) {
         let problem =
             format!("invalid map key: {}", syntax::of(&self.node(id, route.deeper()).value));
         let help = "braces and brackets begin mappings and lists: put a template such as \

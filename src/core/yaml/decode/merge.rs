@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use crate::yaml::graph::{Graph, Id, NONE, RawNode, Shape};
-use crate::yaml::piece::Style;
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE, NodeGraph, RawNode};
+use crate::yaml::piece::ScalarStyle;
 use crate::yaml::resolve;
 
 /// The merge key of a mapping.
-pub(super) struct Merge {
-    pub(super) key: Id,
+pub(super) struct MergeKey {
+    pub(super) key: GraphNodeId,
     /// The nodes that it lists, in the order of their precedence. None follows an invalid one.
-    pub(super) bases: Vec<(Id, Base)>,
+    pub(super) bases: Vec<(GraphNodeId, MergeSource)>,
 }
 
 /// What a node that a merge key lists is.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Base {
+pub(super) enum MergeSource {
     /// A mapping, or an alias of one.
     Mapping,
     /// An alias without an anchor, which has an error already.
@@ -24,35 +24,38 @@ pub(super) enum Base {
 }
 
 /// Returns the merge key of each mapping that has one. Of several, the last one counts.
-pub(super) fn merges(graph: &Graph) -> BTreeMap<Id, Merge> {
-    let mappings =
-        (0..).zip(&graph.nodes).filter(|(_, node)| matches!(node.shape, Shape::Map { .. }));
+pub(super) fn merges(graph: &NodeGraph) -> BTreeMap<GraphNodeId, MergeKey> {
+    let mappings = (0..)
+        .zip(&graph.nodes)
+        .filter(|(_, node)| matches!(node.shape, GraphNodeShape::Map { .. }));
     let merge = |(id, _)| {
         let (key, value) =
             graph.pairs(id).filter(|&(key, _)| is_merge_key(graph.node(key))).last()?;
-        Some((id, Merge { key, bases: bases(graph, value) }))
+        Some((id, MergeKey { key, bases: bases(graph, value) }))
     };
     mappings.filter_map(merge).collect()
 }
 
 /// Whether a key is an unquoted `<<`, or one that is tagged `!!merge`.
 pub(super) fn is_merge_key(key: &RawNode) -> bool {
-    matches!(&key.shape, Shape::Scalar { text, style, .. } if text == "<<"
-        && key.tag.as_deref().map_or(*style == Style::Plain, |it| it == resolve::MERGE))
+    matches!(&key.shape, GraphNodeShape::Scalar { text, style, .. } if text == "<<"
+        && key.tag.as_deref().map_or(*style == ScalarStyle::Plain, |it| it == resolve::MERGE))
 }
 
-fn bases(graph: &Graph, value: Id) -> Vec<(Id, Base)> {
+fn bases(graph: &NodeGraph, value: GraphNodeId) -> Vec<(GraphNodeId, MergeSource)> {
     let base = |id| match graph.resolved(id) {
-        NONE => (id, Base::Unknown),
-        it if matches!(graph.node(it).shape, Shape::Map { .. }) => (id, Base::Mapping),
-        _ => (id, Base::Invalid),
+        NONE => (id, MergeSource::Unknown),
+        it if matches!(graph.node(it).shape, GraphNodeShape::Map { .. }) => {
+            (id, MergeSource::Mapping)
+        }
+        _ => (id, MergeSource::Invalid),
     };
     let mut bases: Vec<_> = match graph.node(value).shape {
-        Shape::List { .. } => graph.children(value).map(base).collect(),
+        GraphNodeShape::List { .. } => graph.children(value).map(base).collect(),
         _ => vec![base(value)],
     };
 
-    if let Some(invalid) = bases.iter().position(|&(_, base)| base == Base::Invalid) {
+    if let Some(invalid) = bases.iter().position(|&(_, base)| base == MergeSource::Invalid) {
         bases.truncate(invalid + 1);
     }
     bases

@@ -14,13 +14,13 @@ use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 
 use crate::source::{Place, SourceId, Span, Written};
 use crate::yaml::depth;
-use crate::yaml::graph::{Graph, Id, NONE, Shape};
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE, NodeGraph};
 use crate::yaml::node::{Node, Value};
-use crate::yaml::piece::Style;
+use crate::yaml::piece::ScalarStyle;
 use crate::yaml::resolve;
 use crate::yaml::{Duplicate, Error};
-use merge::Merge;
-use route::{Copies, Route};
+use merge::MergeKey;
+use route::{AliasCopies, AliasPath};
 
 /// The maximum number of errors that are recorded.
 const MAX_ERRORS: usize = 1000;
@@ -45,43 +45,43 @@ pub(super) struct Decoded {
 }
 
 /// Decodes `graph` into a typed tree.
-pub(super) fn decode(graph: &Graph, source: SourceId) -> Decoded {
+pub(super) fn decode(graph: &NodeGraph, source: SourceId) -> Decoded {
     let merges = merge::merges(graph);
-    let mut decoder = Decoder {
+    let mut decoder = YamlDecoder {
         graph,
         source,
         found: Decoded::default(),
         merges: &merges,
-        copies: Copies::default(),
+        copies: AliasCopies::default(),
         deepest: depth::most(),
         too_deep: false,
     };
 
     if let Some(root) = graph.root {
-        decoder.found.root = decoder.node(root, Route::default());
+        decoder.found.root = decoder.node(root, AliasPath::default());
     }
     decoder.found
 }
 
-struct Decoder<'g, 't> {
-    graph: &'g Graph<'t>,
+struct YamlDecoder<'g, 't> {
+    graph: &'g NodeGraph<'t>,
     source: SourceId,
     found: Decoded,
     /// The merge keys, by their mapping.
-    merges: &'g BTreeMap<Id, Merge>,
-    copies: Copies,
+    merges: &'g BTreeMap<GraphNodeId, MergeKey>,
+    copies: AliasCopies,
     deepest: u32,
     too_deep: bool,
 }
 
-impl Decoder<'_, '_> {
-    fn span(&self, id: Id) -> Span {
+impl YamlDecoder<'_, '_> {
+    fn span(&self, id: GraphNodeId) -> Span {
         let node = self.graph.node(id);
         Span::new(self.source, node.start as usize, node.end as usize)
     }
 
     /// Decodes a node. What cannot be reached is null.
-    fn node(&mut self, id: Id, route: Route) -> Node {
+    fn node(&mut self, id: GraphNodeId, route: AliasPath) -> Node {
         self.charge_node(route);
         let mut place = Place { span: self.span(id), via: route.via, written: Written::Encoded };
         if self.is_too_deep(id, route) {
@@ -89,15 +89,15 @@ impl Decoder<'_, '_> {
         }
 
         let value = match self.graph.node(id).shape {
-            Shape::Alias { .. } => match self.jump(id, route) {
+            GraphNodeShape::Alias { .. } => match self.jump(id, route) {
                 Some((target, route)) => return self.node(target, route),
                 None => Value::Null,
             },
-            Shape::Scalar { verbatim, .. } => {
+            GraphNodeShape::Scalar { verbatim, .. } => {
                 place.written = verbatim.map_or(Written::Encoded, Written::Verbatim);
                 self.scalar(id, route)
             }
-            Shape::List { len, .. } => {
+            GraphNodeShape::List { len, .. } => {
                 let mut items = Vec::with_capacity(len as usize);
                 for item in self.graph.children(id) {
                     items.push(self.node(item, route.deeper()));
@@ -105,21 +105,36 @@ impl Decoder<'_, '_> {
                 Value::List(items)
             }
             // `len` counts both keys and values.
-            Shape::Map { len, .. } => Value::Map(self.mapping(id, len as usize / 2, route)),
+            GraphNodeShape::Map { len, .. } => {
+                Value::Map(self.mapping(id, len as usize / 2, route))
+            }
         };
 
         Node::new(value, place)
     }
 
     /// Reports a go-yaml error, but shows the clearer `message` to the user.
-    fn report_as(&mut self, id: Id, route: Route, message: &str, problem: String, help: &str) {
+    fn report_as(
+        &mut self,
+        id: GraphNodeId,
+        route: AliasPath,
+        message: &str,
+        problem: String,
+        help: &str,
+    ) {
         if let Some(error) = self.report(id, route, problem, help) {
             *error = error.clone().with_message(message);
         }
     }
 
     /// Reports a go-yaml error. Returns it, unless it was suppressed or the limit was reached.
-    fn report(&mut self, id: Id, route: Route, problem: String, help: &str) -> Option<&mut Error> {
+    fn report(
+        &mut self,
+        id: GraphNodeId,
+        route: AliasPath,
+        problem: String,
+        help: &str,
+    ) -> Option<&mut Error> {
         if route.is_muted {
             return None;
         }
@@ -134,7 +149,7 @@ impl Decoder<'_, '_> {
     }
 
     /// Returns whether a node is beyond the limit on depth, and reports the first such node.
-    fn is_too_deep(&mut self, id: Id, route: Route) -> bool {
+    fn is_too_deep(&mut self, id: GraphNodeId, route: AliasPath) -> bool {
         let is_beyond = route.depth > self.deepest;
         if is_beyond && !self.too_deep {
             self.too_deep = true;
@@ -147,13 +162,13 @@ impl Decoder<'_, '_> {
     }
 
     /// Gives a scalar the type that its tag asks for, or that its plain text implies. Reports a tag that does not fit.
-    fn scalar(&mut self, id: Id, route: Route) -> Value {
+    fn scalar(&mut self, id: GraphNodeId, route: AliasPath) -> Value {
         let node = self.graph.node(id);
-        let Shape::Scalar { text, style, .. } = &node.shape else { return Value::Null };
+        let GraphNodeShape::Scalar { text, style, .. } = &node.shape else { return Value::Null };
         self.charge_text(text, route);
 
         match node.tag.as_deref() {
-            None if *style == Style::Plain => resolve::plain(text),
+            None if *style == ScalarStyle::Plain => resolve::plain(text),
             Some(resolve::BINARY) => {
                 let packed = text.replace(['\r', '\n'], "");
                 let Ok(bytes) = BASE64.decode(packed) else {
@@ -178,16 +193,18 @@ impl Decoder<'_, '_> {
     }
 
     /// Returns the explicit or implied tag of a node.
-    fn tag(&self, id: Id) -> &str {
+    fn tag(&self, id: GraphNodeId) -> &str {
         let node = self.graph.node(id);
         match (&node.tag, &node.shape) {
             (Some(tag), _) => tag,
-            (None, Shape::Scalar { text, style: Style::Plain, .. }) => resolve::plain_tag(text),
-            (None, Shape::Scalar { .. }) => resolve::TEXT,
-            (None, Shape::List { .. }) => "!!seq",
-            (None, Shape::Map { .. }) => "!!map",
-            (None, Shape::Alias { target: NONE, .. }) => resolve::NULL,
-            (None, &Shape::Alias { target, .. }) => self.tag(target),
+            (None, GraphNodeShape::Scalar { text, style: ScalarStyle::Plain, .. }) => {
+                resolve::plain_tag(text)
+            }
+            (None, GraphNodeShape::Scalar { .. }) => resolve::TEXT,
+            (None, GraphNodeShape::List { .. }) => "!!seq",
+            (None, GraphNodeShape::Map { .. }) => "!!map",
+            (None, GraphNodeShape::Alias { target: NONE, .. }) => resolve::NULL,
+            (None, &GraphNodeShape::Alias { target, .. }) => self.tag(target),
         }
     }
 }

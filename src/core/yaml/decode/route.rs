@@ -1,27 +1,27 @@
 //! Routes from the root to a node. The tree has a copy of the node for each route, so aliases need limits.
 
-use super::Decoder;
+use super::YamlDecoder;
 use crate::source::Span;
 use crate::yaml::Error;
-use crate::yaml::graph::{Id, NONE, Shape};
+use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE};
 
 /// The maximum number of string bytes that aliases may duplicate.
 const MAX_REPEATED: usize = 16 << 20;
 
 /// How a node is reached.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Route {
+pub(super) struct AliasPath {
     /// The alias or merge key to which the node is attributed.
     pub(super) via: Option<Span>,
     /// The number of collections and aliases on the way.
     pub(super) depth: u32,
-    /// The number of aliases among them. They are the first ones of [`Copies::trail`].
+    /// The number of aliases among them. They are the first ones of [`AliasCopies::trail`].
     pub(super) aliases: u32,
     /// Whether it leads through a mapping with duplicate keys, inside which Docker reports nothing else.
     pub(super) is_muted: bool,
 }
 
-impl Route {
+impl AliasPath {
     pub(super) fn deeper(self) -> Self {
         Self { depth: self.depth + 1, ..self }
     }
@@ -39,10 +39,10 @@ impl Route {
 
 /// The account of what aliases have copied.
 #[derive(Default)]
-pub(super) struct Copies {
+pub(super) struct AliasCopies {
     /// The aliases of the latest route, outermost first. Routes are taken depth first, so each one that is
     /// still in use shares its start.
-    trail: Vec<Id>,
+    trail: Vec<GraphNodeId>,
     /// The number of nodes that were reached without an alias.
     originals: u64,
     /// The number of nodes that were reached through one.
@@ -53,7 +53,7 @@ pub(super) struct Copies {
     is_closed: bool,
 }
 
-impl Copies {
+impl AliasCopies {
     /// Whether Docker refuses this many copies. In a tree of over 1,000 nodes they may be 99%, and this share
     /// falls evenly to 10% between 400,000 and 4 million nodes. The document is a node too.
     fn are_excessive(&self) -> bool {
@@ -63,18 +63,24 @@ impl Copies {
     }
 
     /// Returns `route`, continued through an alias.
-    fn extend(&mut self, route: Route, alias: Id) -> Route {
+    fn extend(&mut self, route: AliasPath, alias: GraphNodeId) -> AliasPath {
         self.trail.truncate(route.aliases as usize);
         self.trail.push(alias);
-        Route { aliases: route.aliases + 1, ..route.deeper() }
+        AliasPath { aliases: route.aliases + 1, ..route.deeper() }
     }
 }
 
-impl Decoder<'_, '_> {
+impl YamlDecoder<'_, '_> {
     /// Returns the node that an alias stands for and the route to it. Returns `None` if it has no anchor, if the
     /// route would be a circle, or if a limit is exceeded.
-    pub(super) fn jump(&mut self, alias: Id, route: Route) -> Option<(Id, Route)> {
-        let Shape::Alias { name, target } = self.graph.node(alias).shape else { return None };
+    pub(super) fn jump(
+        &mut self,
+        alias: GraphNodeId,
+        route: AliasPath,
+    ) -> Option<(GraphNodeId, AliasPath)> {
+        let GraphNodeShape::Alias { name, target } = self.graph.node(alias).shape else {
+            return None;
+        };
         if target == NONE || self.copies.is_closed {
             return None;
         }
@@ -89,7 +95,7 @@ impl Decoder<'_, '_> {
 
     /// Enters a node in the account. The outermost alias is blamed for too many copies.
     #[inline]
-    pub(super) fn charge_node(&mut self, route: Route) {
+    pub(super) fn charge_node(&mut self, route: AliasPath) {
         if !route.is_copy() {
             self.copies.originals += 1;
             return;
@@ -109,7 +115,7 @@ impl Decoder<'_, '_> {
     }
 
     /// Enters a key in the account, and its target if it is an alias.
-    pub(super) fn charge_key(&mut self, key: Id, route: Route) {
+    pub(super) fn charge_key(&mut self, key: GraphNodeId, route: AliasPath) {
         self.charge_node(route);
         if ![key, NONE].contains(&self.graph.resolved(key)) {
             let route = self.copies.extend(route, key);
@@ -118,7 +124,7 @@ impl Decoder<'_, '_> {
     }
 
     /// Enters a string in the account. Docker shares strings, so it needs no such limit.
-    pub(super) fn charge_text(&mut self, text: &str, route: Route) {
+    pub(super) fn charge_text(&mut self, text: &str, route: AliasPath) {
         if !route.is_copy() || self.copies.is_closed {
             return;
         }

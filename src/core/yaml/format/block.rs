@@ -3,12 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::yaml::format::line::{Line, last_line};
-use crate::yaml::piece::{Kind, Piece};
+use crate::yaml::format::line::{DocumentLine, last_line};
+use crate::yaml::piece::{YamlPiece, YamlPieceKind};
 
 /// A mapping or a list without brackets.
 #[derive(Clone, Debug)]
-pub(super) struct Block {
+pub(super) struct BlockCollection {
     pub(super) is_list: bool,
     /// The current column. `new` is the column after formatting.
     pub(super) old: usize,
@@ -21,8 +21,8 @@ pub(super) struct Block {
 }
 
 /// Returns all blocks in the order in which they start.
-pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
-    let mut found: Vec<Block> = Vec::new();
+pub(super) fn blocks(pieces: &[YamlPiece], lines: &[DocumentLine]) -> Vec<BlockCollection> {
+    let mut found: Vec<BlockCollection> = Vec::new();
     // The indexes in `found` of the blocks around the current piece.
     let mut open: Vec<usize> = Vec::new();
     let mut last_written_line = 0;
@@ -32,8 +32,8 @@ pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
         let column = piece.start.column as usize;
         if piece.opens_block {
             let begins_line = lines.get(line).is_some_and(|it| it.indent == column);
-            found.push(Block {
-                is_list: piece.kind == Kind::Dash,
+            found.push(BlockCollection {
+                is_list: piece.kind == YamlPieceKind::Dash,
                 old: column,
                 new: column,
                 first_line: line,
@@ -46,7 +46,7 @@ pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
 
         if piece.is_written() {
             last_written_line = last_line(piece, lines);
-        } else if piece.kind == Kind::Dedent
+        } else if piece.kind == YamlPieceKind::Dedent
             && let Some(block) = open.pop().and_then(|at| found.get_mut(at))
         {
             block.last_line = last_written_line;
@@ -63,7 +63,7 @@ pub(super) struct IndentWidths {
 }
 
 /// Returns the most common indentation widths.
-pub(super) fn steps(blocks: &[Block]) -> IndentWidths {
+pub(super) fn steps(blocks: &[BlockCollection]) -> IndentWidths {
     let usual = |is_list: bool| {
         let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
         for block in blocks.iter().filter(|it| it.is_list == is_list && it.begins_line) {

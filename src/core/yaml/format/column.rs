@@ -2,19 +2,19 @@
 
 use std::ops::Range;
 
-use crate::yaml::cursor::Mark;
+use crate::yaml::cursor::InputPosition;
 use crate::yaml::format::Change;
-use crate::yaml::format::block::{Block, IndentWidths, blocks, steps};
-use crate::yaml::format::line::{Line, LineRole, last_line};
-use crate::yaml::piece::{Kind, Piece, Style};
+use crate::yaml::format::block::{BlockCollection, IndentWidths, blocks, steps};
+use crate::yaml::format::line::{DocumentLine, LineRole, last_line};
+use crate::yaml::piece::{ScalarStyle, YamlPiece, YamlPieceKind};
 
 /// The state of the pass over all pieces.
 struct Columns<'a> {
     text: &'a str,
-    lines: &'a mut [Line],
+    lines: &'a mut [DocumentLine],
     /// The lines that may change.
     wanted: Range<usize>,
-    blocks: Vec<Block>,
+    blocks: Vec<BlockCollection>,
     steps: IndentWidths,
     /// The indexes of the blocks that enclose the current piece.
     open: Vec<usize>,
@@ -30,9 +30,9 @@ struct Columns<'a> {
 /// Sets the `shift` of each line, and returns the spacing changes within lines.
 pub(super) fn place(
     text: &str,
-    lines: &mut [Line],
+    lines: &mut [DocumentLine],
     wanted: Range<usize>,
-    pieces: &[Piece],
+    pieces: &[YamlPiece],
 ) -> Vec<Change> {
     let blocks = blocks(pieces, lines);
     let steps = steps(&blocks);
@@ -53,11 +53,11 @@ pub(super) fn place(
 }
 
 impl Columns<'_> {
-    fn visit_pieces(&mut self, pieces: &[Piece]) {
+    fn visit_pieces(&mut self, pieces: &[YamlPiece]) {
         let mut begun = 0;
-        let mut last: Option<&Piece> = None;
+        let mut last: Option<&YamlPiece> = None;
         for piece in pieces {
-            if piece.kind == Kind::Dedent {
+            if piece.kind == YamlPieceKind::Dedent {
                 self.open.pop();
             }
             if !piece.is_written() {
@@ -77,16 +77,16 @@ impl Columns<'_> {
     }
 
     /// Whether a block may move, which requires all its lines to be in the selected range.
-    fn is_free(&self, block: &Block) -> bool {
+    fn is_free(&self, block: &BlockCollection) -> bool {
         self.wanted.contains(&block.first_line) && self.wanted.contains(&block.last_line)
     }
 
-    fn innermost(&self) -> Option<&Block> {
+    fn innermost(&self) -> Option<&BlockCollection> {
         self.open.last().and_then(|&at| self.blocks.get(at))
     }
 
     /// Chooses the new column of the block `number`, which starts at `piece`.
-    fn start(&mut self, number: usize, piece: &Piece, last: Option<&Piece>) {
+    fn start(&mut self, number: usize, piece: &YamlPiece, last: Option<&YamlPiece>) {
         let Some(block) = self.blocks.get(number).cloned() else { return };
         let is_free = self.is_free(&block);
         let new = if self.begins_line(piece.start) {
@@ -108,7 +108,7 @@ impl Columns<'_> {
     }
 
     /// Positions a piece that does not start a block.
-    fn piece(&mut self, piece: &Piece, last: Option<&Piece>) {
+    fn piece(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
         if !self.begins_line(piece.start) {
             return self.gap(piece, last);
         }
@@ -128,24 +128,26 @@ impl Columns<'_> {
         self.begin(piece.start, new);
     }
 
-    fn begins_line(&self, at: Mark) -> bool {
+    fn begins_line(&self, at: InputPosition) -> bool {
         let line = self.lines.get(at.line as usize);
         line.is_some_and(|it| it.role != LineRole::Inner && it.start + it.indent == at.at as usize)
     }
 
     /// Moves the line that contains `at` to column `new`.
-    fn begin(&mut self, at: Mark, new: usize) {
+    fn begin(&mut self, at: InputPosition, new: usize) {
         let Some(line) = self.lines.get_mut(at.line as usize) else { return };
         self.shift = new as isize - line.indent as isize;
         line.shift = self.shift;
     }
 
     /// Leaves exactly one space after a `-`, `:` or `,` on the same line.
-    fn gap(&mut self, piece: &Piece, last: Option<&Piece>) {
+    fn gap(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
         let Some(last) = last.filter(|last| last.start.line == piece.start.line) else { return };
         let wants = match last.kind {
-            Kind::Dash | Kind::Colon => true,
-            Kind::Comma => !matches!(piece.kind, Kind::CloseList | Kind::CloseMap),
+            YamlPieceKind::Dash | YamlPieceKind::Colon => true,
+            YamlPieceKind::Comma => {
+                !matches!(piece.kind, YamlPieceKind::CloseList | YamlPieceKind::CloseMap)
+            }
             _ => false,
         };
         if wants && self.wanted.contains(&(piece.start.line as usize)) {
@@ -156,25 +158,25 @@ impl Columns<'_> {
     }
 
     /// Tracks open brackets, and moves the continuation lines of a scalar with the enclosing block.
-    fn within(&mut self, piece: &Piece) {
+    fn within(&mut self, piece: &YamlPiece) {
         match piece.kind {
-            Kind::OpenList | Kind::OpenMap => {
+            YamlPieceKind::OpenList | YamlPieceKind::OpenMap => {
                 if self.brackets == 0 {
                     let line = self.lines.get(piece.start.line as usize);
                     self.bracket_shift = line.map_or(0, |it| it.shift);
                 }
                 self.brackets += 1;
             }
-            Kind::CloseList | Kind::CloseMap => {
+            YamlPieceKind::CloseList | YamlPieceKind::CloseMap => {
                 self.brackets = self.brackets.saturating_sub(1);
             }
-            Kind::Scalar(style) => self.scalar(piece, style),
+            YamlPieceKind::Scalar(style) => self.scalar(piece, style),
             _ => {}
         }
     }
 
     /// Returns the column for a block that begins a line after the piece `last`: one step deeper than its parent.
-    fn regular_column(&self, block: &Block, last: Option<&Piece>) -> usize {
+    fn regular_column(&self, block: &BlockCollection, last: Option<&YamlPiece>) -> usize {
         match self.innermost() {
             None => 0,
             Some(parent) if parent.is_list || follows_dash(last) => parent.new + "- ".len(),
@@ -184,17 +186,17 @@ impl Columns<'_> {
     }
 
     /// Whether the header of a block scalar has a `+`, which makes trailing empty lines part of the value.
-    fn keeps_empty_lines(&self, scalar: &Piece) -> bool {
+    fn keeps_empty_lines(&self, scalar: &YamlPiece) -> bool {
         let line_end = self.lines.get(scalar.start.line as usize).map_or(0, |it| it.end);
         let header = self.text.get(scalar.start.at as usize..line_end).unwrap_or_default();
         header.split(' ').next().is_some_and(|it| it.contains('+'))
     }
 
     /// Moves the continuation lines of a scalar, and marks the lines whose trailing whitespace belongs to it.
-    fn scalar(&mut self, piece: &Piece, style: Style) {
+    fn scalar(&mut self, piece: &YamlPiece, style: ScalarStyle) {
         let first = piece.start.line as usize;
         let mut last = last_line(piece, self.lines);
-        let is_block = matches!(style, Style::Literal | Style::Folded);
+        let is_block = matches!(style, ScalarStyle::Literal | ScalarStyle::Folded);
         if is_block && self.keeps_empty_lines(piece) {
             while self.lines.get(last + 1).is_some_and(|it| it.role == LineRole::Blank) {
                 last += 1;
@@ -219,6 +221,6 @@ impl Columns<'_> {
     }
 }
 
-fn follows_dash(last: Option<&Piece>) -> bool {
-    last.is_some_and(|it| matches!(it.kind, Kind::Dash))
+fn follows_dash(last: Option<&YamlPiece>) -> bool {
+    last.is_some_and(|it| matches!(it.kind, YamlPieceKind::Dash))
 }

@@ -1,7 +1,7 @@
 //! The lines of a document that is being formatted.
 
 use crate::yaml::cursor::break_width;
-use crate::yaml::piece::Piece;
+use crate::yaml::piece::YamlPiece;
 
 /// The kind of content on a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub(super) enum LineRole {
 
 /// A line, with byte offsets into the document.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
+pub(super) struct DocumentLine {
     pub(super) start: usize,
     /// The start of the line break.
     pub(super) end: usize,
@@ -32,13 +32,13 @@ pub(super) struct Line {
 }
 
 /// Returns the index of the line on which `piece` ends.
-pub(super) fn last_line(piece: &Piece, lines: &[Line]) -> usize {
+pub(super) fn last_line(piece: &YamlPiece, lines: &[DocumentLine]) -> usize {
     let first = piece.start.line as usize;
     first + lines.iter().skip(first + 1).take_while(|it| it.start <= piece.end as usize).count()
 }
 
 /// Splits `text` into lines, with go-yaml's definition of a line break.
-pub(super) fn lines(text: &str) -> Vec<Line> {
+pub(super) fn lines(text: &str) -> Vec<DocumentLine> {
     let bytes = text.as_bytes();
     let mut found = Vec::new();
     let mut start = text.len() - text.trim_start_matches('\u{feff}').len();
@@ -57,7 +57,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             Some(_) => LineRole::Content,
         };
         let indent = line.len() - content.len();
-        found.push(Line { start, end, next, indent, role, shift: 0, is_open: false });
+        found.push(DocumentLine { start, end, next, indent, role, shift: 0, is_open: false });
         start = next;
     }
     found

@@ -9,8 +9,8 @@ mod whitespace;
 use std::ops::Range;
 
 use crate::source::SourceId;
-use crate::yaml::format::line::{Line, lines};
-use crate::yaml::outline::{Extent, Outline};
+use crate::yaml::format::line::{DocumentLine, lines};
+use crate::yaml::outline::{OutlineExtent, YamlOutline};
 use crate::yaml::{Document, parse};
 
 /// Replaces the whitespace in a byte range.
@@ -63,8 +63,8 @@ pub fn apply(text: &str, changes: &[Change]) -> String {
 }
 
 fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
-    let Outline { pieces, comments, failure: None, .. } =
-        Outline::of(text, Extent::Everything, false)
+    let YamlOutline { pieces, comments, failure: None, .. } =
+        YamlOutline::of(text, OutlineExtent::Everything, false)
     else {
         return None;
     };
@@ -76,7 +76,7 @@ fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
 
     let mut changes = column::place(text, &mut lines, wanted.clone(), &pieces);
     whitespace::comments(&mut lines);
-    let wanted: Vec<&Line> = lines.get(wanted)?.iter().collect();
+    let wanted: Vec<&DocumentLine> = lines.get(wanted)?.iter().collect();
     whitespace::tidy(text, &wanted, &mut changes);
     whitespace::hashes(text, &wanted, &comments, &mut changes);
     whitespace::end(text, &pieces, &wanted, &mut changes);

@@ -1,15 +1,15 @@
 //! Normalizes the whitespace around lines and comments.
 
 use crate::yaml::format::Change;
-use crate::yaml::format::line::{Line, LineRole};
-use crate::yaml::piece::{CommentRange, Kind, Piece, Style};
+use crate::yaml::format::line::{DocumentLine, LineRole};
+use crate::yaml::piece::{CommentRange, ScalarStyle, YamlPiece, YamlPieceKind};
 
 /// The number of preceding lines to search for the line to which a comment belongs.
 const MAX_LINES_ABOVE: usize = 200;
 
 /// Moves each comment with its line: the next content line if it has the same indentation, and
 /// otherwise a preceding one.
-pub(super) fn comments(lines: &mut [Line]) {
+pub(super) fn comments(lines: &mut [DocumentLine]) {
     let mut below = None;
     for at in (0..lines.len()).rev() {
         match lines[at].role {
@@ -21,7 +21,7 @@ pub(super) fn comments(lines: &mut [Line]) {
 }
 
 /// Returns the shift of the line to which the comment on line `at` belongs.
-fn comment_shift(lines: &[Line], at: usize, below: Option<usize>) -> isize {
+fn comment_shift(lines: &[DocumentLine], at: usize, below: Option<usize>) -> isize {
     let column = lines[at].indent;
     let below = below.and_then(|it| lines.get(it)).filter(|it| it.indent == column);
     let above = lines[..at].iter().rev().take(MAX_LINES_ABOVE);
@@ -32,7 +32,7 @@ fn comment_shift(lines: &[Line], at: usize, below: Option<usize>) -> isize {
 }
 
 /// Applies the new indentation, removes trailing whitespace, and collapses runs of empty lines.
-pub(super) fn tidy(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
+pub(super) fn tidy(text: &str, lines: &[&DocumentLine], changes: &mut Vec<Change>) {
     for line in lines {
         let content = text.get(line.start..line.end).unwrap_or_default();
         let is_empty = content.trim_end_matches([' ', '\t']).is_empty();
@@ -55,7 +55,7 @@ pub(super) fn tidy(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
 }
 
 /// Keeps only the first of a run of empty lines, and none at the start of the file.
-fn collapse_empty_lines(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
+fn collapse_empty_lines(text: &str, lines: &[&DocumentLine], changes: &mut Vec<Change>) {
     let first = lines.first().map_or(0, |it| it.start);
     let mut follows_text = !text[..first].trim_start_matches('\u{feff}').is_empty();
     for line in lines {
@@ -70,8 +70,13 @@ fn collapse_empty_lines(text: &str, lines: &[&Line], changes: &mut Vec<Change>) 
 
 /// Inserts a missing space after `#`. Consecutive comment lines are changed together or not at all,
 /// because they may be commented-out YAML.
-pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentRange], changes: &mut Vec<Change>) {
-    let of = |line: &Line| {
+pub(super) fn hashes(
+    text: &str,
+    lines: &[&DocumentLine],
+    all: &[CommentRange],
+    changes: &mut Vec<Change>,
+) {
+    let of = |line: &DocumentLine| {
         let from = all.partition_point(|it| (it.start as usize) < line.start);
         all.get(from).filter(|it| it.start as usize <= line.end).map(|it| it.start as usize)
     };
@@ -79,7 +84,7 @@ pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentRange], changes:
         let rest = text.get(at + 1..).unwrap_or_default();
         rest.starts_with(|c: char| c.is_alphanumeric())
     };
-    let is_comment = |it: &Line| it.role == LineRole::Comment;
+    let is_comment = |it: &DocumentLine| it.role == LineRole::Comment;
 
     for block in lines.chunk_by(|a, b| is_comment(a) && is_comment(b)) {
         let places: Vec<usize> = block.iter().filter_map(|it| of(it)).collect();
@@ -91,11 +96,18 @@ pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentRange], changes:
 }
 
 /// Makes the file end with exactly one line break.
-pub(super) fn end(text: &str, pieces: &[Piece], lines: &[&Line], changes: &mut Vec<Change>) {
+pub(super) fn end(
+    text: &str,
+    pieces: &[YamlPiece],
+    lines: &[&DocumentLine],
+    changes: &mut Vec<Change>,
+) {
     let Some(last) = lines.last().filter(|it| it.next == text.len()) else { return };
     // After a block scalar, a new line break would become part of its value.
     let content = pieces.iter().rfind(|it| it.is_written());
-    let is_text = |it: &Piece| matches!(it.kind, Kind::Scalar(Style::Literal | Style::Folded));
+    let is_text = |it: &YamlPiece| {
+        matches!(it.kind, YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded))
+    };
     let ends_text = last.role == LineRole::Inner && content.is_some_and(is_text);
     if last.end == last.next && !ends_text && last.role != LineRole::Blank {
         let new = if text.contains("\r\n") { "\r\n" } else { "\n" };

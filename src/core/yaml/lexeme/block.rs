@@ -2,14 +2,14 @@
 
 use std::borrow::Cow;
 
-use super::Detail;
-use crate::yaml::cursor::{Cursor, Mark};
+use super::PieceDetail;
+use crate::yaml::cursor::{InputCursor, InputPosition};
 use crate::yaml::piece::CommentRange;
-use crate::yaml::problem::{Failure, ParseResult, Problem};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, ParseResult};
 
 /// The first line of a block scalar.
 pub(in crate::yaml) struct Header {
-    start: Mark,
+    start: InputPosition,
     /// The byte offset after the indicators.
     end: usize,
     is_folded: bool,
@@ -21,7 +21,7 @@ pub(in crate::yaml) struct Header {
 }
 
 /// Reads the first line of a block scalar, including its line break.
-pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
+pub(in crate::yaml) fn header(cursor: &mut InputCursor) -> ParseResult<Header> {
     let start = cursor.mark();
     let is_folded = cursor.byte() == b'>';
 
@@ -33,7 +33,7 @@ pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
         match cursor.byte() {
             sign @ (b'+' | b'-') if chomping.is_none() => chomping = Some(sign),
             b'0' if indentation.is_none() => {
-                return Err(Failure::within(Problem::IndentationOfZero, start, cursor));
+                return Err(GoYamlError::within(GoYamlProblem::IndentationOfZero, start, cursor));
             }
             digit @ b'1'..=b'9' if indentation.is_none() => {
                 indentation = Some(usize::from(digit - b'0'));
@@ -50,10 +50,10 @@ pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
 /// Reads the lines after `header`, which start at the column `margin` or later. Returns the byte
 /// offset at which the last line of text ends, and the value.
 pub(in crate::yaml) fn body<'t>(
-    cursor: &mut Cursor<'t>,
+    cursor: &mut InputCursor<'t>,
     header: &Header,
     margin: usize,
-) -> ParseResult<(usize, Detail<'t>)> {
+) -> ParseResult<(usize, PieceDetail<'t>)> {
     let column = match header.indentation {
         Some(given) => margin.saturating_sub(1) + given,
         None => leading_indentation(cursor.clone()).max(margin).max(1),
@@ -69,7 +69,11 @@ pub(in crate::yaml) fn body<'t>(
         match Line::enter(cursor, column, sets_column) {
             Line::Outside => break,
             Line::Tab => {
-                return Err(Failure::within(Problem::TabForIndentation, header.start, cursor));
+                return Err(GoYamlError::within(
+                    GoYamlProblem::TabForIndentation,
+                    header.start,
+                    cursor,
+                ));
             }
             Line::Empty => content.value.push_str(cursor.skip_break()),
             Line::Text => {
@@ -88,7 +92,7 @@ pub(in crate::yaml) fn body<'t>(
     let value = content.chomped(header.chomping);
     let first = first.unwrap_or(cursor.at);
     let is_verbatim = cursor.slice(first, first + value.len()) == value;
-    Ok((end, Detail::Text(Cow::Owned(value), is_verbatim.then_some(first as u32))))
+    Ok((end, PieceDetail::Text(Cow::Owned(value), is_verbatim.then_some(first as u32))))
 }
 
 /// The value of a block scalar while it is being read.
@@ -130,8 +134,8 @@ impl Content {
 }
 
 /// Returns the longest run of spaces before the first character that is neither a space nor a line break.
-fn leading_indentation(mut ahead: Cursor) -> usize {
-    let spaces = |it: &mut Cursor| it.take_while(|it| it == b' ').len();
+fn leading_indentation(mut ahead: InputCursor) -> usize {
+    let spaces = |it: &mut InputCursor| it.take_while(|it| it == b' ').len();
     let first = spaces(&mut ahead);
     std::iter::from_fn(|| (!ahead.skip_break().is_empty()).then(|| spaces(&mut ahead)))
         .fold(first, usize::max)
@@ -151,7 +155,7 @@ enum Line {
 impl Line {
     /// Skips the indentation of a line up to `column`, and classifies the rest. `sets_column` is whether text
     /// on this line would be what decides the column.
-    fn enter(cursor: &mut Cursor, column: usize, sets_column: bool) -> Self {
+    fn enter(cursor: &mut InputCursor, column: usize, sets_column: bool) -> Self {
         cursor.advance(cursor.rest().iter().take(column).take_while(|&&it| it == b' ').count());
         let is_short = cursor.column() < column;
         match cursor.byte() {

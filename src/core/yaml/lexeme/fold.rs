@@ -1,12 +1,12 @@
 //! Joins the lines of a plain or quoted scalar.
 
-use crate::yaml::cursor::Cursor;
+use crate::yaml::cursor::InputCursor;
 
 /// Skips the whitespace at the cursor, and appends what it stands for to `value`.
 ///
 /// Whitespace within a line stands for itself. Otherwise only the line breaks count: a single one
 /// becomes a space, and the first of several is dropped. Unicode's separators are always kept.
-pub(super) fn whitespace(cursor: &mut Cursor, value: &mut String) {
+pub(super) fn whitespace(cursor: &mut InputCursor, value: &mut String) {
     let start = cursor.at;
     cursor.skip_blanks();
     if !cursor.is_break() {
@@ -25,7 +25,7 @@ pub(super) fn whitespace(cursor: &mut Cursor, value: &mut String) {
 }
 
 /// Skips to the next visible character, and appends the line breaks on the way to `value`.
-pub(super) fn empty_lines(cursor: &mut Cursor, value: &mut String) {
+pub(super) fn empty_lines(cursor: &mut InputCursor, value: &mut String) {
     cursor.skip_blanks();
     while cursor.is_break() {
         value.push_str(cursor.skip_break());
@@ -34,7 +34,7 @@ pub(super) fn empty_lines(cursor: &mut Cursor, value: &mut String) {
 }
 
 /// Returns the value of the plain scalar that lies between `cursor` and the byte offset `end`.
-pub(super) fn plain(mut cursor: Cursor, end: usize) -> String {
+pub(super) fn plain(mut cursor: InputCursor, end: usize) -> String {
     let mut value = String::with_capacity(end - cursor.at);
     loop {
         let start = cursor.at;

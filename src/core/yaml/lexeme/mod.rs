@@ -10,13 +10,13 @@ pub(super) mod quoted;
 
 use std::borrow::Cow;
 
-use crate::yaml::cursor::{Cursor, Mark};
+use crate::yaml::cursor::{InputCursor, InputPosition};
 use crate::yaml::piece::CommentRange;
-use crate::yaml::problem::{Failure, ParseResult, Problem};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, ParseResult};
 
 /// The meaning of a piece, if it is not simply a part of the input.
 #[derive(Debug)]
-pub(super) enum Detail<'t> {
+pub(super) enum PieceDetail<'t> {
     /// The value of a scalar, and the byte offset at which the input has it unchanged, if it does.
     Text(Cow<'t, str>, Option<u32>),
     /// A tag. The handle is empty if the suffix is the whole tag.
@@ -28,7 +28,7 @@ pub(super) enum Detail<'t> {
 }
 
 /// Reads the comment at the cursor, if there is one.
-pub(super) fn comment(cursor: &mut Cursor) -> Option<CommentRange> {
+pub(super) fn comment(cursor: &mut InputCursor) -> Option<CommentRange> {
     (cursor.byte() == b'#').then(|| {
         let start = cursor.at as u32;
         cursor.skip_line_rest();
@@ -38,11 +38,14 @@ pub(super) fn comment(cursor: &mut Cursor) -> Option<CommentRange> {
 
 /// Moves to the next line, and returns the comment on the way. Fails if anything else follows the
 /// piece that began at `start`.
-pub(super) fn finish_line(cursor: &mut Cursor, start: Mark) -> ParseResult<Option<CommentRange>> {
+pub(super) fn finish_line(
+    cursor: &mut InputCursor,
+    start: InputPosition,
+) -> ParseResult<Option<CommentRange>> {
     cursor.skip_blanks();
     let comment = comment(cursor);
     if cursor.skip_break().is_empty() && !cursor.is_at_end() {
-        return Err(Failure::within(Problem::NoCommentOrBreak, start, cursor));
+        return Err(GoYamlError::within(GoYamlProblem::NoCommentOrBreak, start, cursor));
     }
     Ok(comment)
 }

@@ -1,27 +1,29 @@
 //! Reads anchors, aliases and tags. After an error, the cursor is at the offending character.
 
-use super::Detail;
-use crate::yaml::cursor::{Cursor, is_name};
-use crate::yaml::problem::Problem;
+use super::PieceDetail;
+use crate::yaml::cursor::{InputCursor, is_name};
+use crate::yaml::problem::GoYamlProblem;
 
 /// Returns `problem` unless the condition holds.
-pub(super) fn require(condition: bool, problem: Problem) -> Result<(), Problem> {
+pub(super) fn require(condition: bool, problem: GoYamlProblem) -> Result<(), GoYamlProblem> {
     if condition { Ok(()) } else { Err(problem) }
 }
 
 /// Reads `&name` or `*name`.
-pub(in crate::yaml) fn anchor(cursor: &mut Cursor) -> Result<(), Problem> {
+pub(in crate::yaml) fn anchor(cursor: &mut InputCursor) -> Result<(), GoYamlProblem> {
     cursor.advance(1);
     let name = cursor.take_while(is_name);
     let is_complete = cursor.is_blank_or_end(0) || b",]}:?%@`".contains(&cursor.byte());
-    require(!name.is_empty() && is_complete, Problem::NoAnchorName)
+    require(!name.is_empty() && is_complete, GoYamlProblem::NoAnchorName)
 }
 
 /// Reads `!<uri>`, `!handle!suffix`, `!suffix` or `!`.
-pub(in crate::yaml) fn tag<'t>(cursor: &mut Cursor<'t>) -> Result<Detail<'t>, Problem> {
+pub(in crate::yaml) fn tag<'t>(
+    cursor: &mut InputCursor<'t>,
+) -> Result<PieceDetail<'t>, GoYamlProblem> {
     let (handle, suffix) = if cursor.eat("!<") {
         let whole = uri(cursor)?;
-        require(cursor.eat(">"), Problem::OpenTag)?;
+        require(cursor.eat(">"), GoYamlProblem::OpenTag)?;
         ("", whole)
     } else {
         match handle(cursor) {
@@ -29,12 +31,12 @@ pub(in crate::yaml) fn tag<'t>(cursor: &mut Cursor<'t>) -> Result<Detail<'t>, Pr
             handle => (handle, uri(cursor)?),
         }
     };
-    require(cursor.is_blank_or_end(0), Problem::NoBlankOrBreak)?;
-    Ok(Detail::Tag { handle, suffix })
+    require(cursor.is_blank_or_end(0), GoYamlProblem::NoBlankOrBreak)?;
+    Ok(PieceDetail::Tag { handle, suffix })
 }
 
 /// Reads `!name!` or `!!`, or else only the `!` at the cursor.
-pub(super) fn handle<'t>(cursor: &mut Cursor<'t>) -> &'t str {
+pub(super) fn handle<'t>(cursor: &mut InputCursor<'t>) -> &'t str {
     let start = cursor.at;
     let name = cursor.rest().iter().skip(1).take_while(|&&it| is_name(it)).count();
     cursor.advance(if cursor.peek(name + 1) == b'!' { name + 2 } else { 1 });
@@ -42,8 +44,8 @@ pub(super) fn handle<'t>(cursor: &mut Cursor<'t>) -> &'t str {
 }
 
 /// Reads a URI that is not empty, and decodes its `%` escapes.
-pub(super) fn uri(cursor: &mut Cursor) -> Result<String, Problem> {
-    require(is_uri(cursor.byte()), Problem::NoTagUri)?;
+pub(super) fn uri(cursor: &mut InputCursor) -> Result<String, GoYamlProblem> {
+    require(is_uri(cursor.byte()), GoYamlProblem::NoTagUri)?;
     let mut bytes = Vec::new();
     // The number of bytes that the current UTF-8 sequence still needs.
     let mut missing = 0;
@@ -53,16 +55,16 @@ pub(super) fn uri(cursor: &mut Cursor) -> Result<String, Problem> {
             continue;
         }
 
-        require(cursor.byte() == b'%', Problem::NoEscapedOctet)?;
-        let byte = cursor.hexadecimal(1, 2).ok_or(Problem::NoEscapedOctet)? as u8;
+        require(cursor.byte() == b'%', GoYamlProblem::NoEscapedOctet)?;
+        let byte = cursor.hexadecimal(1, 2).ok_or(GoYamlProblem::NoEscapedOctet)? as u8;
 
         // In UTF-8, the leading ones of a first byte give the length. Each further byte has one.
         missing = match (missing, byte.leading_ones()) {
             (0, 0) => 0,
             (0, length @ 2..=4) => length - 1,
-            (0, _) => return Err(Problem::WrongLeadingOctet),
+            (0, _) => return Err(GoYamlProblem::WrongLeadingOctet),
             (_, 1) => missing - 1,
-            _ => return Err(Problem::WrongTrailingOctet),
+            _ => return Err(GoYamlProblem::WrongTrailingOctet),
         };
         bytes.push(byte);
         cursor.advance("%XX".len());

@@ -1,15 +1,15 @@
 //! Reads scalars without quotes.
 
-use super::{Detail, fold};
-use crate::yaml::cursor::{Cursor, Mark, is_blank};
-use crate::yaml::problem::{Failure, ParseResult, Problem};
+use super::{PieceDetail, fold};
+use crate::yaml::cursor::{InputCursor, InputPosition, is_blank};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, ParseResult};
 
 /// A plain scalar that has been read.
 pub(in crate::yaml) struct Plain<'t> {
     /// The byte offset after its last character.
     pub(in crate::yaml) end: usize,
     /// Its value, if it has several lines.
-    pub(in crate::yaml) detail: Option<Detail<'t>>,
+    pub(in crate::yaml) detail: Option<PieceDetail<'t>>,
     /// Whether the cursor has moved on to a later line than that of its last character.
     pub(in crate::yaml) ends_line: bool,
 }
@@ -30,7 +30,7 @@ const MAY_END: [bool; 256] = {
 /// lines that start at the column `margin` or later.
 #[inline]
 pub(in crate::yaml) fn read<'t>(
-    cursor: &mut Cursor<'t>,
+    cursor: &mut InputCursor<'t>,
     margin: usize,
     in_brackets: bool,
 ) -> ParseResult<Plain<'t>> {
@@ -59,13 +59,13 @@ pub(in crate::yaml) fn read<'t>(
     let ends_line = cursor.line > last_line;
     // Only a scalar of several lines has a value that differs from its text.
     let detail =
-        (last_line > first.line).then(|| Detail::Text(fold::plain(first, end).into(), None));
+        (last_line > first.line).then(|| PieceDetail::Text(fold::plain(first, end).into(), None));
     Ok(Plain { end, detail, ends_line })
 }
 
 /// Returns the number of bytes on this line that belong to the scalar, with trailing whitespace.
 #[inline]
-fn width_on_line(cursor: &Cursor, in_brackets: bool) -> usize {
+fn width_on_line(cursor: &InputCursor, in_brackets: bool) -> usize {
     let rest = cursor.rest();
     let ends = |at: usize| match rest[at] {
         b':' => cursor.is_blank_or_end(at + 1),
@@ -85,12 +85,12 @@ fn width_on_line(cursor: &Cursor, in_brackets: bool) -> usize {
 
 /// Moves from the end of a line to the next visible character. Fails at a tab before `margin`.
 #[inline]
-fn skip_to_text(cursor: &mut Cursor, margin: usize, scalar: Mark) -> ParseResult<()> {
+fn skip_to_text(cursor: &mut InputCursor, margin: usize, scalar: InputPosition) -> ParseResult<()> {
     while !cursor.skip_break().is_empty() {
         cursor.skip_spaces();
         if cursor.byte() == b'\t' {
             if cursor.column() < margin {
-                return Err(Failure::within(Problem::TabInText, scalar, cursor));
+                return Err(GoYamlError::within(GoYamlProblem::TabInText, scalar, cursor));
             }
             cursor.skip_blanks();
         }

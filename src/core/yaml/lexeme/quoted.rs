@@ -1,8 +1,8 @@
 //! Reads scalars in single or double quotes.
 
-use super::{Detail, fold};
-use crate::yaml::cursor::Cursor;
-use crate::yaml::problem::{Failure, ParseResult, Problem};
+use super::{PieceDetail, fold};
+use crate::yaml::cursor::InputCursor;
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, ParseResult};
 
 /// The characters that may follow a backslash, and what they stand for. Docker has no `\/`.
 const ESCAPES: [(u8, char); 18] = [
@@ -29,12 +29,12 @@ const ESCAPES: [(u8, char); 18] = [
 /// Reads a quoted scalar. Returns its value, unless that is exactly the text between the quotes.
 /// With `is_json`, two `\u` escapes may form a surrogate pair.
 pub(in crate::yaml) fn read<'t>(
-    cursor: &mut Cursor<'t>,
+    cursor: &mut InputCursor<'t>,
     is_json: bool,
-) -> ParseResult<Option<Detail<'t>>> {
+) -> ParseResult<Option<PieceDetail<'t>>> {
     let start = cursor.mark();
     let quote = cursor.byte();
-    let fail = |problem, cursor: &Cursor| Err(Failure::within(problem, start, cursor));
+    let fail = |problem, cursor: &InputCursor| Err(GoYamlError::within(problem, start, cursor));
 
     cursor.advance(1);
     let inside = cursor.at;
@@ -45,7 +45,7 @@ pub(in crate::yaml) fn read<'t>(
         cursor.advance(ordinary_width(cursor, quote));
         let run = cursor.since(from);
         if cursor.is_at_end() {
-            return fail(Problem::EndInQuotes, cursor);
+            return fail(GoYamlProblem::EndInQuotes, cursor);
         }
 
         // In single quotes, `''` stands for a quote.
@@ -53,7 +53,7 @@ pub(in crate::yaml) fn read<'t>(
         if is_closed {
             cursor.advance(1);
             let has_several_runs = from > inside;
-            return Ok(has_several_runs.then(|| Detail::Text((value + run).into(), None)));
+            return Ok(has_several_runs.then(|| PieceDetail::Text((value + run).into(), None)));
         }
 
         value.push_str(if cursor.is_break() { run.trim_end_matches([' ', '\t']) } else { run });
@@ -76,13 +76,13 @@ pub(in crate::yaml) fn read<'t>(
         }
 
         if cursor.is_document_indicator() {
-            return fail(Problem::DocumentInQuotes, cursor);
+            return fail(GoYamlProblem::DocumentInQuotes, cursor);
         }
     }
 }
 
 /// Returns the number of bytes before the next quote, escape or line break.
-fn ordinary_width(cursor: &Cursor, quote: u8) -> usize {
+fn ordinary_width(cursor: &InputCursor, quote: u8) -> usize {
     let rest = cursor.rest();
     let is_special = |(at, &byte): (usize, &u8)| match byte {
         b'\\' => quote == b'"',
@@ -93,7 +93,7 @@ fn ordinary_width(cursor: &Cursor, quote: u8) -> usize {
 }
 
 /// Reads the escape at the cursor. An invalid number leaves the cursor at its first digit.
-fn escape(cursor: &mut Cursor, is_json: bool) -> Result<char, Problem> {
+fn escape(cursor: &mut InputCursor, is_json: bool) -> Result<char, GoYamlProblem> {
     let letter = cursor.peek(1);
     let digits = match letter {
         b'x' => 2,
@@ -101,28 +101,28 @@ fn escape(cursor: &mut Cursor, is_json: bool) -> Result<char, Problem> {
         b'U' => 8,
         _ => {
             let known = ESCAPES.iter().find(|(known, _)| *known == letter);
-            let &(_, character) = known.ok_or(Problem::UnknownEscape)?;
+            let &(_, character) = known.ok_or(GoYamlProblem::UnknownEscape)?;
             cursor.advance(2);
             return Ok(character);
         }
     };
 
     cursor.advance(2);
-    let code = cursor.hexadecimal(0, digits).ok_or(Problem::NoHexadecimalNumber)?;
+    let code = cursor.hexadecimal(0, digits).ok_or(GoYamlProblem::NoHexadecimalNumber)?;
     let decoded = match char::from_u32(code) {
         Some(character) => Some((character, digits)),
         None if is_json && letter == b'u' => surrogate_pair(cursor, code),
         None => None,
     };
 
-    let (character, width) = decoded.ok_or(Problem::InvalidCharacterCode)?;
+    let (character, width) = decoded.ok_or(GoYamlProblem::InvalidCharacterCode)?;
     cursor.advance(width);
     Ok(character)
 }
 
 /// Combines `high`, whose digits are at the cursor, with the next `\u` escape. Returns the
 /// character and the number of bytes to skip.
-fn surrogate_pair(cursor: &Cursor, high: u32) -> Option<(char, usize)> {
+fn surrogate_pair(cursor: &InputCursor, high: u32) -> Option<(char, usize)> {
     let low = cursor.hexadecimal(6, 4)?;
     if !cursor.rest()[4..].starts_with(b"\\u") {
         return None;

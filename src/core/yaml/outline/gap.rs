@@ -7,7 +7,7 @@ use super::Outliner;
 use crate::yaml::cursor::is_blank;
 use crate::yaml::graph::MAX_NODES;
 use crate::yaml::lexeme::comment;
-use crate::yaml::piece::{CommentRange, Kind, Piece, Style};
+use crate::yaml::piece::{CommentRange, ScalarStyle, YamlPiece, YamlPieceKind};
 
 /// The number of bytes within which Docker looks for such a comment.
 const COMMENT_REACH: usize = 512;
@@ -45,14 +45,14 @@ impl Outliner<'_> {
 
     /// Reads a comment that closely follows `piece` on its line.
     #[inline]
-    pub(super) fn trailing_comment(&mut self, piece: &Piece) {
+    pub(super) fn trailing_comment(&mut self, piece: &YamlPiece) {
         let takes_comment = match piece.kind {
-            Kind::Scalar(Style::Plain) => !self.is_fresh,
-            Kind::Scalar(Style::Literal | Style::Folded)
-            | Kind::Dash
-            | Kind::Directive
-            | Kind::Dashes
-            | Kind::Dots => false,
+            YamlPieceKind::Scalar(ScalarStyle::Plain) => !self.is_fresh,
+            YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded)
+            | YamlPieceKind::Dash
+            | YamlPieceKind::Directive
+            | YamlPieceKind::Dashes
+            | YamlPieceKind::Dots => false,
             _ => true,
         };
 

@@ -7,11 +7,11 @@
 //! piece that may still turn out to be a key.
 
 use super::layout::is_within_reach;
-use super::{Outline, Outliner};
-use crate::yaml::cursor::{Mark, break_width};
+use super::{Outliner, YamlOutline};
+use crate::yaml::cursor::{InputPosition, break_width};
 use crate::yaml::graph::MAX_NODES;
-use crate::yaml::piece::{Kind, Piece, Style};
-use crate::yaml::problem::{Failure, Problem, Stage};
+use crate::yaml::piece::{ScalarStyle, YamlPiece, YamlPieceKind};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 
 /// The number of steps that Docker has read beyond the one that its grammar is checking.
 const LAG: usize = 2;
@@ -31,7 +31,7 @@ const READ_AHEAD: usize = 4;
 
 /// The part of an input to outline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::yaml) enum Extent {
+pub(in crate::yaml) enum OutlineExtent {
     Everything,
     /// What Docker reads to load the first document, within the limit on nodes.
     FirstDocument,
@@ -44,12 +44,12 @@ pub(in crate::yaml) enum Extent {
 struct Progress {
     pieces: usize,
     marks: usize,
-    at: Mark,
+    at: InputPosition,
 }
 
 impl<'t> Outliner<'t> {
     /// Reads pieces until `extent` is covered or an error is found.
-    pub(super) fn run(mut self, mut extent: Extent) -> Outline<'t> {
+    pub(super) fn run(mut self, mut extent: OutlineExtent) -> YamlOutline<'t> {
         let mut is_in_document = false;
         loop {
             let before = self.progress();
@@ -72,26 +72,29 @@ impl<'t> Outliner<'t> {
             {
                 return self.stop_at_missing_colon(index);
             }
-            if kind == Kind::End {
-                return Outline { steps: usize::MAX, ..self.outline };
+            if kind == YamlPieceKind::End {
+                return YamlOutline { steps: usize::MAX, ..self.outline };
             }
 
             // After the first document, Docker reads on until its grammar reaches the piece that ends it.
-            let ends_document =
-                is_in_document && matches!(kind, Kind::Directive | Kind::Dashes | Kind::Dots);
-            if ends_document && extent == Extent::FirstDocument {
+            let ends_document = is_in_document
+                && matches!(
+                    kind,
+                    YamlPieceKind::Directive | YamlPieceKind::Dashes | YamlPieceKind::Dots
+                );
+            if ends_document && extent == OutlineExtent::FirstDocument {
                 let last_step = self.outline.pieces.len() + self.marks - 1;
-                extent = Extent::Step(last_step);
+                extent = OutlineExtent::Step(last_step);
             }
-            is_in_document |= kind != Kind::Directive;
+            is_in_document |= kind != YamlPieceKind::Directive;
         }
     }
 
     /// Ends the outline with the error that the piece with the index `key` has no colon.
-    fn stop_at_missing_colon(self, key: usize) -> Outline<'t> {
-        let failure = self.failure(Problem::NoColon, self.outline.pieces[key].start);
+    fn stop_at_missing_colon(self, key: usize) -> YamlOutline<'t> {
+        let failure = self.failure(GoYamlProblem::NoColon, self.outline.pieces[key].start);
         let steps = steps(&self.outline.pieces[..self.waiting_place(key)]);
-        Outline { steps, failure: Some(failure), ..self.outline }
+        YamlOutline { steps, failure: Some(failure), ..self.outline }
     }
 
     #[inline]
@@ -100,16 +103,20 @@ impl<'t> Outliner<'t> {
     }
 
     #[inline]
-    fn covers(&self, extent: Extent, now: Progress) -> bool {
+    fn covers(&self, extent: OutlineExtent, now: Progress) -> bool {
         match extent {
-            Extent::Everything => false,
-            Extent::FirstDocument => self.values > MAX_NODES + SLACK || now.pieces > MAX_PIECES,
-            Extent::Step(step) => now.pieces + now.marks > step + LAG && self.checked(now) > step,
+            OutlineExtent::Everything => false,
+            OutlineExtent::FirstDocument => {
+                self.values > MAX_NODES + SLACK || now.pieces > MAX_PIECES
+            }
+            OutlineExtent::Step(step) => {
+                now.pieces + now.marks > step + LAG && self.checked(now) > step
+            }
         }
     }
 
-    fn stop(self, progress: Progress, failure: Option<Box<Failure>>) -> Outline<'t> {
-        Outline { steps: self.checked(progress), failure, ..self.outline }
+    fn stop(self, progress: Progress, failure: Option<Box<GoYamlError>>) -> YamlOutline<'t> {
+        YamlOutline { steps: self.checked(progress), failure, ..self.outline }
     }
 
     /// Returns the number of steps that Docker's grammar has checked when it has to read on.
@@ -123,7 +130,7 @@ impl<'t> Outliner<'t> {
 
     /// Returns the index of the outermost piece of `read` that a colon could still make a key. It is either in the
     /// last phrase or in one that leads to an open bracket, like `&a` in `&a [b`.
-    fn outermost_awaited_key(&self, read: &[Piece], cursor: Mark) -> Option<usize> {
+    fn outermost_awaited_key(&self, read: &[YamlPiece], cursor: InputPosition) -> Option<usize> {
         let awaited_before =
             |end| self.key_before(end, cursor).filter(|&key| is_awaited(&read[key..]));
         let mut outermost = awaited_before(read.len());
@@ -151,11 +158,12 @@ impl<'t> Outliner<'t> {
 
         // Walk back from one possible key to the one before it, up to the nearest colon.
         for _ in 0..MAX_PHRASES {
-            let Some(previous) = pieces[..phrase].iter().rposition(|it| it.kind != Kind::Dedent)
+            let Some(previous) =
+                pieces[..phrase].iter().rposition(|it| it.kind != YamlPieceKind::Dedent)
             else {
                 break;
             };
-            if pieces[previous].kind == Kind::Colon {
+            if pieces[previous].kind == YamlPieceKind::Colon {
                 let Some(missed_key) = key_of_late_colon(pieces, previous) else { break };
                 return expired.unwrap_or(missed_key);
             }
@@ -181,19 +189,21 @@ impl<'t> Outliner<'t> {
     }
 
     /// Whether reading the last piece of a line left the cursor on that line.
-    fn stays_on_line(&self, piece: &Piece) -> bool {
+    fn stays_on_line(&self, piece: &YamlPiece) -> bool {
         let text = self.cursor.slice(piece.start.at as usize, piece.end as usize).as_bytes();
-        !matches!(piece.kind, Kind::Scalar(Style::Plain | Style::Literal | Style::Folded))
-            && (0..text.len()).all(|at| break_width(text, at) == 0)
+        !matches!(
+            piece.kind,
+            YamlPieceKind::Scalar(ScalarStyle::Plain | ScalarStyle::Literal | ScalarStyle::Folded)
+        ) && (0..text.len()).all(|at| break_width(text, at) == 0)
     }
 
     /// Whether Docker's grammar waits for the colon of the piece `index`, although none can follow
     /// any more. `last` is the kind of the latest piece.
     #[inline]
-    fn is_overdue(&self, index: usize, last: Kind) -> bool {
+    fn is_overdue(&self, index: usize, last: YamlPieceKind) -> bool {
         let pieces = &self.outline.pieces;
         !is_within_reach(pieces[index].start, self.cursor.mark())
-            && (last == Kind::End || pieces.len() - self.waiting_place(index) > LAG)
+            && (last == YamlPieceKind::End || pieces.len() - self.waiting_place(index) > LAG)
             && is_awaited(&pieces[index..])
     }
 
@@ -207,31 +217,31 @@ impl<'t> Outliner<'t> {
 
     /// Returns the error for a control character once the cursor is near the block that contains it.
     #[inline]
-    fn control_character(&self) -> Option<Box<Failure>> {
+    fn control_character(&self) -> Option<Box<GoYamlError>> {
         let at = self.unreadable?;
         if self.cursor.rest().len() >= READ_AHEAD {
             return None;
         }
 
-        let at = Mark { at: at as u32, ..self.cursor.mark() };
-        let problem = Problem::ControlCharacter;
-        Some(Box::new(Failure { stage: Stage::Reader, problem, context: None, at }))
+        let at = InputPosition { at: at as u32, ..self.cursor.mark() };
+        let problem = GoYamlProblem::ControlCharacter;
+        Some(Box::new(GoYamlError { stage: GoYamlStage::Reader, problem, context: None, at }))
     }
 }
 
 /// Whether Docker's grammar waits for a colon after `phrase`. It does not if the phrase starts with
 /// closed brackets in which no key may start, such as `{}`.
-fn is_awaited(phrase: &[Piece]) -> bool {
+fn is_awaited(phrase: &[YamlPiece]) -> bool {
     let mut depth = 0_usize;
     for piece in phrase.iter().take(SLACK) {
         if depth == 1 && piece.may_be_key {
             return true;
         }
         match piece.kind {
-            Kind::OpenList | Kind::OpenMap => depth += 1,
+            YamlPieceKind::OpenList | YamlPieceKind::OpenMap => depth += 1,
             _ if depth == 0 => return true,
-            Kind::CloseList | Kind::CloseMap if depth == 1 => return false,
-            Kind::CloseList | Kind::CloseMap => depth -= 1,
+            YamlPieceKind::CloseList | YamlPieceKind::CloseMap if depth == 1 => return false,
+            YamlPieceKind::CloseList | YamlPieceKind::CloseMap => depth -= 1,
             _ => {}
         }
     }
@@ -239,7 +249,7 @@ fn is_awaited(phrase: &[Piece]) -> bool {
 }
 
 /// Returns the index of the piece right before `colon`, if the colon came too late to make it a key.
-fn key_of_late_colon(pieces: &[Piece], colon: usize) -> Option<usize> {
+fn key_of_late_colon(pieces: &[YamlPiece], colon: usize) -> Option<usize> {
     if pieces[colon].opens_block {
         return None;
     }
@@ -247,20 +257,22 @@ fn key_of_late_colon(pieces: &[Piece], colon: usize) -> Option<usize> {
     let index = colon.checked_sub(1)?;
     let piece = &pieces[index];
     let is_missed = piece.may_be_key && !piece.is_key;
-    let is_bracket = matches!(piece.kind, Kind::OpenList | Kind::OpenMap);
+    let is_bracket = matches!(piece.kind, YamlPieceKind::OpenList | YamlPieceKind::OpenMap);
     (is_missed && !is_bracket).then_some(index)
 }
 
 /// Returns `index` if a scalar that might have been a key is there. For a `-` or `?` that opens no block, this
 /// looks at the piece before it instead.
-fn expired_key_at(pieces: &[Piece], index: usize) -> Option<usize> {
+fn expired_key_at(pieces: &[YamlPiece], index: usize) -> Option<usize> {
     let piece = &pieces[index];
-    let is_entry = matches!(piece.kind, Kind::Dash | Kind::Question) && !piece.opens_block;
+    let is_entry =
+        matches!(piece.kind, YamlPieceKind::Dash | YamlPieceKind::Question) && !piece.opens_block;
     let index = if is_entry { index.saturating_sub(1) } else { index };
-    matches!(pieces[index], Piece { may_be_key: true, kind: Kind::Scalar(_), .. }).then_some(index)
+    matches!(pieces[index], YamlPiece { may_be_key: true, kind: YamlPieceKind::Scalar(_), .. })
+        .then_some(index)
 }
 
 /// Returns the number of steps in `pieces`.
-fn steps(pieces: &[Piece]) -> usize {
+fn steps(pieces: &[YamlPiece]) -> usize {
     pieces.iter().map(|it| 1 + usize::from(it.is_key) + usize::from(it.opens_block)).sum()
 }

@@ -2,9 +2,9 @@
 //! and marks the piece at which the key starts.
 
 use super::Outliner;
-use crate::yaml::cursor::Mark;
-use crate::yaml::piece::{Kind, NO_LINK, Piece, Style};
-use crate::yaml::problem::{ParseResult, Problem};
+use crate::yaml::cursor::InputPosition;
+use crate::yaml::piece::{NO_LINK, ScalarStyle, YamlPiece, YamlPieceKind};
+use crate::yaml::problem::{GoYamlProblem, ParseResult};
 
 /// The most blocks that Docker lets enclose each other, and the most brackets.
 const MAX_DEPTH: usize = 10_000;
@@ -21,42 +21,46 @@ impl Outliner<'_> {
 
     /// Ends blocks until the margin is at most `margin`. Brackets ignore indentation.
     #[inline]
-    pub(super) fn close_blocks(&mut self, margin: usize, start: Mark) {
+    pub(super) fn close_blocks(&mut self, margin: usize, start: InputPosition) {
         while self.margin() > margin && self.brackets.is_empty() {
             self.columns.pop();
-            self.outline.pieces.push(Piece::new(Kind::Dedent, start));
+            self.outline.pieces.push(YamlPiece::new(YamlPieceKind::Dedent, start));
         }
     }
 
     /// Checks that `piece` may stand at the cursor, and records its effect on the layout.
     #[inline]
-    pub(super) fn place(&mut self, piece: &mut Piece) -> ParseResult<()> {
+    pub(super) fn place(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         // Each arm says whether a new entry may start right after the piece.
         self.is_fresh = match piece.kind {
-            Kind::Colon => {
+            YamlPieceKind::Colon => {
                 let has_key = self.mark_key(piece)?;
-                !has_key && self.entry(piece, Problem::NoValueHere)?
+                !has_key && self.entry(piece, GoYamlProblem::NoValueHere)?
             }
-            Kind::Question => self.entry(piece, Problem::NoKeyHere)?,
-            Kind::Dash => {
-                self.entry(piece, Problem::NoListHere)?;
+            YamlPieceKind::Question => self.entry(piece, GoYamlProblem::NoKeyHere)?,
+            YamlPieceKind::Dash => {
+                self.entry(piece, GoYamlProblem::NoListHere)?;
                 true
             }
-            Kind::Comma => {
+            YamlPieceKind::Comma => {
                 self.end_phrase()?;
                 true
             }
-            Kind::Scalar(Style::Literal | Style::Folded) => {
+            YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded) => {
                 self.end_phrase()?;
                 self.values += 1;
                 true
             }
-            Kind::CloseList | Kind::CloseMap => {
+            YamlPieceKind::CloseList | YamlPieceKind::CloseMap => {
                 self.end_phrase()?;
                 piece.link = self.brackets.pop().unwrap_or(NO_LINK);
                 false
             }
-            Kind::Directive | Kind::Dashes | Kind::Dots | Kind::Dedent | Kind::End => {
+            YamlPieceKind::Directive
+            | YamlPieceKind::Dashes
+            | YamlPieceKind::Dots
+            | YamlPieceKind::Dedent
+            | YamlPieceKind::End => {
                 self.end_phrase()?;
                 false
             }
@@ -67,7 +71,7 @@ impl Outliner<'_> {
 
     /// Places a piece that can be part of a key, such as a scalar. Returns whether it opens a bracket.
     #[inline]
-    fn place_in_phrase(&mut self, piece: &mut Piece) -> ParseResult<bool> {
+    fn place_in_phrase(&mut self, piece: &mut YamlPiece) -> ParseResult<bool> {
         let index = self.outline.pieces.len();
         if self.is_fresh {
             self.end_phrase()?;
@@ -78,12 +82,13 @@ impl Outliner<'_> {
                 self.owes_colon = Some(index);
             }
         }
-        self.values += usize::from(!matches!(piece.kind, Kind::Anchor | Kind::Tag));
+        self.values +=
+            usize::from(!matches!(piece.kind, YamlPieceKind::Anchor | YamlPieceKind::Tag));
 
-        let opens = matches!(piece.kind, Kind::OpenList | Kind::OpenMap);
+        let opens = matches!(piece.kind, YamlPieceKind::OpenList | YamlPieceKind::OpenMap);
         if opens {
             if self.brackets.len() == MAX_DEPTH {
-                return Err(self.failure(Problem::TooDeep, piece.start));
+                return Err(self.failure(GoYamlProblem::TooDeep, piece.start));
             }
             self.brackets.push(index as u32);
         }
@@ -91,7 +96,7 @@ impl Outliner<'_> {
     }
 
     /// Places a `-`, a `?` or a `:` without a key. Returns whether it is outside brackets.
-    fn entry(&mut self, piece: &mut Piece, misplaced: Problem) -> ParseResult<bool> {
+    fn entry(&mut self, piece: &mut YamlPiece, misplaced: GoYamlProblem) -> ParseResult<bool> {
         if !self.brackets.is_empty() {
             return Ok(false);
         }
@@ -105,12 +110,12 @@ impl Outliner<'_> {
 
     /// Starts a block at `start` if that is indented more than the innermost one.
     #[inline]
-    fn open_block(&mut self, start: Mark) -> ParseResult<bool> {
+    fn open_block(&mut self, start: InputPosition) -> ParseResult<bool> {
         if (start.column as usize) < self.margin() || !self.brackets.is_empty() {
             return Ok(false);
         }
         if self.columns.len() == MAX_DEPTH {
-            return Err(self.failure(Problem::TooDeep, self.last_possible_key()));
+            return Err(self.failure(GoYamlProblem::TooDeep, self.last_possible_key()));
         }
         self.columns.push(start.column);
         self.marks += 1;
@@ -118,23 +123,23 @@ impl Outliner<'_> {
     }
 
     /// Returns the last place outside brackets at which a key may start, or the start of the input.
-    fn last_possible_key(&self) -> Mark {
+    fn last_possible_key(&self) -> InputPosition {
         let mut pieces = &self.outline.pieces[..];
         while let [before @ .., last] = pieces {
             pieces = match last.kind {
                 _ if last.may_be_key => return last.start,
-                Kind::CloseList | Kind::CloseMap if last.link != NO_LINK => {
+                YamlPieceKind::CloseList | YamlPieceKind::CloseMap if last.link != NO_LINK => {
                     &pieces[..=last.link as usize]
                 }
                 _ => before,
             };
         }
-        Mark::default()
+        InputPosition::default()
     }
 
     /// Marks the key of `colon`. Returns whether there is one.
     #[inline]
-    fn mark_key(&mut self, colon: &mut Piece) -> ParseResult<bool> {
+    fn mark_key(&mut self, colon: &mut YamlPiece) -> ParseResult<bool> {
         let Some(index) = self.key_before(self.outline.pieces.len(), colon.start) else {
             return self.end_phrase().map(|()| false);
         };
@@ -142,7 +147,7 @@ impl Outliner<'_> {
         let start = self.outline.pieces[index].start;
         if self.is_missed(index) {
             // Docker takes the pieces for a value, and finds an empty key before the colon.
-            self.outline.pieces.push(Piece::new(Kind::Question, start));
+            self.outline.pieces.push(YamlPiece::new(YamlPieceKind::Question, start));
             colon.opens_block = self.open_block(start)?;
         } else {
             let opens_block = self.open_block(start)?;
@@ -159,17 +164,20 @@ impl Outliner<'_> {
     /// Returns the index at which the key starts if a colon at `colon` follows the first `count`
     /// pieces.
     #[inline]
-    pub(super) fn key_before(&self, count: usize, colon: Mark) -> Option<usize> {
+    pub(super) fn key_before(&self, count: usize, colon: InputPosition) -> Option<usize> {
         let mut index = count;
         loop {
             index = index.checked_sub(1)?;
             let mut piece = self.outline.pieces.get(index)?;
             match piece.kind {
-                Kind::CloseList | Kind::CloseMap => {
+                YamlPieceKind::CloseList | YamlPieceKind::CloseMap => {
                     index = piece.link as usize;
                     piece = self.outline.pieces.get(index)?;
                 }
-                Kind::Scalar(_) | Kind::Alias | Kind::Anchor | Kind::Tag => {}
+                YamlPieceKind::Scalar(_)
+                | YamlPieceKind::Alias
+                | YamlPieceKind::Anchor
+                | YamlPieceKind::Tag => {}
                 _ => return None,
             }
 
@@ -187,7 +195,7 @@ impl Outliner<'_> {
     fn end_phrase(&self) -> ParseResult<()> {
         match self.owes_colon {
             Some(index) if self.brackets.is_empty() => {
-                Err(self.failure(Problem::NoColon, self.outline.pieces[index].start))
+                Err(self.failure(GoYamlProblem::NoColon, self.outline.pieces[index].start))
             }
             _ => Ok(()),
         }
@@ -196,6 +204,6 @@ impl Outliner<'_> {
 
 /// Whether a colon at `colon` is close enough to belong to a key that starts at `key`.
 #[inline]
-pub(super) fn is_within_reach(key: Mark, colon: Mark) -> bool {
+pub(super) fn is_within_reach(key: InputPosition, colon: InputPosition) -> bool {
     key.line == colon.line && colon.column - key.column <= MAX_KEY_WIDTH
 }

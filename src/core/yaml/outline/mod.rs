@@ -5,34 +5,34 @@ mod gap;
 mod horizon;
 mod layout;
 
-use crate::yaml::cursor::{Cursor, Mark, first_unreadable};
-use crate::yaml::lexeme::{Detail, block, directive, finish_line, name, plain, quoted};
-use crate::yaml::piece::{CommentRange, Kind, Piece, Style};
-use crate::yaml::problem::{Failure, ParseResult, Problem};
-pub(super) use horizon::Extent;
+use crate::yaml::cursor::{InputCursor, InputPosition, first_unreadable};
+use crate::yaml::lexeme::{PieceDetail, block, directive, finish_line, name, plain, quoted};
+use crate::yaml::piece::{CommentRange, ScalarStyle, YamlPiece, YamlPieceKind};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, ParseResult};
+pub(super) use horizon::OutlineExtent;
 
 /// The most pieces for which room is made in advance. A large text may be a single value.
 const MANY_PIECES: usize = 1 << 18;
 
 /// The pieces of an input, up to its first error in spelling or layout.
 #[derive(Debug, Default)]
-pub(super) struct Outline<'t> {
-    pub(super) pieces: Vec<Piece>,
-    pub(super) details: Vec<Detail<'t>>,
+pub(super) struct YamlOutline<'t> {
+    pub(super) pieces: Vec<YamlPiece>,
+    pub(super) details: Vec<PieceDetail<'t>>,
     pub(super) comments: Vec<CommentRange>,
     /// The byte range of the last quoted scalar that spans several lines.
     pub(super) long_quote: Option<(usize, usize)>,
     /// The number of steps that the grammar may take before `failure` applies. See [`horizon`].
     pub(super) steps: usize,
-    pub(super) failure: Option<Box<Failure>>,
+    pub(super) failure: Option<Box<GoYamlError>>,
 }
 
-impl<'t> Outline<'t> {
+impl<'t> YamlOutline<'t> {
     /// Outlines `extent` of `text`. With `is_json`, it accepts JSON's surrogate pairs.
-    pub(super) fn of(text: &'t str, extent: Extent, is_json: bool) -> Self {
+    pub(super) fn of(text: &'t str, extent: OutlineExtent, is_json: bool) -> Self {
         let unreadable = first_unreadable(text);
         let pieces = Vec::with_capacity((text.len() / 6).min(MANY_PIECES) + 4);
-        let cursor = Cursor::new(text, unreadable.map_or(text.len(), |(block, _)| block));
+        let cursor = InputCursor::new(text, unreadable.map_or(text.len(), |(block, _)| block));
 
         let outliner = Outliner {
             outline: Self { pieces, ..Self::default() },
@@ -52,8 +52,8 @@ impl<'t> Outline<'t> {
 
 /// The state of the pass.
 struct Outliner<'t> {
-    outline: Outline<'t>,
-    cursor: Cursor<'t>,
+    outline: YamlOutline<'t>,
+    cursor: InputCursor<'t>,
     is_json: bool,
     /// The byte offset of the first control character. The cursor's input ends before it.
     unreadable: Option<usize>,
@@ -75,27 +75,33 @@ struct Outliner<'t> {
 impl<'t> Outliner<'t> {
     /// Reads the next piece, and returns its kind.
     #[inline]
-    fn piece(&mut self) -> ParseResult<Kind> {
+    fn piece(&mut self) -> ParseResult<YamlPieceKind> {
         let before = self.cursor.mark();
         self.skip_gap();
         // The blocks that are indented more than this piece end before it.
         self.close_blocks(self.cursor.column() + 1, before);
 
         let kind = self.classify();
-        if kind == Some(Kind::End) {
+        if kind == Some(YamlPieceKind::End) {
             self.cursor.force_new_line();
         }
         let start = self.cursor.mark();
         let Some(kind) = kind else {
-            return Err(Failure::within(Problem::CannotStart, start, &self.cursor));
+            return Err(GoYamlError::within(GoYamlProblem::CannotStart, start, &self.cursor));
         };
 
         // The boundary of a document ends all blocks.
-        if matches!(kind, Kind::Directive | Kind::Dashes | Kind::Dots | Kind::End) {
+        if matches!(
+            kind,
+            YamlPieceKind::Directive
+                | YamlPieceKind::Dashes
+                | YamlPieceKind::Dots
+                | YamlPieceKind::End
+        ) {
             self.close_blocks(0, start);
         }
 
-        let mut piece = Piece::new(kind, start);
+        let mut piece = YamlPiece::new(kind, start);
         self.place(&mut piece)?;
         self.spell(&mut piece)?;
         self.outline.pieces.push(piece);
@@ -105,66 +111,68 @@ impl<'t> Outliner<'t> {
 
     /// Returns the kind of the piece at the cursor, or `None` if no piece can start there.
     #[inline]
-    fn classify(&self) -> Option<Kind> {
+    fn classify(&self) -> Option<YamlPieceKind> {
         let cursor = &self.cursor;
         let in_block = self.brackets.is_empty();
         Some(match cursor.byte() {
-            0 => Kind::End,
-            b'-' if cursor.is_blank_or_end(1) => Kind::Dash,
-            b'-' if cursor.is_document_indicator() => Kind::Dashes,
-            b'.' if cursor.is_document_indicator() => Kind::Dots,
-            b':' if !in_block || cursor.is_blank_or_end(1) => Kind::Colon,
-            b'?' if !in_block || cursor.is_blank_or_end(1) => Kind::Question,
-            b',' => Kind::Comma,
-            b'[' => Kind::OpenList,
-            b']' => Kind::CloseList,
-            b'{' => Kind::OpenMap,
-            b'}' => Kind::CloseMap,
-            b'"' => Kind::Scalar(Style::DoubleQuoted),
-            b'\'' => Kind::Scalar(Style::SingleQuoted),
-            b'|' if in_block => Kind::Scalar(Style::Literal),
-            b'>' if in_block => Kind::Scalar(Style::Folded),
-            b'*' => Kind::Alias,
-            b'&' => Kind::Anchor,
-            b'!' => Kind::Tag,
-            b'%' if cursor.column() == 0 => Kind::Directive,
+            0 => YamlPieceKind::End,
+            b'-' if cursor.is_blank_or_end(1) => YamlPieceKind::Dash,
+            b'-' if cursor.is_document_indicator() => YamlPieceKind::Dashes,
+            b'.' if cursor.is_document_indicator() => YamlPieceKind::Dots,
+            b':' if !in_block || cursor.is_blank_or_end(1) => YamlPieceKind::Colon,
+            b'?' if !in_block || cursor.is_blank_or_end(1) => YamlPieceKind::Question,
+            b',' => YamlPieceKind::Comma,
+            b'[' => YamlPieceKind::OpenList,
+            b']' => YamlPieceKind::CloseList,
+            b'{' => YamlPieceKind::OpenMap,
+            b'}' => YamlPieceKind::CloseMap,
+            b'"' => YamlPieceKind::Scalar(ScalarStyle::DoubleQuoted),
+            b'\'' => YamlPieceKind::Scalar(ScalarStyle::SingleQuoted),
+            b'|' if in_block => YamlPieceKind::Scalar(ScalarStyle::Literal),
+            b'>' if in_block => YamlPieceKind::Scalar(ScalarStyle::Folded),
+            b'*' => YamlPieceKind::Alias,
+            b'&' => YamlPieceKind::Anchor,
+            b'!' => YamlPieceKind::Tag,
+            b'%' if cursor.column() == 0 => YamlPieceKind::Directive,
             b'%' | b'|' | b'>' | b'@' | b'`' | b'\t' => return None,
-            _ => Kind::Scalar(Style::Plain),
+            _ => YamlPieceKind::Scalar(ScalarStyle::Plain),
         })
     }
 
     /// Moves past the text of `piece`, and sets its end and its detail.
     #[inline]
-    fn spell(&mut self, piece: &mut Piece) -> ParseResult<()> {
+    fn spell(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         let start = piece.start;
         let margin = self.margin();
         let cursor = &mut self.cursor;
 
         let (end, detail) = match piece.kind {
-            Kind::Scalar(Style::Plain) => {
+            YamlPieceKind::Scalar(ScalarStyle::Plain) => {
                 let plain = plain::read(cursor, margin, !self.brackets.is_empty())?;
                 self.is_fresh = plain.ends_line;
                 (plain.end, plain.detail)
             }
-            Kind::Scalar(Style::SingleQuoted | Style::DoubleQuoted) => {
+            YamlPieceKind::Scalar(ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted) => {
                 let detail = quoted::read(cursor, self.is_json)?;
                 if cursor.line > start.line as usize {
                     self.outline.long_quote = Some((start.at as usize, cursor.at));
                 }
                 (cursor.at, detail)
             }
-            Kind::Scalar(Style::Literal | Style::Folded) => self.block_scalar()?,
-            Kind::Alias | Kind::Anchor => {
-                name::anchor(cursor).map_err(|it| Failure::within(it, start, cursor))?;
+            YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded) => {
+                self.block_scalar()?
+            }
+            YamlPieceKind::Alias | YamlPieceKind::Anchor => {
+                name::anchor(cursor).map_err(|it| GoYamlError::within(it, start, cursor))?;
                 (cursor.at, None)
             }
-            Kind::Tag => {
-                let tag = name::tag(cursor).map_err(|it| Failure::within(it, start, cursor))?;
+            YamlPieceKind::Tag => {
+                let tag = name::tag(cursor).map_err(|it| GoYamlError::within(it, start, cursor))?;
                 (cursor.at, Some(tag))
             }
-            Kind::Directive => {
+            YamlPieceKind::Directive => {
                 let detail =
-                    directive::read(cursor).map_err(|it| Failure::within(it, start, cursor))?;
+                    directive::read(cursor).map_err(|it| GoYamlError::within(it, start, cursor))?;
                 let end = cursor.at;
                 if let Some(comment) = finish_line(cursor, start)? {
                     self.keep_comment(comment);
@@ -172,7 +180,11 @@ impl<'t> Outliner<'t> {
                 (end, Some(detail))
             }
             kind => {
-                cursor.advance(if matches!(kind, Kind::Dashes | Kind::Dots) { 3 } else { 1 });
+                cursor.advance(if matches!(kind, YamlPieceKind::Dashes | YamlPieceKind::Dots) {
+                    3
+                } else {
+                    1
+                });
                 (cursor.at, None)
             }
         };
@@ -185,7 +197,7 @@ impl<'t> Outliner<'t> {
         Ok(())
     }
 
-    fn block_scalar(&mut self) -> ParseResult<(usize, Option<Detail<'t>>)> {
+    fn block_scalar(&mut self) -> ParseResult<(usize, Option<PieceDetail<'t>>)> {
         let margin = self.margin();
         let header = block::header(&mut self.cursor)?;
         if let Some(comment) = header.comment {
@@ -197,7 +209,7 @@ impl<'t> Outliner<'t> {
 
     /// Returns an error at the cursor, for a construct that began at `start`.
     #[expect(clippy::unnecessary_box_returns, reason = "the error of `ParseResult` is boxed")]
-    fn failure(&self, problem: Problem, start: Mark) -> Box<Failure> {
-        Failure::within(problem, start, &self.cursor)
+    fn failure(&self, problem: GoYamlProblem, start: InputPosition) -> Box<GoYamlError> {
+        GoYamlError::within(problem, start, &self.cursor)
     }
 }

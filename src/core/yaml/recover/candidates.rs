@@ -1,15 +1,15 @@
 //! Proposes repairs for a syntax error, least destructive first.
 
-use super::Cause;
+use super::SyntaxErrorCause;
 use super::indentation;
-use super::lines::Line;
-use super::patch::Edit;
+use super::lines::RecoveryLine;
+use super::patch::RepairEdit;
 use super::repairs::{
-    Candidate, add_colon, add_space, blank_control_characters, blank_lines, blank_word,
+    RepairCandidate, add_colon, add_space, blank_control_characters, blank_lines, blank_word,
     close_bracket, close_quote, quote_item, quote_value, replace_tabs,
 };
 use crate::yaml::compose::ParseEnd;
-use crate::yaml::problem::{Failure, Problem, Stage};
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 
 /// The number of lines before a failure that are considered as its cause.
 const LINES_ABOVE: usize = 3;
@@ -22,35 +22,35 @@ const MAX_PARENT_DISTANCE: usize = 200;
 pub(super) struct Candidates {
     /// Repairs for an unclosed quote or bracket. Quotes and brackets can hide other errors, so
     /// these repairs may reveal a failure before the current one.
-    pub(super) likely: Vec<Candidate>,
+    pub(super) likely: Vec<RepairCandidate>,
     /// The offset that parsing must pass for a `likely` repair to be accepted.
     pub(super) beyond: usize,
     /// The offset that parsing must pass for a `gentle` repair with a known cause to be preferred.
     pub(super) next_line: usize,
     /// Repairs that change a few lines.
-    pub(super) gentle: Vec<Candidate>,
+    pub(super) gentle: Vec<RepairCandidate>,
     /// Repairs that drop whole blocks.
-    pub(super) drastic: Vec<Candidate>,
+    pub(super) drastic: Vec<RepairCandidate>,
 }
 
 /// Lists the possible repairs for `failure`.
-pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candidates {
+pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> Candidates {
     let at = (failure.at.at as usize).min(text.len());
-    if failure.problem == Problem::ControlCharacter {
-        let gentle = vec![Candidate::plain(blank_control_characters(text, at))];
+    if failure.problem == GoYamlProblem::ControlCharacter {
+        let gentle = vec![RepairCandidate::plain(blank_control_characters(text, at))];
         return Candidates { gentle, ..Candidates::default() };
     }
 
-    let line = Line::at(text, at).or_above();
+    let line = RecoveryLine::at(text, at).or_above();
     let (likely, beyond) = open(text, failure, end, &line);
 
     let token_start = match (failure.stage, failure.context) {
-        (Stage::Scanner, Some(token)) => Some(token.at as usize),
+        (GoYamlStage::Scanner, Some(token)) => Some(token.at as usize),
         _ => None,
     };
     let suspects = Suspects {
         line,
-        begin: token_start.map(|it| Line::at(text, it)),
+        begin: token_start.map(|it| RecoveryLine::at(text, it)),
         above: line.above().take(LINES_ABOVE).collect(),
     };
 
@@ -58,8 +58,8 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candi
     gentle.extend(suspects.explained());
 
     // The remaining repairs drop text: the rest of the line, a word, or whole lines.
-    if failure.stage == Stage::Parser || token_start == Some(at) {
-        gentle.push(Candidate::plain(vec![Edit::blank(at, line.end.max(at))]));
+    if failure.stage == GoYamlStage::Parser || token_start == Some(at) {
+        gentle.push(RepairCandidate::plain(vec![RepairEdit::blank(at, line.end.max(at))]));
     }
     gentle.extend(token_start.into_iter().chain([at]).map(|it| blank_word(text, it)));
     gentle.extend(suspects.dropped_lines());
@@ -71,25 +71,31 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candi
 
 /// Returns the repairs for an unclosed quote or bracket, and the offset that parsing must then
 /// pass.
-fn open(text: &str, failure: &Failure, end: &ParseEnd, line: &Line) -> (Vec<Candidate>, usize) {
+fn open(
+    text: &str,
+    failure: &GoYamlError,
+    end: &ParseEnd,
+    line: &RecoveryLine,
+) -> (Vec<RepairCandidate>, usize) {
     let context = failure.context.map_or(0, |it| it.at as usize);
     // An unclosed quote may have been closed by the opening quote of a later scalar.
-    let long =
-        end.long_quote.filter(|&(_, after)| Line::at(text, after) == *line || is_junk(text, after));
+    let long = end
+        .long_quote
+        .filter(|&(_, after)| RecoveryLine::at(text, after) == *line || is_junk(text, after));
     let quote = match failure.problem {
-        Problem::EndInQuotes | Problem::DocumentInQuotes => Some(context),
+        GoYamlProblem::EndInQuotes | GoYamlProblem::DocumentInQuotes => Some(context),
         _ => long.map(|(start, _)| start),
     };
 
     if let Some(start) = quote {
-        let first = Line::at(text, start);
+        let first = RecoveryLine::at(text, start);
         let mut found = close_quote(text, start);
-        found.push(Candidate::blank_line(&first, Cause::OpenQuote(start)));
+        found.push(RepairCandidate::blank_line(&first, SyntaxErrorCause::OpenQuote(start)));
         return (found, first.below().next().unwrap_or(first).end);
     }
 
     let found = match failure.problem {
-        Problem::OpenList | Problem::OpenMapping => close_bracket(text, context, line),
+        GoYamlProblem::OpenList | GoYamlProblem::OpenMapping => close_bracket(text, context, line),
         _ => Vec::new(),
     };
     (found, line.end)
@@ -104,34 +110,36 @@ fn is_junk(text: &str, at: usize) -> bool {
 }
 
 /// Returns the repairs that are specific to `problem`.
-fn by_problem(text: &str, problem: Problem, at: usize) -> Vec<Candidate> {
+fn by_problem(text: &str, problem: GoYamlProblem, at: usize) -> Vec<RepairCandidate> {
     match problem {
-        Problem::TabForIndentation | Problem::TabInText => tabs(text, at),
+        GoYamlProblem::TabForIndentation | GoYamlProblem::TabInText => tabs(text, at),
         _ if text.as_bytes().get(at) == Some(&b'\t') => tabs(text, at),
-        Problem::UnknownEscape => vec![
-            Candidate::plain(vec![Edit::replace(at, at + 1, "")]),
-            Candidate::plain(vec![Edit::insert(at, "\\")]),
+        GoYamlProblem::UnknownEscape => vec![
+            RepairCandidate::plain(vec![RepairEdit::replace(at, at + 1, "")]),
+            RepairCandidate::plain(vec![RepairEdit::insert(at, "\\")]),
         ],
-        Problem::OpenList | Problem::OpenMapping => quote_item(text, at).into_iter().collect(),
+        GoYamlProblem::OpenList | GoYamlProblem::OpenMapping => {
+            quote_item(text, at).into_iter().collect()
+        }
         _ => Vec::new(),
     }
 }
 
 /// Tries several tab widths, because the intended one is unknown. The most likely one comes first.
-fn tabs(text: &str, at: usize) -> Vec<Candidate> {
-    let widths = likely_tab_width(&Line::at(text, at)).into_iter().chain([1, 2, 4]);
+fn tabs(text: &str, at: usize) -> Vec<RepairCandidate> {
+    let widths = likely_tab_width(&RecoveryLine::at(text, at)).into_iter().chain([1, 2, 4]);
     widths.map(|width| replace_tabs(text, at, width)).collect()
 }
 
 /// Returns the tab width that fits a line between its neighbors. A smaller one often parses too, but would turn
 /// `image` into a service.
-fn likely_tab_width(line: &Line) -> Option<usize> {
+fn likely_tab_width(line: &RecoveryLine) -> Option<usize> {
     /// Limits the size of the repaired text.
     const MAX_WIDTH: usize = 16;
 
-    let tabs_in = |it: &Line| it.text()[..it.indent()].matches('\t').count();
-    let opens_block = |it: &Line| it.text().trim_end().ends_with(':');
-    let is_item = |it: &Line| it.text().trim_start().starts_with('-');
+    let tabs_in = |it: &RecoveryLine| it.text()[..it.indent()].matches('\t').count();
+    let opens_block = |it: &RecoveryLine| it.text().trim_end().ends_with(':');
+    let is_item = |it: &RecoveryLine| it.text().trim_start().starts_with('-');
 
     let above = || line.above().take(MAX_PARENT_DISTANCE);
     let step = above().map(|it| it.indent()).filter(|it| *it > 0).min().unwrap_or(2);
@@ -154,25 +162,25 @@ fn likely_tab_width(line: &Line) -> Option<usize> {
 /// The lines that may have caused a failure.
 struct Suspects<'t> {
     /// The line at which parsing failed.
-    line: Line<'t>,
+    line: RecoveryLine<'t>,
     /// The line at which the failed token starts.
-    begin: Option<Line<'t>>,
-    above: Vec<Line<'t>>,
+    begin: Option<RecoveryLine<'t>>,
+    above: Vec<RecoveryLine<'t>>,
 }
 
 impl<'t> Suspects<'t> {
     /// Returns the lines that are directly involved in the failure.
-    fn first(&self) -> impl Iterator<Item = &Line<'t>> {
+    fn first(&self) -> impl Iterator<Item = &RecoveryLine<'t>> {
         std::iter::once(&self.line).chain(&self.begin)
     }
 
-    fn all(&self) -> impl Iterator<Item = &Line<'t>> {
+    fn all(&self) -> impl Iterator<Item = &RecoveryLine<'t>> {
         self.first().chain(&self.above)
     }
 
     /// Returns small repairs that identify the cause if they succeed.
-    fn explained(&self) -> Vec<Candidate> {
-        let mut found: Vec<Candidate> = self.all().filter_map(add_space).collect();
+    fn explained(&self) -> Vec<RepairCandidate> {
+        let mut found: Vec<RepairCandidate> = self.all().filter_map(add_space).collect();
         found.extend(self.first().filter_map(quote_value));
         found.extend(self.all().filter_map(add_colon));
         found.extend(indentation::moves(&self.line));
@@ -180,16 +188,19 @@ impl<'t> Suspects<'t> {
     }
 
     /// Returns repairs that drop single lines or runs of lines.
-    fn dropped_lines(&self) -> Vec<Candidate> {
+    fn dropped_lines(&self) -> Vec<RepairCandidate> {
         let line = self.line;
-        let mut found: Vec<Candidate> =
-            self.all().map(|it| Candidate::blank_line(it, Cause::Unknown)).collect();
+        let mut found: Vec<RepairCandidate> = self
+            .all()
+            .map(|it| RepairCandidate::blank_line(it, SyntaxErrorCause::Unknown))
+            .collect();
         if is_orphan(&line) {
             let siblings = std::iter::once(line).chain(line.below());
             found.push(blank_lines(siblings.take_while(|it| it.indent() >= line.indent())));
         }
 
-        let deeper: Vec<Line> = line.above().take_while(|it| it.indent() > line.indent()).collect();
+        let deeper: Vec<RecoveryLine> =
+            line.above().take_while(|it| it.indent() > line.indent()).collect();
         let parent = deeper.last().and_then(|it| it.above().next());
         if parent.is_some_and(|it| it.indent() < line.indent()) {
             found.push(blank_lines(deeper.into_iter().rev()));
@@ -198,7 +209,7 @@ impl<'t> Suspects<'t> {
     }
 
     /// Returns repairs that drop a suspect line and everything nested under it.
-    fn blocks(&self) -> impl Iterator<Item = Candidate> {
+    fn blocks(&self) -> impl Iterator<Item = RepairCandidate> {
         self.all().map(|top| {
             let deeper = top.below().take_while(|it| it.indent() > top.indent());
             blank_lines(std::iter::once(*top).chain(deeper))
@@ -208,8 +219,8 @@ impl<'t> Suspects<'t> {
 
 /// Whether `line` is nested under a line that cannot have children, or is a non-item among list
 /// items.
-fn is_orphan(line: &Line) -> bool {
-    let is_item = |it: &Line| it.text().trim_start().starts_with('-');
+fn is_orphan(line: &RecoveryLine) -> bool {
+    let is_item = |it: &RecoveryLine| it.text().trim_start().starts_with('-');
     let parent = line.above().take(MAX_PARENT_DISTANCE).find(|it| it.indent() <= line.indent());
     parent.is_some_and(|parent| {
         if parent.indent() == line.indent() {

@@ -7,10 +7,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::Cause;
-use super::lines::Line;
-use super::patch::Edit;
-use super::repairs::Candidate;
+use super::SyntaxErrorCause;
+use super::lines::RecoveryLine;
+use super::patch::RepairEdit;
+use super::repairs::RepairCandidate;
 
 /// The number of lines that are considered above a failure.
 const LINES_ABOVE: usize = 200;
@@ -27,7 +27,7 @@ const USUAL_STEP: usize = 2;
 /// The shape of a line that has content.
 #[derive(Clone, Copy)]
 struct Row<'t> {
-    line: Line<'t>,
+    line: RecoveryLine<'t>,
     indent: usize,
     /// The width of the `- ` of a list item, and otherwise 0.
     dash: usize,
@@ -46,7 +46,7 @@ enum Value {
 }
 
 impl<'t> Row<'t> {
-    fn of(line: Line<'t>) -> Self {
+    fn of(line: RecoveryLine<'t>) -> Self {
         let text = line.text().trim();
         let text = text.split(" #").next().unwrap_or(text).trim_end();
         let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
@@ -105,13 +105,14 @@ impl Move {
         moved
     }
 
-    fn candidate(&self, rows: &[Row]) -> Candidate {
+    fn candidate(&self, rows: &[Row]) -> RepairCandidate {
         let moved = &self.applied(rows)[self.rows.clone()];
-        let edit =
-            |it: &Row| Edit::replace(it.line.start, it.line.content(), &" ".repeat(it.indent));
+        let edit = |it: &Row| {
+            RepairEdit::replace(it.line.start, it.line.content(), &" ".repeat(it.indent))
+        };
         let start = moved[0].line.start;
-        let cause = Cause::Indentation { start, width: self.width, lines: moved.len() };
-        Candidate { edits: moved.iter().map(edit).collect(), cause }
+        let cause = SyntaxErrorCause::Indentation { start, width: self.width, lines: moved.len() };
+        RepairCandidate { edits: moved.iter().map(edit).collect(), cause }
     }
 }
 
@@ -130,7 +131,7 @@ struct Rank {
 
 /// Returns repairs that change the indentation of the line at which parsing failed, or of one above it. The most
 /// likely is first.
-pub(super) fn moves(failed: &Line) -> Vec<Candidate> {
+pub(super) fn moves(failed: &RecoveryLine) -> Vec<RepairCandidate> {
     let mut rows: Vec<Row> = failed.above().take(LINES_ABOVE).map(Row::of).collect();
     rows.reverse();
     let at = rows.len();

@@ -4,13 +4,13 @@ use crate::yaml::cursor::is_blank;
 
 /// A line without its break.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Line<'t> {
+pub(super) struct RecoveryLine<'t> {
     text: &'t str,
     pub(super) start: usize,
     pub(super) end: usize,
 }
 
-impl<'t> Line<'t> {
+impl<'t> RecoveryLine<'t> {
     /// Returns the line that contains the byte offset `at`.
     pub(super) fn at(text: &'t str, at: usize) -> Self {
         let bytes = text.as_bytes();

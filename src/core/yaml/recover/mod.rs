@@ -11,13 +11,13 @@ mod window;
 use std::ops::Range;
 
 use crate::yaml::compose::{ParseEnd, first_failure};
-use crate::yaml::cursor::Mark;
-use crate::yaml::problem::{Failure, Problem, Stage};
+use crate::yaml::cursor::InputPosition;
+use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 use candidates::candidates;
-use lines::Line;
-use patch::{Edit, Patch};
-use repairs::Candidate;
-use window::Window;
+use lines::RecoveryLine;
+use patch::{PatchedText, RepairEdit};
+use repairs::RepairCandidate;
+use window::LineWindow;
 
 /// The maximum number of repairs.
 const MAX_REPAIRS: usize = 10;
@@ -36,10 +36,10 @@ const END: usize = usize::MAX;
 
 /// An input that is being repaired one error at a time.
 #[derive(Debug)]
-pub(super) struct Repair {
-    pub(super) patch: Patch,
+pub(super) struct SyntaxRecovery {
+    pub(super) patch: PatchedText,
     /// The errors in the order in which they were found, with offsets in the original input.
-    pub(super) faults: Vec<Fault>,
+    pub(super) faults: Vec<RecoveredError>,
     /// The number of bytes that may still be parsed to try repairs.
     effort: usize,
     /// The offset of the furthest fault so far.
@@ -52,9 +52,9 @@ pub(super) struct Repair {
 
 /// A syntax error with the cause that its successful repair suggests.
 #[derive(Clone, Debug)]
-pub(super) struct Fault {
-    pub(super) failure: Failure,
-    pub(super) cause: Cause,
+pub(super) struct RecoveredError {
+    pub(super) failure: GoYamlError,
+    pub(super) cause: SyntaxErrorCause,
     /// The edits of the repair, with offsets in the original input. Empty if the repair drops
     /// content.
     pub(super) edits: Vec<(Range<usize>, String)>,
@@ -62,7 +62,7 @@ pub(super) struct Fault {
 
 /// The most likely cause of a syntax error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Cause {
+pub(super) enum SyntaxErrorCause {
     Unknown,
     Tab,
     /// The quote at this offset is not closed on its line.
@@ -95,10 +95,10 @@ pub(super) enum Cause {
     },
 }
 
-impl Repair {
+impl SyntaxRecovery {
     pub(super) fn new(text: &str) -> Self {
         Self {
-            patch: Patch::new(text),
+            patch: PatchedText::new(text),
             faults: Vec::new(),
             effort: PARSE_BUDGET + text.len(),
             passed: None,
@@ -114,7 +114,7 @@ impl Repair {
 
     /// Records the failure in `end` without looking for its cause.
     pub(super) fn give_up(&mut self, end: &ParseEnd) {
-        let fault = |it| original_fault(it, Cause::Unknown, &self.patch);
+        let fault = |it| original_fault(it, SyntaxErrorCause::Unknown, &self.patch);
         self.faults.extend(end.failure.as_deref().map(fault));
     }
 
@@ -134,12 +134,12 @@ impl Repair {
     }
 
     /// Adds a fault for `failure`, and notes its place in the original input as changed.
-    fn record_failure(&mut self, failure: &Failure, repair: Option<&Candidate>) {
+    fn record_failure(&mut self, failure: &GoYamlError, repair: Option<&RepairCandidate>) {
         let patch = &self.patch;
-        let cause = repair.map_or(Cause::Unknown, |it| it.cause);
+        let cause = repair.map_or(SyntaxErrorCause::Unknown, |it| it.cause);
 
         let place = match cause {
-            Cause::OpenQuote(start) => Line::at(&patch.text, start).start,
+            SyntaxErrorCause::OpenQuote(start) => RecoveryLine::at(&patch.text, start).start,
             _ => failure.place(),
         };
         let place = patch.original(place);
@@ -148,17 +148,17 @@ impl Repair {
         if self.passed.is_none_or(|it| place > it) {
             self.passed = Some(place);
             let edits = repair.map(|it| corrections(&it.edits, patch)).unwrap_or_default();
-            self.faults.push(Fault { edits, ..original_fault(failure, cause, patch) });
+            self.faults.push(RecoveredError { edits, ..original_fault(failure, cause, patch) });
         }
 
         self.changed.push(place..place);
-        if let Cause::Indentation { start, .. } = cause {
+        if let SyntaxErrorCause::Indentation { start, .. } = cause {
             self.changed.push(patch.original(start)..patch.original(start));
         }
     }
 
     /// Edits the text, and notes the ranges of the original input whose content changes.
-    fn apply_edits(&mut self, edits: &[Edit]) {
+    fn apply_edits(&mut self, edits: &[RepairEdit]) {
         let patch = &mut self.patch;
         for edit in edits {
             let is_only_spacing = replaces_blanks(edit, patch) && edit.with.trim().is_empty();
@@ -170,12 +170,14 @@ impl Repair {
     }
 }
 
-impl Repair {
+impl SyntaxRecovery {
     /// Returns the sorted lines of the original input that were changed or dropped. This includes
     /// everything after an unrepaired failure.
     pub(super) fn guessed(&self, text: &str, end: &ParseEnd) -> Vec<Range<usize>> {
         let unread = end.failure.iter().map(|it| self.patch.original(it.place())..text.len());
-        let lines = |it: Range<usize>| Line::at(text, it.start).start..Line::at(text, it.end).end;
+        let lines = |it: Range<usize>| {
+            RecoveryLine::at(text, it.start).start..RecoveryLine::at(text, it.end).end
+        };
         let mut all: Vec<_> = self.changed.iter().cloned().chain(unread).map(lines).collect();
         all.sort_by_key(|it| it.start);
 
@@ -191,52 +193,60 @@ impl Repair {
 }
 
 /// Whether an edit only inserts text or replaces whitespace.
-fn replaces_blanks(edit: &Edit, patch: &Patch) -> bool {
+fn replaces_blanks(edit: &RepairEdit, patch: &PatchedText) -> bool {
     patch.text.get(edit.start..edit.end).unwrap_or_default().trim().is_empty()
 }
 
 /// Maps edits to offsets in the original input. Returns nothing if any of them removes content.
-fn corrections(edits: &[Edit], patch: &Patch) -> Vec<(Range<usize>, String)> {
+fn corrections(edits: &[RepairEdit], patch: &PatchedText) -> Vec<(Range<usize>, String)> {
     if !edits.iter().all(|it| replaces_blanks(it, patch)) {
         return Vec::new();
     }
-    let range = |it: &Edit| patch.original(it.start)..patch.original(it.end);
+    let range = |it: &RepairEdit| patch.original(it.start)..patch.original(it.end);
     edits.iter().map(|it| (range(it), it.with.clone())).collect()
 }
 
 /// Creates a fault with offsets in the original input.
-fn original_fault(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
+fn original_fault(
+    failure: &GoYamlError,
+    cause: SyntaxErrorCause,
+    patch: &PatchedText,
+) -> RecoveredError {
     let original = |at: usize| patch.original(at);
     let cause = match cause {
-        Cause::OpenQuote(start) => Cause::OpenQuote(original(start)),
-        Cause::OpenBracket { start, end } => {
-            Cause::OpenBracket { start: original(start), end: original(end) }
+        SyntaxErrorCause::OpenQuote(start) => SyntaxErrorCause::OpenQuote(original(start)),
+        SyntaxErrorCause::OpenBracket { start, end } => {
+            SyntaxErrorCause::OpenBracket { start: original(start), end: original(end) }
         }
-        Cause::NeedsQuotes { start, end } => {
-            Cause::NeedsQuotes { start: original(start), end: original(end) }
+        SyntaxErrorCause::NeedsQuotes { start, end } => {
+            SyntaxErrorCause::NeedsQuotes { start: original(start), end: original(end) }
         }
-        Cause::MissingSpace { start, end } => {
-            Cause::MissingSpace { start: original(start), end: original(end) }
+        SyntaxErrorCause::MissingSpace { start, end } => {
+            SyntaxErrorCause::MissingSpace { start: original(start), end: original(end) }
         }
-        Cause::MissingColon { start, end } => {
-            Cause::MissingColon { start: original(start), end: original(end) }
+        SyntaxErrorCause::MissingColon { start, end } => {
+            SyntaxErrorCause::MissingColon { start: original(start), end: original(end) }
         }
-        Cause::Indentation { start, width, lines } => {
-            Cause::Indentation { start: original(start), width, lines }
+        SyntaxErrorCause::Indentation { start, width, lines } => {
+            SyntaxErrorCause::Indentation { start: original(start), width, lines }
         }
-        Cause::Unknown | Cause::Tab => cause,
+        SyntaxErrorCause::Unknown | SyntaxErrorCause::Tab => cause,
     };
 
-    let moved = |mark: Mark| Mark { at: original(mark.at as usize) as u32, ..mark };
-    let failure =
-        Failure { at: moved(failure.at), context: failure.context.map(moved), ..failure.clone() };
-    Fault { failure, cause, edits: Vec::new() }
+    let moved =
+        |mark: InputPosition| InputPosition { at: original(mark.at as usize) as u32, ..mark };
+    let failure = GoYamlError {
+        at: moved(failure.at),
+        context: failure.context.map(moved),
+        ..failure.clone()
+    };
+    RecoveredError { failure, cause, edits: Vec::new() }
 }
 
 /// A repair that has been tried.
 #[derive(Clone)]
 struct Attempt {
-    repair: Candidate,
+    repair: RepairCandidate,
     /// The offset that parsing reaches with the repair, or [`END`].
     progress: usize,
 }
@@ -245,11 +255,11 @@ struct Attempt {
 /// nothing else helps.
 fn best_repair(
     text: &str,
-    failure: &Failure,
+    failure: &GoYamlError,
     end: &ParseEnd,
     effort: &mut usize,
-) -> Option<Candidate> {
-    if failure.problem == Problem::TooDeep {
+) -> Option<RepairCandidate> {
+    if failure.problem == GoYamlProblem::TooDeep {
         return None;
     }
 
@@ -267,7 +277,7 @@ fn best_repair(
     let reaches_end = gentle.iter().any(|it| it.progress == END);
     let is_explained = |attempt: &Attempt| {
         !reaches_end
-            && attempt.repair.cause != Cause::Unknown
+            && attempt.repair.cause != SyntaxErrorCause::Unknown
             && attempt.progress > candidates.next_line
     };
     let explained: Vec<_> = gentle.iter().filter(|it| is_explained(it)).cloned().collect();
@@ -279,7 +289,7 @@ fn best_repair(
 }
 
 /// Returns the first repair with the most progress, provided that it gets past `beyond`.
-fn furthest(attempts: Vec<Attempt>, beyond: usize) -> Option<Candidate> {
+fn furthest(attempts: Vec<Attempt>, beyond: usize) -> Option<RepairCandidate> {
     let best = attempts.into_iter().rev().max_by_key(|it| it.progress)?;
     (best.progress > beyond).then_some(best.repair)
 }
@@ -288,11 +298,11 @@ fn furthest(attempts: Vec<Attempt>, beyond: usize) -> Option<Candidate> {
 /// the end.
 fn try_candidates(
     text: &str,
-    failure: &Failure,
-    candidates: Vec<Candidate>,
+    failure: &GoYamlError,
+    candidates: Vec<RepairCandidate>,
     effort: &mut usize,
 ) -> Vec<Attempt> {
-    let window = Window::around(text, failure, &candidates);
+    let window = LineWindow::around(text, failure, &candidates);
     let part = window.text(text);
 
     let mut results = Vec::new();
@@ -301,7 +311,7 @@ fn try_candidates(
         let Some(left) = effort.checked_sub(part.len()) else { break };
         *effort = left;
 
-        let mut patch = Patch::new(part);
+        let mut patch = PatchedText::new(part);
         patch.apply_all(&edits);
         let Some(failure) = first_failure(&patch.text) else {
             results.push(Attempt { repair: candidate, progress: END });
@@ -313,11 +323,11 @@ fn try_candidates(
     results
 }
 
-impl Failure {
+impl GoYamlError {
     /// Returns the offset at which to repair: the start of the token that could not be read.
     fn place(&self) -> usize {
         match (self.stage, self.context) {
-            (Stage::Scanner, Some(context)) => context.at as usize,
+            (GoYamlStage::Scanner, Some(context)) => context.at as usize,
             _ => self.at.at as usize,
         }
     }

@@ -2,13 +2,13 @@
 
 /// Replaces the bytes `start..end` with `with`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::yaml) struct Edit {
+pub(in crate::yaml) struct RepairEdit {
     pub(super) start: usize,
     pub(super) end: usize,
     pub(super) with: String,
 }
 
-impl Edit {
+impl RepairEdit {
     pub(super) fn insert(at: usize, with: &str) -> Self {
         Self { start: at, end: at, with: with.to_owned() }
     }
@@ -35,13 +35,13 @@ struct ResizedRange {
 
 /// An edited text.
 #[derive(Debug)]
-pub(in crate::yaml) struct Patch {
+pub(in crate::yaml) struct PatchedText {
     pub(in crate::yaml) text: String,
     /// The changes, sorted by position. Edits that keep the length need no entry.
     changes: Vec<ResizedRange>,
 }
 
-impl Patch {
+impl PatchedText {
     pub(super) fn new(text: &str) -> Self {
         Self { text: text.to_owned(), changes: Vec::new() }
     }
@@ -66,14 +66,14 @@ impl Patch {
     }
 
     /// Applies sorted, non-overlapping edits.
-    pub(super) fn apply_all(&mut self, edits: &[Edit]) {
+    pub(super) fn apply_all(&mut self, edits: &[RepairEdit]) {
         let mut text = String::with_capacity(self.text.len() + 16);
         let mut changes = Vec::with_capacity(self.changes.len() + edits.len());
         let mut kept = self.changes.iter().peekable();
         // The offset in the old text up to which it has been copied or replaced.
         let mut from = 0;
 
-        for Edit { start, end, with } in edits {
+        for RepairEdit { start, end, with } in edits {
             let Some(between) = self.text.get(from..*start) else { continue };
             // Earlier changes before the edit only move. Those that it overlaps are replaced.
             while let Some(change) = kept.next_if(|it| it.start + it.length <= *start) {

@@ -1,29 +1,29 @@
 //! The individual repairs. Each has edits and the cause that it confirms if it succeeds.
 
-use super::Cause;
-use super::lines::Line;
-use super::patch::Edit;
+use super::SyntaxErrorCause;
+use super::lines::RecoveryLine;
+use super::patch::RepairEdit;
 use crate::yaml::cursor::is_blank;
 
 /// A possible repair, with its edits sorted by position and the cause that it confirms.
 #[derive(Clone, Debug)]
-pub(super) struct Candidate {
-    pub(super) edits: Vec<Edit>,
-    pub(super) cause: Cause,
+pub(super) struct RepairCandidate {
+    pub(super) edits: Vec<RepairEdit>,
+    pub(super) cause: SyntaxErrorCause,
 }
 
-impl Candidate {
-    pub(super) fn plain(edits: Vec<Edit>) -> Self {
-        Self { edits, cause: Cause::Unknown }
+impl RepairCandidate {
+    pub(super) fn plain(edits: Vec<RepairEdit>) -> Self {
+        Self { edits, cause: SyntaxErrorCause::Unknown }
     }
 
-    pub(super) fn blank_line(line: &Line, cause: Cause) -> Self {
-        Self { edits: vec![Edit::blank(line.content(), line.end)], cause }
+    pub(super) fn blank_line(line: &RecoveryLine, cause: SyntaxErrorCause) -> Self {
+        Self { edits: vec![RepairEdit::blank(line.content(), line.end)], cause }
     }
 
     fn quoted(start: usize, end: usize) -> Self {
-        let edits = vec![Edit::insert(start, "'"), Edit::insert(end, "'")];
-        Self { edits, cause: Cause::NeedsQuotes { start, end } }
+        let edits = vec![RepairEdit::insert(start, "'"), RepairEdit::insert(end, "'")];
+        Self { edits, cause: SyntaxErrorCause::NeedsQuotes { start, end } }
     }
 
     pub(super) fn changes(&self, text: &str) -> bool {
@@ -31,7 +31,7 @@ impl Candidate {
     }
 }
 
-pub(super) fn blank_control_characters(text: &str, from: usize) -> Vec<Edit> {
+pub(super) fn blank_control_characters(text: &str, from: usize) -> Vec<RepairEdit> {
     text.get(from..)
         .unwrap_or_default()
         .char_indices()
@@ -39,25 +39,27 @@ pub(super) fn blank_control_characters(text: &str, from: usize) -> Vec<Edit> {
             !matches!(character, '\t' | '\n' | '\r' | '\u{85}')
                 && (character.is_control() || matches!(character, '\u{FFFE}' | '\u{FFFF}'))
         })
-        .map(|(at, it)| Edit::blank(from + at, from + at + it.len_utf8()))
+        .map(|(at, it)| RepairEdit::blank(from + at, from + at + it.len_utf8()))
         .collect()
 }
 
 /// Replaces the tabs in the indentation of every line, starting with the line that contains `from`.
-pub(super) fn replace_tabs(text: &str, from: usize, width: usize) -> Candidate {
-    let edits = std::iter::successors(Some(Line::at(text, from)), Line::next)
+pub(super) fn replace_tabs(text: &str, from: usize, width: usize) -> RepairCandidate {
+    let edits = std::iter::successors(Some(RecoveryLine::at(text, from)), RecoveryLine::next)
         .filter_map(|line| {
             let indentation = text.get(line.start..line.content())?;
             let spaces = indentation.replace('\t', &" ".repeat(width));
-            indentation.contains('\t').then(|| Edit::replace(line.start, line.content(), &spaces))
+            indentation
+                .contains('\t')
+                .then(|| RepairEdit::replace(line.start, line.content(), &spaces))
         })
         .collect();
-    Candidate { edits, cause: Cause::Tab }
+    RepairCandidate { edits, cause: SyntaxErrorCause::Tab }
 }
 
 /// Returns the quote and brackets needed to close those opened on `line`. Earlier lines are
 /// ignored.
-fn missing_at_end(line: &Line) -> String {
+fn missing_at_end(line: &RecoveryLine) -> String {
     let mut open = Vec::new();
     let mut quote = None;
     let mut before = b' ';
@@ -81,24 +83,28 @@ fn missing_at_end(line: &Line) -> String {
 }
 
 /// Closes a quote at the end of the line it begins on.
-pub(super) fn close_quote(text: &str, start: usize) -> Vec<Candidate> {
-    let line = Line::at(text, start);
+pub(super) fn close_quote(text: &str, start: usize) -> Vec<RepairCandidate> {
+    let line = RecoveryLine::at(text, start);
     let missing = missing_at_end(&line);
     if missing.is_empty() {
         return Vec::new();
     }
-    let edits = vec![Edit::insert(line.content_end(), &missing)];
-    vec![Candidate { edits, cause: Cause::OpenQuote(start) }]
+    let edits = vec![RepairEdit::insert(line.content_end(), &missing)];
+    vec![RepairCandidate { edits, cause: SyntaxErrorCause::OpenQuote(start) }]
 }
 
 /// Closes a bracket at the end of its own line, or before the line `wrong`.
-pub(super) fn close_bracket(text: &str, start: usize, wrong: &Line) -> Vec<Candidate> {
-    let line = Line::at(text, start);
+pub(super) fn close_bracket(
+    text: &str,
+    start: usize,
+    wrong: &RecoveryLine,
+) -> Vec<RepairCandidate> {
+    let line = RecoveryLine::at(text, start);
     let missing = missing_at_end(&line);
     let mut found = Vec::new();
     let mut close = |end: usize, with: &str| {
-        let edits = vec![Edit::insert(end, with)];
-        found.push(Candidate { edits, cause: Cause::OpenBracket { start, end } });
+        let edits = vec![RepairEdit::insert(end, with)];
+        found.push(RepairCandidate { edits, cause: SyntaxErrorCause::OpenBracket { start, end } });
     };
 
     if !missing.is_empty() {
@@ -117,8 +123,8 @@ pub(super) fn close_bracket(text: &str, start: usize, wrong: &Line) -> Vec<Candi
 }
 
 /// Quotes an unparsable item inside brackets, such as `${A:-b}`.
-pub(super) fn quote_item(text: &str, at: usize) -> Option<Candidate> {
-    let line = Line::at(text, at);
+pub(super) fn quote_item(text: &str, at: usize) -> Option<RepairCandidate> {
+    let line = RecoveryLine::at(text, at);
     let before = text.get(line.start..at)?;
     let begin = before.rfind([',', '[', ' ']).map_or(0, |it| it + 1).max(line.indent());
     let start = line.start + begin;
@@ -131,11 +137,11 @@ pub(super) fn quote_item(text: &str, at: usize) -> Option<Candidate> {
     let end = end - if item.ends_with('}') { more.min(1) } else { 0 };
     let item = text.get(start..end)?;
     let simple = item.starts_with("${") || !item.is_empty() && !item.contains(['\'', '"', ':']);
-    simple.then(|| Candidate::quoted(start, end))
+    simple.then(|| RepairCandidate::quoted(start, end))
 }
 
 /// Quotes the value on a line.
-pub(super) fn quote_value(line: &Line) -> Option<Candidate> {
+pub(super) fn quote_value(line: &RecoveryLine) -> Option<RepairCandidate> {
     let text = line.text();
     let key = text.find(": ").map(|it| it + 2);
     let dash = text.trim_start().starts_with("- ").then(|| line.indent() + 2);
@@ -145,11 +151,11 @@ pub(super) fn quote_value(line: &Line) -> Option<Candidate> {
     let value = value.split(" #").next()?.trim();
     let quotable =
         !value.is_empty() && !value.contains('\'') && !value.starts_with(['"', '[', '{']);
-    quotable.then(|| Candidate::quoted(start, start + value.len()))
+    quotable.then(|| RepairCandidate::quoted(start, start + value.len()))
 }
 
 /// Adds the missing space after a key's colon.
-pub(super) fn add_space(line: &Line) -> Option<Candidate> {
+pub(super) fn add_space(line: &RecoveryLine) -> Option<RepairCandidate> {
     let text = line.text().trim_start();
     let text = text.strip_prefix("- ").unwrap_or(text);
     let width = text.find(':')?;
@@ -157,28 +163,29 @@ pub(super) fn add_space(line: &Line) -> Option<Candidate> {
     let value = text.get(width + 1..)?;
     let fits = !key.is_empty() && is_word(key) && !value.starts_with([' ', '/', ':']);
     let at = line.end - value.len();
-    let cause = Cause::MissingSpace { start: at - width - 1, end: line.content_end() };
-    (fits && !value.is_empty()).then(|| Candidate { edits: vec![Edit::insert(at, " ")], cause })
+    let cause = SyntaxErrorCause::MissingSpace { start: at - width - 1, end: line.content_end() };
+    (fits && !value.is_empty())
+        .then(|| RepairCandidate { edits: vec![RepairEdit::insert(at, " ")], cause })
 }
 
 /// Adds a colon to a lone word that has nested lines. If a sibling key follows instead, drops the
 /// word.
-pub(super) fn add_colon(line: &Line) -> Option<Candidate> {
+pub(super) fn add_colon(line: &RecoveryLine) -> Option<RepairCandidate> {
     let word = line.text().trim();
     let start = line.content();
     let end = line.content_end();
     let edit = match line.below().next() {
         // The value of a key is never at the start of a line.
-        None if line.indent() == 0 => Edit::blank(start, end),
-        Some(below) if below.indent() > line.indent() => Edit::insert(end, ":"),
+        None if line.indent() == 0 => RepairEdit::blank(start, end),
+        Some(below) if below.indent() > line.indent() => RepairEdit::insert(end, ":"),
         Some(below) if below.indent() == line.indent() && below.text().contains(':') => {
-            Edit::blank(start, end)
+            RepairEdit::blank(start, end)
         }
         _ => return None,
     };
 
-    let cause = Cause::MissingColon { start, end };
-    (!word.is_empty() && is_word(word)).then(|| Candidate { edits: vec![edit], cause })
+    let cause = SyntaxErrorCause::MissingColon { start, end };
+    (!word.is_empty() && is_word(word)).then(|| RepairCandidate { edits: vec![edit], cause })
 }
 
 fn is_word(text: &str) -> bool {
@@ -186,13 +193,13 @@ fn is_word(text: &str) -> bool {
 }
 
 /// Replaces the word that starts at `at` with spaces.
-pub(super) fn blank_word(text: &str, at: usize) -> Candidate {
+pub(super) fn blank_word(text: &str, at: usize) -> RepairCandidate {
     let at = at.min(text.len());
     let rest = text.get(at..).unwrap_or_default();
     let width = rest.find([' ', '\t', '\n', '\r', ',', ']', '}']).unwrap_or(rest.len());
-    Candidate::plain(vec![Edit::blank(at, at + width)])
+    RepairCandidate::plain(vec![RepairEdit::blank(at, at + width)])
 }
 
-pub(super) fn blank_lines<'t>(lines: impl Iterator<Item = Line<'t>>) -> Candidate {
-    Candidate::plain(lines.map(|it| Edit::blank(it.content(), it.end)).collect())
+pub(super) fn blank_lines<'t>(lines: impl Iterator<Item = RecoveryLine<'t>>) -> RepairCandidate {
+    RepairCandidate::plain(lines.map(|it| RepairEdit::blank(it.content(), it.end)).collect())
 }

@@ -1,11 +1,11 @@
 //! Selects the part of the input on which repairs are tried, to avoid parsing a large file for each
 //! one.
 
-use super::lines::Line;
-use super::patch::Edit;
-use super::repairs::Candidate;
+use super::lines::RecoveryLine;
+use super::patch::RepairEdit;
+use super::repairs::RepairCandidate;
 use crate::yaml::compose::first_failure;
-use crate::yaml::problem::Failure;
+use crate::yaml::problem::GoYamlError;
 
 /// The minimum number of lines after the failure that a repair is tested on.
 const LINES_BELOW: usize = 30;
@@ -18,18 +18,22 @@ const MAX_FIRST_INDENT: usize = 2;
 
 /// A byte range of whole lines.
 #[derive(Debug)]
-pub(super) struct Window {
+pub(super) struct LineWindow {
     pub(super) start: usize,
     end: usize,
 }
 
-impl Window {
+impl LineWindow {
     /// Returns the blocks that contain the failure and all edits. Falls back to the whole input if
     /// those blocks alone do not reproduce the failure.
-    pub(super) fn around(text: &str, failure: &Failure, candidates: &[Candidate]) -> Self {
+    pub(super) fn around(
+        text: &str,
+        failure: &GoYamlError,
+        candidates: &[RepairCandidate],
+    ) -> Self {
         let whole = Self { start: 0, end: text.len() };
         let Some(window) = Self::blocks(text, failure, candidates) else { return whole };
-        let same = |other: &Failure| {
+        let same = |other: &GoYamlError| {
             other.problem == failure.problem
                 && other.at.at as usize + window.start == failure.at.at as usize
         };
@@ -37,13 +41,13 @@ impl Window {
     }
 
     /// Returns the blocks around the failure and all edits, or `None` if they are too large or there is no edit.
-    fn blocks(text: &str, failure: &Failure, candidates: &[Candidate]) -> Option<Self> {
+    fn blocks(text: &str, failure: &GoYamlError, candidates: &[RepairCandidate]) -> Option<Self> {
         let edits = || candidates.iter().flat_map(|it| &it.edits);
         let at = (failure.at.at as usize).min(text.len());
         let top = edits().map(|it| it.start).min()?.min(at);
         let bottom = edits().map(|it| it.end).max()?.max(at);
-        let top = Line::at(text, top);
-        let bottom = Line::at(text, bottom);
+        let top = RecoveryLine::at(text, top);
+        let bottom = RecoveryLine::at(text, bottom);
 
         // Start at a line above the edits that is indented no more than any of them.
         let least = Self::least_indent(top, bottom)?.min(MAX_FIRST_INDENT);
@@ -66,10 +70,10 @@ impl Window {
     }
 
     /// Returns the least indentation of the lines with content from `top` to the one below `bottom`.
-    fn least_indent<'t>(top: Line<'t>, bottom: Line<'t>) -> Option<usize> {
-        let inside = std::iter::successors(Some(top), Line::next)
+    fn least_indent<'t>(top: RecoveryLine<'t>, bottom: RecoveryLine<'t>) -> Option<usize> {
+        let inside = std::iter::successors(Some(top), RecoveryLine::next)
             .take_while(|it| it.start <= bottom.start)
-            .filter(Line::has_content);
+            .filter(RecoveryLine::has_content);
         inside.chain(bottom.below().next()).map(|it| it.indent()).min()
     }
 
@@ -78,12 +82,12 @@ impl Window {
     }
 
     /// Makes edits relative to the window. Returns `None` if any is outside it.
-    pub(super) fn shift(&self, edits: &[Edit]) -> Option<Vec<Edit>> {
+    pub(super) fn shift(&self, edits: &[RepairEdit]) -> Option<Vec<RepairEdit>> {
         edits
             .iter()
             .map(|edit| {
                 let fits = edit.start >= self.start && edit.end <= self.end;
-                fits.then(|| Edit {
+                fits.then(|| RepairEdit {
                     start: edit.start - self.start,
                     end: edit.end - self.start,
                     with: edit.with.clone(),

@@ -3,22 +3,22 @@
 use swarm_plan_core::yaml::Node;
 
 use crate::deployers::compose::command::as_compose_splits;
-use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
 use crate::deployers::compose::convert::nodes;
 use crate::deployers::tree;
 
-const NO_SHELL: Topic = (
+const NO_SHELL: ConversionTopic = (
     "no shell runs this command, and Compose drops everything after `&`, `|`, `;`, `<` or `>`, \
      so that part is left out",
     "do without the rest, or run the whole line with `sh -c`",
 );
 
-const NOT_EMPTIED: Topic = (
+const NOT_EMPTIED: ConversionTopic = (
     "Docker cannot empty this key, so the image's default applies",
     "write the whole command line in `entrypoint`",
 );
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     pub(super) fn commands(&mut self, service: &mut Node) {
         for key in ["entrypoint", "command"] {
             let Some(node) = tree::get_mut(service, &[key]) else { continue };

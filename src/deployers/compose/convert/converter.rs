@@ -6,24 +6,25 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::{SourceId, Sources, Span, clean};
 use swarm_plan_core::yaml::Node;
 
-use crate::deployers::compose::convert::steps::Step;
+use crate::deployers::compose::convert::steps::SetupStep;
 use crate::deployers::compose::convert::{
-    Conversion, Invalid, Kind, NewFile, Note, Request, nodes,
+    Conversion, ConversionNote, ConversionNoteKind, ConversionRequest, InvalidProject, NewFile,
+    nodes,
 };
 use crate::deployers::compose::project::{read_source, relative};
 use crate::deployers::compose::template;
 use crate::deployers::tree;
 
 /// What differs in a swarm, and what a person can do about it.
-pub(super) type Topic = (&'static str, &'static str);
+pub(super) type ConversionTopic = (&'static str, &'static str);
 
-const FIXED: Topic = (
+const FIXED: ConversionTopic = (
     "Docker cannot take this value from a variable, so it is written for the present one",
     "keep it, and change the stack file when the variable changes",
 );
 
-pub(super) struct Converter<'a, 'r> {
-    pub(super) request: &'a mut Request<'r>,
+pub(super) struct ComposeConverter<'a, 'r> {
+    pub(super) request: &'a mut ConversionRequest<'r>,
     pub(super) sources: &'a mut Sources,
     /// The name of the project.
     pub(super) name: String,
@@ -45,8 +46,8 @@ pub(super) struct Converter<'a, 'r> {
     pub(super) used: BTreeSet<String>,
     pub(super) inputs: Vec<PathBuf>,
     pub(super) files: Vec<NewFile>,
-    pub(super) notes: Vec<Note>,
-    pub(super) steps: BTreeSet<Step>,
+    pub(super) notes: Vec<ConversionNote>,
+    pub(super) steps: BTreeSet<SetupStep>,
     /// Whether a password of an env file has moved into the stack file.
     pub(super) has_password: bool,
     /// The services whose command ends, according to the rules.
@@ -59,8 +60,8 @@ pub(super) struct Converter<'a, 'r> {
     owner: Vec<String>,
 }
 
-impl<'a, 'r> Converter<'a, 'r> {
-    pub(super) fn new(request: &'a mut Request<'r>, sources: &'a mut Sources) -> Self {
+impl<'a, 'r> ComposeConverter<'a, 'r> {
+    pub(super) fn new(request: &'a mut ConversionRequest<'r>, sources: &'a mut Sources) -> Self {
         Self {
             request,
             sources,
@@ -109,7 +110,7 @@ impl<'a, 'r> Converter<'a, 'r> {
     /// Adds a note about a key of the current object, or about the object if `key` is empty.
     pub(super) fn note(
         &mut self,
-        kind: Kind,
+        kind: ConversionNoteKind,
         key: &str,
         span: Span,
         item: &str,
@@ -122,19 +123,19 @@ impl<'a, 'r> Converter<'a, 'r> {
 
         let (message, choices) = topic;
         let [message, item, choices] = [message, item, choices].map(str::to_owned);
-        self.notes.push(Note { kind, path, span, message, item, choices });
+        self.notes.push(ConversionNote { kind, path, span, message, item, choices });
     }
 
     pub(super) fn translated(&mut self, key: &str, span: Span, message: &str) {
-        self.note(Kind::Translation, key, span, "", (message, ""));
+        self.note(ConversionNoteKind::Translation, key, span, "", (message, ""));
     }
 
-    pub(super) fn decide(&mut self, key: &str, span: Span, item: &str, topic: Topic) {
-        self.note(Kind::Decision, key, span, item, topic);
+    pub(super) fn decide(&mut self, key: &str, span: Span, item: &str, topic: ConversionTopic) {
+        self.note(ConversionNoteKind::Decision, key, span, item, topic);
     }
 
-    pub(super) fn remark(&mut self, key: &str, span: Span, topic: Topic) {
-        self.note(Kind::Remark, key, span, "", topic);
+    pub(super) fn remark(&mut self, key: &str, span: Span, topic: ConversionTopic) {
+        self.note(ConversionNoteKind::Remark, key, span, "", topic);
     }
 
     /// Returns the present value of a text with variables.
@@ -184,7 +185,7 @@ impl<'a, 'r> Converter<'a, 'r> {
         &mut self,
         path: &Path,
         named_at: Option<Span>,
-    ) -> Result<SourceId, Invalid> {
+    ) -> Result<SourceId, InvalidProject> {
         let name = self.shown(path);
         let source = read_source(self.sources, self.request.disk, path, name, named_at)?;
         self.inputs.push(path.to_owned());

@@ -7,25 +7,25 @@ use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::value::env_file;
 use swarm_plan_core::yaml::Node;
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
 use crate::deployers::compose::convert::variables::without_templates;
-use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::convert::{InvalidProject, nodes};
 use crate::deployers::compose::project::assignments;
-use crate::deployers::compose::template::{self, Variables};
+use crate::deployers::compose::template::{self, ComposeVariables};
 use crate::deployers::env_file::MAX_VALUE;
 use crate::deployers::tree;
 
-const ABSENT: Topic = (
+const ABSENT: ConversionTopic = (
     "Docker has no optional env files, so one that is absent is left out",
     "do without, or create the file and add it to `env_file`",
 );
 
-const FILLED_IN: Topic = (
+const FILLED_IN: ConversionTopic = (
     "Git ignores this env file, so its variables are filled into a copy that Git ignores too",
     "keep it, and convert again when such a variable changes",
 );
 
-const NOT_MOVED: Topic = (
+const NOT_MOVED: ConversionTopic = (
     "only the stack file could hold this, but Git ignores the file that has it, so it is left out",
     "pass it as a secret, or set it from a variable of `.env`",
 );
@@ -39,9 +39,9 @@ struct Line {
     text: Option<String>,
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Returns the variables of an env file. Fails at the first line that Compose refuses.
-    fn lines(&self, source: SourceId) -> Result<Vec<Line>, Invalid> {
+    fn lines(&self, source: SourceId) -> Result<Vec<Line>, InvalidProject> {
         let lines = assignments(self.sources, source)?.into_iter().map(|it| Line {
             name: it.name,
             span: Span::new(source, it.range.start, it.range.end),
@@ -51,10 +51,10 @@ impl Converter<'_, '_> {
     }
 
     /// Translates `env_file`. A file that Docker would read differently is replaced by a copy in Docker's syntax.
-    pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), Invalid> {
+    pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let mut kept = Vec::new();
         // The values so far, for which later lines can ask, and those that no env file can hold.
-        let mut known = Variables::new();
+        let mut known = ComposeVariables::new();
         let mut moved = Vec::<Line>::new();
 
         for item in tree::items(service.get("env_file")) {
@@ -97,7 +97,12 @@ impl Converter<'_, '_> {
     }
 
     /// Writes variables into the stack file, and notes whether that gives it a password.
-    fn move_to_environment(&mut self, service: &mut Node, lines: Vec<Line>, known: &Variables) {
+    fn move_to_environment(
+        &mut self,
+        service: &mut Node,
+        lines: Vec<Line>,
+        known: &ComposeVariables,
+    ) {
         for Line { name, text, span } in lines {
             let text = text.unwrap_or_default();
             let has_password = |(name, value): (&String, &String)| {
@@ -111,13 +116,20 @@ impl Converter<'_, '_> {
     }
 
     /// Reads an env file, and fills in the variables that only it and the earlier files set.
-    fn read_lines(&self, source: SourceId, known: &mut Variables) -> Result<Vec<Line>, Invalid> {
+    fn read_lines(
+        &self,
+        source: SourceId,
+        known: &mut ComposeVariables,
+    ) -> Result<Vec<Line>, InvalidProject> {
         let mut lines = self.lines(source)?;
         for line in &mut lines {
             let Some(parts) = line.text.as_deref().and_then(template::parse) else { continue };
             let sizes = template::names(&parts).into_iter().filter_map(|it| known.get(it));
             if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
-                return Err(Invalid::at(line.span, "the variables make this value too long"));
+                return Err(InvalidProject::at(
+                    line.span,
+                    "the variables make this value too long",
+                ));
             }
 
             let text = template::inline(&parts, known, &self.request.variables);
@@ -194,9 +206,9 @@ impl Converter<'_, '_> {
     }
 
     /// Copies `label_file` into `labels`, and keeps variables working in the names of labels and of `environment`.
-    pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), Invalid> {
+    pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
-        let mut known = Variables::new();
+        let mut known = ComposeVariables::new();
         let mut lines = Vec::new();
         for item in tree::items(files.as_ref()) {
             let path = self.resolve(&self.value(Some(item)));

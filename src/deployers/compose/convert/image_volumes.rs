@@ -8,11 +8,11 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::yaml::Node;
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Kind, nodes};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::{ConversionNoteKind, nodes};
 use crate::deployers::tree;
 
-const IMAGE_VOLUME: Topic = (
+const IMAGE_VOLUME: ConversionTopic = (
     "the image keeps data outside any named volume, so each task starts without it",
     "mount a named volume there; if the data matters, copy it to that volume before `docker compose down`",
 );
@@ -23,7 +23,7 @@ const TRANSIENT: [&str; 6] = ["/run", "/tmp", "/var/cache", "/var/log", "/var/ru
 /// The size in bytes of the largest Dockerfile that is read.
 const MAX_DOCKERFILE: u64 = 1024 * 1024;
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Returns the settings from the Dockerfile of a service, if it has one that can be read.
     pub(super) fn dockerfile(&self, service: &Node) -> Option<ImageConfig> {
         let build = service.get("build")?;
@@ -34,7 +34,11 @@ impl Converter<'_, '_> {
             self.request.disk.size(&path).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
             Some(String::from_utf8_lossy(&self.request.disk.read(&path).ok()?).into_owned())
         })?;
-        dockerfile::read(&text, setting("target").as_deref(), &dockerfile::Variables::new())
+        dockerfile::read(
+            &text,
+            setting("target").as_deref(),
+            &dockerfile::DockerfileVariables::new(),
+        )
     }
 
     /// Reports each data directory of the image at which a translated service mounts nothing.
@@ -45,8 +49,10 @@ impl Converter<'_, '_> {
 
         let (base, declared) = built.map(|it| (it.base, it.volumes)).unwrap_or_default();
         let name = base.unwrap_or_else(|| self.value(Some(image)));
-        let mut paths: Vec<_> =
-            declared.iter().map(|it| (it.trim_end_matches('/'), Kind::Decision)).collect();
+        let mut paths: Vec<_> = declared
+            .iter()
+            .map(|it| (it.trim_end_matches('/'), ConversionNoteKind::Decision))
+            .collect();
         paths.extend(self.known_data(&name, service, &targets));
         paths.sort_by_key(|(path, _)| *path);
         paths.dedup_by_key(|(path, _)| *path);
@@ -66,7 +72,7 @@ impl Converter<'_, '_> {
         name: &str,
         service: &Node,
         targets: &[String],
-    ) -> Option<(&'static str, Kind)> {
+    ) -> Option<(&'static str, ConversionNoteKind)> {
         let known = image::known(name)?;
         let of_versions = || known.product.data.iter().map(|(_, path)| *path);
         let mounted = of_versions().find(|it| is_mounted(it, targets));
@@ -85,7 +91,10 @@ impl Converter<'_, '_> {
 
         let is_kept =
             known.is_keeper() || settings.windows(2).any(|it| it == ["--appendonly", "yes"]);
-        Some((path, if is_kept { Kind::Decision } else { Kind::Remark }))
+        Some((
+            path,
+            if is_kept { ConversionNoteKind::Decision } else { ConversionNoteKind::Remark },
+        ))
     }
 
     /// Whether a service runs the server of its image. That of a database also has its clients.

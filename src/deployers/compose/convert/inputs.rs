@@ -6,35 +6,37 @@ use swarm_plan_core::source::{SourceId, Span, clean};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::yaml::{Document, Node};
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, nodes};
-use crate::deployers::compose::project::{self, Merge, Paths, Project, Renamed};
-use crate::deployers::compose::template::{PROJECT, Variables};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::{InvalidProject, nodes};
+use crate::deployers::compose::project::{
+    self, ComposeProject, MergePoint, PathStyle, RenamedVariable,
+};
+use crate::deployers::compose::template::{ComposeVariables, PROJECT};
 use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES};
 use crate::deployers::tree;
 
 const SECTIONS: [&str; 5] = ["services", "networks", "volumes", "configs", "secrets"];
 
-const OWN_VARIABLES: Topic = (
+const OWN_VARIABLES: ConversionTopic = (
     "an included file has its own variables, but a stack has only one set, so one is renamed",
     "keep it and deploy with the commands below, or rename the variable in the included project",
 );
 
-const IGNORED_OVERRIDE: Topic = (
+const IGNORED_OVERRIDE: ConversionTopic = (
     "Git ignores this override but not the stack file, so it is left out",
     "do without it, or add the stack file to `.gitignore` and convert again",
 );
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Loads the project, and adds its variables to the request.
-    pub(super) fn read_project(&mut self) -> Result<Project, Invalid> {
+    pub(super) fn read_project(&mut self) -> Result<ComposeProject, InvalidProject> {
         let exported = self.request.variables.clone();
         let paths = self.find_files(&exported)?;
         paths[0].parent().unwrap_or(&paths[0]).clone_into(&mut self.project_directory);
         self.read_dotenv(&self.project_directory.clone())?;
         let files = paths.iter().map(|it| self.read(it, None)).collect::<Result<Vec<_>, _>>()?;
 
-        let request = project::Request {
+        let request = project::ProjectRequest {
             files: &files,
             directory: &self.project_directory,
             environment: &Environment::from(self.request.variables.clone()),
@@ -65,7 +67,10 @@ impl Converter<'_, '_> {
     }
 
     /// Returns the tree of the whole project, with paths that start at the stack file.
-    pub(super) fn merge_project(&mut self, project: &Project) -> Result<Node, Invalid> {
+    pub(super) fn merge_project(
+        &mut self,
+        project: &ComposeProject,
+    ) -> Result<Node, InvalidProject> {
         self.enter(&[]);
         let mut roots = Vec::new();
         let nothing = nodes::mapping([], Span::default());
@@ -77,7 +82,7 @@ impl Converter<'_, '_> {
             }
         }
 
-        let paths = Paths { base: self.base(), variables: Some(&self.request.variables) };
+        let paths = PathStyle { base: self.base(), variables: Some(&self.request.variables) };
         let mut root = project.merge(&roots, &paths, self.sources);
         for (key, why) in [
             ("name", "`name` becomes the name of the stack"),
@@ -93,18 +98,20 @@ impl Converter<'_, '_> {
     }
 
     /// Reports the files and services that were merged in, and the variables that this renamed.
-    fn note_merges(&mut self, project: &Project) {
-        for Renamed { span, old, new } in &project.renamed {
+    fn note_merges(&mut self, project: &ComposeProject) {
+        for RenamedVariable { span, old, new } in &project.renamed {
             self.decide("include", *span, &format!("{old} becomes {new}"), OWN_VARIABLES);
         }
 
         for merge in &project.merges {
             let (owner, key, span, message) = match merge {
-                Merge::File(it) => (vec![], "", Span::new(*it, 0, 0), "this file is merged in"),
-                Merge::Include(it) => {
+                MergePoint::File(it) => {
+                    (vec![], "", Span::new(*it, 0, 0), "this file is merged in")
+                }
+                MergePoint::Include(it) => {
                     (vec![], "include", *it, "the included objects are copied in")
                 }
-                Merge::Extends { service, span } => (
+                MergePoint::Extends { service, span } => (
                     vec!["services", service],
                     "extends",
                     *span,
@@ -120,7 +127,7 @@ impl Converter<'_, '_> {
 
     /// Returns whether the text of a Compose file may move into the stack file. Fails if it may not, and
     /// the project cannot do without it.
-    fn may_copy(&mut self, source: SourceId) -> Result<bool, Invalid> {
+    fn may_copy(&mut self, source: SourceId) -> Result<bool, InvalidProject> {
         let name = &self.sources.get(source).name;
         let disk = self.request.disk;
         if !disk.is_ignored(&clean(&self.request.directory.join(name))) {
@@ -138,11 +145,11 @@ impl Converter<'_, '_> {
         let output = self.shown(&self.request.output);
         let message =
             format!("Git ignores {name}, whose text would move; add {output} to `.gitignore` too");
-        Err(Invalid { span: None, message })
+        Err(InvalidProject { span: None, message })
     }
 
     /// Returns the Compose files, at least one. `exported` has the variables of the process.
-    fn find_files(&mut self, exported: &Variables) -> Result<Vec<PathBuf>, Invalid> {
+    fn find_files(&mut self, exported: &ComposeVariables) -> Result<Vec<PathBuf>, InvalidProject> {
         let here = self.request.directory.clone();
         let mut files = self.request.files.clone();
         for path in self.request.env_files.clone() {
@@ -160,13 +167,13 @@ impl Converter<'_, '_> {
     }
 
     /// Returns the nearest Compose file with a default name in or above `directory`, and its override file, if any.
-    fn default_files(&self, directory: &Path) -> Result<Vec<PathBuf>, Invalid> {
+    fn default_files(&self, directory: &Path) -> Result<Vec<PathBuf>, InvalidProject> {
         let mut candidates =
             directory.ancestors().flat_map(|parent| DEFAULT_FILES.map(|name| parent.join(name)));
         let Some(main) = candidates.find(|it| self.exists(it)) else {
             let message =
                 "there is no compose.yaml or docker-compose.yml here; name the file".into();
-            return Err(Invalid { span: None, message });
+            return Err(InvalidProject { span: None, message });
         };
 
         let overrides = OVERRIDE_FILES.map(|it| main.with_file_name(it));
@@ -175,7 +182,7 @@ impl Converter<'_, '_> {
         Ok(files)
     }
 
-    fn read_dotenv(&mut self, directory: &Path) -> Result<(), Invalid> {
+    fn read_dotenv(&mut self, directory: &Path) -> Result<(), InvalidProject> {
         let path = directory.join(".env");
         if self.request.env_files.is_empty() && self.exists(&path) && !self.dotenv.contains(&path) {
             self.read_variables(&path, &self.request.variables.clone())?;
@@ -184,7 +191,11 @@ impl Converter<'_, '_> {
     }
 
     /// Adds the variables of a file, except those in `kept`.
-    fn read_variables(&mut self, path: &Path, kept: &Variables) -> Result<(), Invalid> {
+    fn read_variables(
+        &mut self,
+        path: &Path,
+        kept: &ComposeVariables,
+    ) -> Result<(), InvalidProject> {
         let source = self.read(path, None)?;
         self.dotenv.push(path.to_owned());
         let is_set = |name: &str| kept.contains_key(name);
@@ -193,20 +204,23 @@ impl Converter<'_, '_> {
 }
 
 /// Fails unless a file is one valid YAML document with the outline of a Compose file.
-fn check_document(source: SourceId, document: &Document) -> Result<(), Invalid> {
+fn check_document(source: SourceId, document: &Document) -> Result<(), InvalidProject> {
     if let Some(error) = document.errors.first() {
         let message = if error.repeats_value { "invalid YAML" } else { &error.message };
-        return Err(Invalid::at(error.span, message));
+        return Err(InvalidProject::at(error.span, message));
     }
     if let Some(duplicate) = document.duplicates.first() {
-        return Err(Invalid::at(duplicate.again, format!("`{}` is set twice", duplicate.key)));
+        return Err(InvalidProject::at(
+            duplicate.again,
+            format!("`{}` is set twice", duplicate.key),
+        ));
     }
     if let Some(span) = document.second_document {
-        return Err(Invalid::at(span, "move this second document to a file, and name both"));
+        return Err(InvalidProject::at(span, "move this second document to a file, and name both"));
     }
     if document.root.as_map().is_none() {
         let start = Span::new(source, 0, 0);
-        return Err(Invalid::at(start, "a Compose file must be a mapping with `services`"));
+        return Err(InvalidProject::at(start, "a Compose file must be a mapping with `services`"));
     }
 
     let sections = SECTIONS.iter().filter_map(|name| document.root.get(name));
@@ -215,7 +229,7 @@ fn check_document(source: SourceId, document: &Document) -> Result<(), Invalid> 
     for node in objects_and_sections {
         let is_empty = node.is_null() || node.as_text() == Some("null");
         if !is_empty && node.as_map().is_none() {
-            return Err(Invalid::at(node.span(), "this must be a mapping"));
+            return Err(InvalidProject::at(node.span(), "this must be a mapping"));
         }
     }
     Ok(())

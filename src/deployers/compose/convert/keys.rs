@@ -5,8 +5,8 @@ use swarm_plan_core::value::cast::Cast;
 use swarm_plan_core::value::duration;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::deployers::compose::convert::converter::Converter;
-use crate::deployers::compose::convert::{Invalid, Kind, nodes};
+use crate::deployers::compose::convert::converter::ComposeConverter;
+use crate::deployers::compose::convert::{ConversionNoteKind, InvalidProject, nodes};
 use crate::deployers::compose::scalars::read_long_duration;
 use crate::deployers::compose::template;
 use crate::deployers::tree;
@@ -79,8 +79,8 @@ fn lost(path: &[&str], key: &str) -> Option<&'static str> {
     Some(choices)
 }
 
-impl Converter<'_, '_> {
-    pub(super) fn keys(&mut self, root: &mut Node) -> Result<(), Invalid> {
+impl ComposeConverter<'_, '_> {
+    pub(super) fn keys(&mut self, root: &mut Node) -> Result<(), InvalidProject> {
         self.visit(root, &[])
     }
 
@@ -91,7 +91,7 @@ impl Converter<'_, '_> {
     }
 
     /// Translates the node at `path` and all below it. Drops repeated items where Docker wants them unique.
-    fn visit(&mut self, node: &mut Node, path: &[&str]) -> Result<(), Invalid> {
+    fn visit(&mut self, node: &mut Node, path: &[&str]) -> Result<(), InvalidProject> {
         let shapes = keys::shapes(path, NEWEST);
         match &mut node.value {
             _ if shapes.is_empty() => {}
@@ -122,7 +122,7 @@ impl Converter<'_, '_> {
         entry: &mut Entry,
         parent: &[&str],
         shapes: &[&Shape],
-    ) -> Result<bool, Invalid> {
+    ) -> Result<bool, InvalidProject> {
         let name = entry.key.text.clone();
         let span = nodes::extent(entry);
         let path = [parent, &[&name]].concat();
@@ -162,7 +162,7 @@ impl Converter<'_, '_> {
         path: &[&str],
         key: &str,
         is_unknown: bool,
-    ) -> Result<bool, Invalid> {
+    ) -> Result<bool, InvalidProject> {
         let name = &entry.key.text;
         let span = nodes::extent(entry);
         let shapes = keys::shapes(path, NEWEST);
@@ -172,12 +172,12 @@ impl Converter<'_, '_> {
         match lost(parent, name) {
             Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
                 let message = format!("Swarm has no `{name}`, so it is left out");
-                self.note(Kind::Decision, key, span, "", (&message, choices));
+                self.note(ConversionNoteKind::Decision, key, span, "", (&message, choices));
                 Ok(false)
             }
             None if is_unknown && !name.starts_with("x-") => {
                 let message = format!("neither Compose nor Docker has the key `{name}` here");
-                Err(Invalid::at(entry.key.span, message))
+                Err(InvalidProject::at(entry.key.span, message))
             }
             None if !is_unknown && !lacks_value => Ok(true),
             _ => {

@@ -28,17 +28,17 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
-pub(crate) use verify::{Concern, Draft, DraftFinding};
+pub(crate) use verify::{DraftFinding, DraftFindingKind, DraftStackFile};
 
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::yaml::Node;
 
-use crate::deployers::compose::convert::converter::Converter;
-pub(crate) use crate::deployers::compose::project::Invalid;
+use crate::deployers::compose::convert::converter::ComposeConverter;
+pub(crate) use crate::deployers::compose::project::InvalidProject;
 use crate::deployers::tree;
 
 /// A project to convert. All paths are absolute.
-pub(crate) struct Request<'a> {
+pub(crate) struct ConversionRequest<'a> {
     /// The Compose files. If there is none, they are searched as Compose does, from `directory`.
     pub(crate) files: Vec<PathBuf>,
     /// The files that replace `.env`.
@@ -53,7 +53,7 @@ pub(crate) struct Request<'a> {
     pub(crate) disk: &'a dyn Files,
     pub(crate) is_executable: fn(&Path) -> bool,
     /// Returns what the rules of `check` find.
-    pub(crate) check: fn(&Draft) -> Vec<DraftFinding>,
+    pub(crate) check: fn(&DraftStackFile) -> Vec<DraftFinding>,
 }
 
 /// The files to write, and what a person must know about them.
@@ -64,7 +64,7 @@ pub(crate) struct Conversion {
     pub(crate) files: Vec<NewFile>,
     /// The absolute paths of all files that the project reads.
     pub(crate) inputs: Vec<PathBuf>,
-    pub(crate) notes: Vec<Note>,
+    pub(crate) notes: Vec<ConversionNote>,
     /// The Compose files among the sources.
     pub(crate) compose_files: Vec<SourceId>,
     /// The shell commands that lead to the deploy, in order.
@@ -83,8 +83,8 @@ pub(crate) struct NewFile {
 }
 
 /// One difference between the project and the stack file.
-pub(crate) struct Note {
-    pub(crate) kind: Kind,
+pub(crate) struct ConversionNote {
+    pub(crate) kind: ConversionNoteKind,
     /// The keys that lead to it, such as `services`, `web` and `ports`. Empty for a line of `.env`.
     pub(crate) path: Vec<String>,
     pub(crate) span: Span,
@@ -96,9 +96,9 @@ pub(crate) struct Note {
     pub(crate) choices: String,
 }
 
-/// What a [`Note`] asks of a person.
+/// What a [`ConversionNote`] asks of a person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum ConversionNoteKind {
     /// Nothing: the stack file says the same in other words.
     Translation,
     /// To know how a swarm differs.
@@ -107,7 +107,7 @@ pub(crate) enum Kind {
     Decision,
 }
 
-impl Note {
+impl ConversionNote {
     /// Returns the name of the service that the note is about.
     pub(crate) fn service(&self) -> Option<&str> {
         match &self.path[..] {
@@ -122,8 +122,11 @@ impl Note {
 /// # Errors
 ///
 /// Fails if a file cannot be read, if Compose would refuse the project, or if Docker would refuse the result.
-pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Conversion, Invalid> {
-    let mut converter = Converter::new(request, sources);
+pub(crate) fn convert(
+    request: &mut ConversionRequest,
+    sources: &mut Sources,
+) -> Result<Conversion, InvalidProject> {
+    let mut converter = ComposeConverter::new(request, sources);
     let project = converter.read_project()?;
     let mut merged = converter.merge_project(&project)?;
     converter.require_variables(&merged)?;
@@ -158,13 +161,16 @@ pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Co
 /// # Errors
 ///
 /// Fails if a file cannot be read, or if Compose would refuse it.
-pub(crate) fn read_variables(request: &mut Request, sources: &mut Sources) -> Result<(), Invalid> {
-    Converter::new(request, sources).read_project().map(drop)
+pub(crate) fn read_variables(
+    request: &mut ConversionRequest,
+    sources: &mut Sources,
+) -> Result<(), InvalidProject> {
+    ComposeConverter::new(request, sources).read_project().map(drop)
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Turns the merged Compose files into a stack: first each service, then the top-level objects.
-    fn translate(&mut self, root: &mut Node) -> Result<(), Invalid> {
+    fn translate(&mut self, root: &mut Node) -> Result<(), InvalidProject> {
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
         let awaited = self.awaited(&services);

@@ -7,9 +7,9 @@ use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{path, size};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::steps::Step;
-use crate::deployers::compose::convert::{Invalid, Kind, nodes};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::steps::SetupStep;
+use crate::deployers::compose::convert::{ConversionNoteKind, InvalidProject, nodes};
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
@@ -29,33 +29,33 @@ const ON_EVERY_NODE: [&str; 9] = [
     "/var/run",
 ];
 
-const STORAGE: Topic = (
+const STORAGE: ConversionTopic = (
     "if you add a second node, a task that moves will leave its volumes and paths behind",
     "pin each service to a node with a constraint, or use shared storage; a path must exist on \
      that node, and a read-only file can be a config",
 );
 
-const KEPT: Topic = (
+const KEPT: ConversionTopic = (
     "a file stays a bind mount, because `check` reports an error for it as a config or secret",
     "run `swarm-plan rules ID` for that rule, remove the cause, and convert again",
 );
 
-const ANONYMOUS: Topic = (
+const ANONYMOUS: ConversionTopic = (
     "Compose keeps an anonymous volume for the next container, but each task gets an empty one",
     "if its data matters, copy it to a named volume before you stop the project",
 );
 
-const SELINUX: Topic = (
+const SELINUX: ConversionTopic = (
     "Swarm sets no labels for SELinux, so `z` and `Z` are left out",
     "on a node that enforces SELinux, label the paths with `chcon`",
 );
 
-const MOUNT_OPTION: Topic = (
+const MOUNT_OPTION: ConversionTopic = (
     "a stack file cannot set this option of a mount, so it is left out",
     "do without, or prepare the path on the node",
 );
 
-const IMAGE_MOUNT: Topic = (
+const IMAGE_MOUNT: ConversionTopic = (
     "only recent versions of Docker can mount an image in a service",
     "test it, or copy the files into the image of the service",
 );
@@ -82,9 +82,13 @@ impl Mount {
     }
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Translates the mounts of a service. A bind mount of a small file can become a config or secret in `root`.
-    pub(super) fn mounts(&mut self, service: &mut Node, root: &mut Node) -> Result<(), Invalid> {
+    pub(super) fn mounts(
+        &mut self,
+        service: &mut Node,
+        root: &mut Node,
+    ) -> Result<(), InvalidProject> {
         let mut kept = Vec::new();
         let list = service.get("volumes").and_then(Node::as_list).map(<[_]>::to_vec);
         let mut targets = Vec::new();
@@ -105,7 +109,7 @@ impl Converter<'_, '_> {
                 self.decide("volumes", span, &mount.target, ANONYMOUS);
             } else if self.is_local(&mount, span, root)? {
                 let shown = format!("{}:{}", mount.source, mount.target);
-                self.note(Kind::Remark, "volumes", span, &shown, STORAGE);
+                self.note(ConversionNoteKind::Remark, "volumes", span, &shown, STORAGE);
                 self.create_directory(&mount);
             }
             kept.push(item);
@@ -118,7 +122,7 @@ impl Converter<'_, '_> {
     }
 
     /// Whether the data of a mount is on one node only. Fails if its volume is not declared.
-    fn is_local(&self, mount: &Mount, span: Span, root: &Node) -> Result<bool, Invalid> {
+    fn is_local(&self, mount: &Mount, span: Span, root: &Node) -> Result<bool, InvalidProject> {
         let source = self.expand(&mount.source);
         match mount.kind {
             Some(MountType::Bind) => {
@@ -127,7 +131,10 @@ impl Converter<'_, '_> {
             }
             Some(MountType::Volume) => {
                 let volume = nodes::get(root, &["volumes", &source]).ok_or_else(|| {
-                    Invalid::at(span, format!("the volume `{}` is not declared", mount.source))
+                    InvalidProject::at(
+                        span,
+                        format!("the volume `{}` is not declared", mount.source),
+                    )
                 })?;
                 let driver = self.value(volume.get("driver"));
                 let kind = self.value(nodes::get(volume, &["driver_opts", "type"]));
@@ -154,7 +161,7 @@ impl Converter<'_, '_> {
         {
             let is_absolute = mount.source.starts_with(['/', '~']);
             let shown = if is_absolute { path.display().to_string() } else { self.shown(&path) };
-            self.steps.insert(Step::Directory(shown));
+            self.steps.insert(SetupStep::Directory(shown));
         }
     }
 
@@ -222,7 +229,7 @@ impl Converter<'_, '_> {
             return false;
         }
         if let Some(rule) = self.kept_mounts.get(&span).copied() {
-            self.note(Kind::Remark, "volumes", span, rule, KEPT);
+            self.note(ConversionNoteKind::Remark, "volumes", span, rule, KEPT);
             return false;
         }
 
@@ -259,7 +266,7 @@ impl Converter<'_, '_> {
     }
 
     /// Removes the options that Docker ignores, and writes the size of a tmpfs in bytes.
-    fn mount_options(&mut self, item: &mut Node) -> Result<(), Invalid> {
+    fn mount_options(&mut self, item: &mut Node) -> Result<(), InvalidProject> {
         let span = item.span();
         self.remove_selinux_label(item);
         self.remove_long_options(item, span);
@@ -322,12 +329,13 @@ impl Converter<'_, '_> {
         &mut self,
         service: &mut Node,
         mut targets: Vec<String>,
-    ) -> Result<(), Invalid> {
+    ) -> Result<(), InvalidProject> {
         let mut wanted = Vec::new();
         let tmpfs = tree::remove(service, "tmpfs").map(|it| it.node);
         for item in tree::items(tmpfs.as_ref()) {
-            let text =
-                item.as_text().ok_or_else(|| Invalid::at(item.span(), "this must be a path"))?;
+            let text = item
+                .as_text()
+                .ok_or_else(|| InvalidProject::at(item.span(), "this must be a path"))?;
             let target = fields(text)[0];
             let options = text[target.len()..].trim_start_matches(':');
             let size = self.tmpfs_size(options, item.span())?;
@@ -364,7 +372,7 @@ impl Converter<'_, '_> {
     }
 
     /// Returns the size in the options of a tmpfs, and reports those that are lost.
-    fn tmpfs_size(&mut self, options: &str, span: Span) -> Result<Option<Node>, Invalid> {
+    fn tmpfs_size(&mut self, options: &str, span: Span) -> Result<Option<Node>, InvalidProject> {
         let mut size = None;
         for option in options.split(',') {
             match option.strip_prefix("size=") {
@@ -379,10 +387,10 @@ impl Converter<'_, '_> {
     }
 
     /// Returns a size such as `64m` as a number of bytes.
-    fn bytes(&mut self, key: &str, node: &Node) -> Result<Node, Invalid> {
+    fn bytes(&mut self, key: &str, node: &Node) -> Result<Node, InvalidProject> {
         let bytes = size::read(&self.fixed(key, node));
-        let bytes =
-            bytes.map_err(|_| Invalid::at(node.span(), "this is not a size, such as `64m`"))?;
+        let bytes = bytes
+            .map_err(|_| InvalidProject::at(node.span(), "this is not a size, such as `64m`"))?;
         Ok(nodes::new(Value::Int(bytes), node.span()))
     }
 }

@@ -3,45 +3,45 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::steps::Step;
-use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::steps::SetupStep;
+use crate::deployers::compose::convert::{InvalidProject, nodes};
 use crate::deployers::compose::merge::hosts_to_list;
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
-const NEIGHBORS: Topic = (
+const NEIGHBORS: ConversionTopic = (
     "the service joins the default network instead of Docker's bridge, so it sees the others",
     "give it a network of its own if it must not",
 );
 
-const NO_NETWORK: Topic = (
+const NO_NETWORK: ConversionTopic = (
     "a service cannot do without a network, so it gets an internal one of its own",
     "keep it, and attach no other service to it",
 );
 
-const SHARED_MODE: Topic = (
+const SHARED_MODE: ConversionTopic = (
     "Swarm cannot share the network of a container: the service gets its own, and traffic that went \
      through a VPN leaves directly",
     "call the other service by its name, or run both processes in one container",
 );
 
-const EXTERNAL: Topic = (
+const EXTERNAL: ConversionTopic = (
     "an external network must exist in the swarm, and one that Compose used is local",
     "remove the local one, and create it with `docker network create --driver overlay --attachable NAME`",
 );
 
-const ADDRESS_FAMILY: Topic = (
+const ADDRESS_FAMILY: ConversionTopic = (
     "a stack file cannot choose the IP version, so the network has only IPv4",
     "do without, or create the network yourself and declare it as `external`",
 );
 
-const HOST_GATEWAY: Topic = (
+const HOST_GATEWAY: ConversionTopic = (
     "whether `host-gateway` works in a service depends on the Engine",
     "test it, or use an IP address",
 );
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Returns the other names of services, each with the place of the service's own name.
     pub(super) fn links(&self, services: &Node) -> Vec<(Span, Node)> {
         let mut aliases = Vec::new();
@@ -117,11 +117,14 @@ impl Converter<'_, '_> {
         service: &mut Node,
         mut aliases: Vec<Node>,
         root: &mut Node,
-    ) -> Result<(), Invalid> {
+    ) -> Result<(), InvalidProject> {
         for (name, span) in nodes::names(service.get("networks")) {
             let value = self.expand(name);
             if value != "default" && nodes::get(root, &["networks", &value]).is_none() {
-                return Err(Invalid::at(span, format!("the network `{name}` is not declared")));
+                return Err(InvalidProject::at(
+                    span,
+                    format!("the network `{name}` is not declared"),
+                ));
             }
         }
 
@@ -178,12 +181,16 @@ impl Converter<'_, '_> {
     }
 
     /// Returns whether the mode leaves the service without names.
-    fn network_mode(&mut self, service: &mut Node, root: &mut Node) -> Result<bool, Invalid> {
+    fn network_mode(
+        &mut self,
+        service: &mut Node,
+        root: &mut Node,
+    ) -> Result<bool, InvalidProject> {
         let Some(entry) = tree::remove(service, "network_mode") else { return Ok(false) };
         let mode = self.fixed("network_mode", &entry.node);
         let span = nodes::extent(&entry);
         if !mode.is_empty() && service.get("networks").is_some_and(|it| !nodes::is_blank(it)) {
-            return Err(Invalid::at(
+            return Err(InvalidProject::at(
                 span,
                 "a service cannot have both `network_mode` and `networks`",
             ));
@@ -262,7 +269,7 @@ impl Converter<'_, '_> {
                 let name =
                     network.get("name").or(old).and_then(Node::as_text).unwrap_or(&entry.key.text);
                 if !name.contains('$') && !matches!(name, "host" | "bridge" | "none") {
-                    self.steps.insert(Step::Network(name.to_owned()));
+                    self.steps.insert(SetupStep::Network(name.to_owned()));
                 }
             }
 

@@ -5,29 +5,29 @@ use swarm_plan_core::stack::Object;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::steps::Step;
-use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::steps::SetupStep;
+use crate::deployers::compose::convert::{InvalidProject, nodes};
 use crate::deployers::compose::template;
 use crate::deployers::tree;
 
-const FROM_VARIABLE: Topic = (
+const FROM_VARIABLE: ConversionTopic = (
     "a stack file cannot take the content from a variable, so the object is external",
     "create it with the command below, or use a `file` that Git ignores",
 );
 
-const WITH_VARIABLES: Topic = (
+const WITH_VARIABLES: ConversionTopic = (
     "Docker does not interpolate variables in a config, so it is external",
     "substitute them in the file and create it with the command below, or use `template_driver: golang`",
 );
 
-const WITH_DEFAULTS: Topic = (
+const WITH_DEFAULTS: ConversionTopic = (
     "Docker does not interpolate variables in a config, so its file has their defaults",
     "edit the file, or use `template_driver: golang`",
 );
 
-const IMMUTABLE: Topic = (
+const IMMUTABLE: ConversionTopic = (
     "Swarm copies the file of a config or secret once, and rejects new content under the same name",
     "give the object a new `name` when its file changes",
 );
@@ -41,7 +41,7 @@ fn references<'n>(service: &'n Node, section: &str) -> Vec<(&'n str, Span)> {
     sources.filter_map(|it| Some((it.as_text()?, it.span()))).collect()
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Removes what only the services in `left_out` use. Docker would create it, or miss its file.
     pub(super) fn remove_orphans(&mut self, root: &mut Node, services: &Node, left_out: &[Entry]) {
         for section in ["networks", "configs", "secrets"] {
@@ -91,7 +91,11 @@ impl Converter<'_, '_> {
     }
 
     /// Translates the top-level `configs` and `secrets`. Fails if a service uses an undeclared one.
-    pub(super) fn objects(&mut self, root: &mut Node, services: &Node) -> Result<(), Invalid> {
+    pub(super) fn objects(
+        &mut self,
+        root: &mut Node,
+        services: &Node,
+    ) -> Result<(), InvalidProject> {
         for (section, word) in [("configs", "config"), ("secrets", "secret")] {
             let users = self.users(root, services, section, word)?;
 
@@ -126,14 +130,14 @@ impl Converter<'_, '_> {
         services: &'s Node,
         section: &str,
         word: &str,
-    ) -> Result<Vec<(String, &'s str)>, Invalid> {
+    ) -> Result<Vec<(String, &'s str)>, InvalidProject> {
         let mut users = Vec::new();
         for service in tree::entries(services) {
             for (written, span) in references(&service.node, section) {
                 let name = self.expand(written);
                 if nodes::get(root, &[section, &name]).is_none() {
                     let message = format!("the {word} `{written}` is not declared");
-                    return Err(Invalid::at(span, message));
+                    return Err(InvalidProject::at(span, message));
                 }
                 users.push((name, service.key.text.as_str()));
             }
@@ -142,7 +146,7 @@ impl Converter<'_, '_> {
     }
 
     /// Replaces `content` and `environment`. Returns the decision that this needs.
-    fn content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, Topic)> {
+    fn content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, ConversionTopic)> {
         let entry = tree::remove(&mut object.node, "content")
             .or_else(|| tree::remove(&mut object.node, "environment"))?;
         let span = entry.key.span;
@@ -162,19 +166,21 @@ impl Converter<'_, '_> {
         self.make_external(object, span);
 
         let kind = if word == "secret" { Object::Secret } else { Object::Config };
-        let create = Command::create(SwarmSelection::DEFAULT, kind)
+        let create = SuggestedCommand::create(SwarmSelection::DEFAULT, kind)
             .argument(&self.value(object.node.get("name")));
         if entry.key.text == "content" {
             let file = self.add_file(&object.key.text, text.replace("$$", "$"), false);
             let file = self.shown(&self.resolve(&self.expand(&file)));
-            self.steps.insert(Step::Plain(create.argument(&file).into()));
+            self.steps.insert(SetupStep::Plain(create.argument(&file).into()));
             return Some((span, WITH_VARIABLES));
         }
 
         let variable = self.expand(&text);
         if template::is_name(&variable) {
-            self.steps
-                .insert(Step::Piped { variable: variable.clone(), into: create.text("-").into() });
+            self.steps.insert(SetupStep::Piped {
+                variable: variable.clone(),
+                into: create.text("-").into(),
+            });
         }
         self.used.insert(variable);
         Some((nodes::extent(&entry), FROM_VARIABLE))

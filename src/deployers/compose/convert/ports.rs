@@ -4,28 +4,28 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::{InvalidProject, nodes};
 use crate::deployers::compose::template;
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
-const PRIVATE: Topic = (
+const PRIVATE: ConversionTopic = (
     "Swarm cannot publish a port on a single IP address, so the port is left out",
     "reach it through a network of the stack or a proxy, or publish it behind a firewall",
 );
 
-const ADDRESS_VARIABLE: Topic = (
+const ADDRESS_VARIABLE: ConversionTopic = (
     "Swarm publishes this port on all addresses, whatever its variable says",
     "keep it if it is meant to be public, or remove it",
 );
 
-const RANGE: Topic = (
+const RANGE: ConversionTopic = (
     "Compose takes one port of a range and Swarm takes all, so only the first is published",
     "keep it, or choose another",
 );
 
-const MESH: Topic = (
+const MESH: ConversionTopic = (
     "published ports go through the routing mesh, which hides the client's IP address",
     "use `mode: host` if a service needs it",
 );
@@ -38,9 +38,9 @@ struct Port {
     protocol: String,
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Translates the ports of a service. Leaves out repeated ones, and those that are bound to one address.
-    pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), Invalid> {
+    pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let Some(list) = service.get("ports").and_then(Node::as_list) else { return Ok(()) };
         let is_on_host = self.value(service.get("network_mode")) == "host";
 
@@ -51,7 +51,7 @@ impl Converter<'_, '_> {
             let span = item.span();
             let shown = shown(item);
             if !port.target.starts_with(|it: char| it.is_ascii_digit()) {
-                return Err(Invalid::at(span, "this port has no target port"));
+                return Err(InvalidProject::at(span, "this port has no target port"));
             }
             let is_on_all_addresses =
                 matches!(port.address.as_str(), "" | "0.0.0.0" | "::" | "[::]");

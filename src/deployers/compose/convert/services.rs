@@ -8,9 +8,9 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::shlex;
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::steps::Step;
-use crate::deployers::compose::convert::{Invalid, Kind, nodes};
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deployers::compose::convert::steps::SetupStep;
+use crate::deployers::compose::convert::{ConversionNoteKind, InvalidProject, nodes};
 use crate::deployers::tree;
 
 /// The keys of a service whose values mean the same at another path.
@@ -25,20 +25,20 @@ pub(crate) const MOVED_KEYS: &[(&str, &[&str])] = &[
 /// The period of `cpu_quota` unless `cpu_period` is set, in microseconds.
 pub(crate) const CPU_PERIOD: f64 = 100_000.0;
 
-const PROFILE: Topic = (
+const PROFILE: ConversionTopic = (
     "Swarm has no profiles, so the services of inactive ones are left out",
     "do without them, or convert again with `--profile NAME`",
 );
 
-const PROVIDER: Topic =
+const PROVIDER: ConversionTopic =
     ("Swarm has no providers, so the service is left out", "run it as an ordinary service");
 
-const BUILD: Topic = (
+const BUILD: ConversionTopic = (
     "Swarm does not build or load images",
     "push the image to a registry that all nodes can reach, and name it in `image`",
 );
 
-const ORDER: Topic = (
+const ORDER: ConversionTopic = (
     "Swarm starts all services at once, so none waits for its `depends_on`",
     "make sure that the service retries or exits on a failure, or wait in its entrypoint",
 );
@@ -65,9 +65,12 @@ fn find_cycle(mut waiting: BTreeMap<&str, Vec<Dependency>>) -> Option<Span> {
     }
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Removes the services that Compose would not start, and what only they use. Returns their names.
-    pub(super) fn choose_services(&mut self, root: &mut Node) -> Result<Vec<String>, Invalid> {
+    pub(super) fn choose_services(
+        &mut self,
+        root: &mut Node,
+    ) -> Result<Vec<String>, InvalidProject> {
         let start = root.span().part(0, 0);
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
@@ -85,7 +88,7 @@ impl Converter<'_, '_> {
         if tree::entries(&services).is_empty() {
             let advice =
                 if left_out.is_empty() { "" } else { "; choose some with `--profile NAME`" };
-            return Err(Invalid::at(
+            return Err(InvalidProject::at(
                 start,
                 format!("the project has no service to deploy{advice}"),
             ));
@@ -97,7 +100,7 @@ impl Converter<'_, '_> {
     }
 
     /// Removes and returns the services of inactive profiles. Fails if a requested profile is unknown.
-    fn remove_inactive(&mut self, services: &mut Node) -> Result<Vec<Entry>, Invalid> {
+    fn remove_inactive(&mut self, services: &mut Node) -> Result<Vec<Entry>, InvalidProject> {
         let mut active = self.request.profiles.to_vec();
         if active.is_empty() {
             active = self
@@ -121,7 +124,7 @@ impl Converter<'_, '_> {
                 self.translated("profiles", entry.key.span, "the profile is active");
             } else {
                 self.note(
-                    Kind::Remark,
+                    ConversionNoteKind::Remark,
                     "profiles",
                     service.key.span,
                     &profiles.join(", "),
@@ -135,13 +138,13 @@ impl Converter<'_, '_> {
 
         if let Some(unknown) = self.request.profiles.iter().find(|it| !offered.contains(*it)) {
             let message = format!("no service has the profile `{unknown}`");
-            return Err(Invalid { span: None, message });
+            return Err(InvalidProject { span: None, message });
         }
         Ok(left_out)
     }
 
     /// Fails if a service needs one that is missing, or if services need each other.
-    fn check_dependencies(&self, services: &Node) -> Result<(), Invalid> {
+    fn check_dependencies(&self, services: &Node) -> Result<(), InvalidProject> {
         let mut waiting = BTreeMap::new();
         for service in tree::entries(services) {
             let dependencies = service.node.get("depends_on");
@@ -154,14 +157,14 @@ impl Converter<'_, '_> {
                 } else if self.value(required) != "false" {
                     let message =
                         format!("`{written}` is not a service, or its profile is not active");
-                    return Err(Invalid::at(span, message));
+                    return Err(InvalidProject::at(span, message));
                 }
             }
             waiting.insert(service.key.text.as_str(), needed);
         }
 
         match find_cycle(waiting) {
-            Some(span) => Err(Invalid::at(span, "`depends_on` has a cycle")),
+            Some(span) => Err(InvalidProject::at(span, "`depends_on` has a cycle")),
             None => Ok(()),
         }
     }
@@ -176,12 +179,12 @@ impl Converter<'_, '_> {
     }
 
     /// Removes `build` and `pull_policy`. A built service without `image` gets `PROJECT-SERVICE`, as in Compose.
-    pub(super) fn image(&mut self, entry: &mut Entry) -> Result<(), Invalid> {
+    pub(super) fn image(&mut self, entry: &mut Entry) -> Result<(), InvalidProject> {
         let service = &mut entry.node;
         let build = tree::remove(service, "build").filter(|it| !it.node.is_null());
         if service.get("image").is_none_or(nodes::is_blank) {
             let build = build.as_ref().ok_or_else(|| {
-                Invalid::at(
+                InvalidProject::at(
                     entry.key.span,
                     format!("`{}` has neither `image` nor `build`", entry.key.text),
                 )
@@ -192,7 +195,7 @@ impl Converter<'_, '_> {
 
         if let Some(build) = &build {
             self.decide("build", nodes::extent(build), "", BUILD);
-            self.steps.insert(Step::Build);
+            self.steps.insert(SetupStep::Build);
         }
 
         if let Some(policy) = tree::remove(service, "pull_policy") {
@@ -315,9 +318,9 @@ impl Converter<'_, '_> {
                 !matches!(&*self.value(it.node.get("condition")), "" | "service_started")
             };
             let kind = if tree::entries(&entry.node).iter().any(waits) {
-                Kind::Decision
+                ConversionNoteKind::Decision
             } else {
-                Kind::Remark
+                ConversionNoteKind::Remark
             };
             self.note(kind, "depends_on", nodes::extent(&entry), &names.join(", "), ORDER);
         }

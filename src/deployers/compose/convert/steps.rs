@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::deployers::compose::convert::converter::Converter;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deployers::compose::convert::converter::ComposeConverter;
 
 /// A command that must run before the deploy.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Step {
+pub(super) enum SetupStep {
     /// Builds the images.
     Build,
     /// Creates a directory that Compose would create, and Swarm would not.
@@ -20,29 +20,30 @@ pub(super) enum Step {
     Piped { variable: String, into: String },
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Returns all commands in order. The project stops as late as possible.
     pub(super) fn commands_to_run(&self) -> Vec<String> {
         let request = &self.request;
         let compose = self.compose_command();
         let with_variables = self.variables_prefix();
 
-        let for_stack = |command: Command| {
+        let for_stack = |command: SuggestedCommand| {
             let command = command.option("-c", &self.shown(&request.output)).argument(&self.name);
             format!("{with_variables}{command}")
         };
         let last = [
-            for_stack(Command::swarm_plan(SwarmSelection::DEFAULT, "check")),
+            for_stack(SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "check")),
             format!("{compose} down"),
-            for_stack(Command::docker(SwarmSelection::DEFAULT, "stack deploy")),
+            for_stack(SuggestedCommand::docker(SwarmSelection::DEFAULT, "stack deploy")),
         ];
         let steps = self.steps.iter().map(|it| it.command(&compose, &with_variables));
         steps.chain(last).collect()
     }
 
     /// Returns `docker compose` with the options that select the project.
-    fn compose_command(&self) -> Command {
-        let command = self.with_paths(Command::local("docker compose"), "-f", &self.request.files);
+    fn compose_command(&self) -> SuggestedCommand {
+        let command =
+            self.with_paths(SuggestedCommand::local("docker compose"), "-f", &self.request.files);
         let command = self.with_paths(command, "--env-file", &self.request.env_files);
         self.request
             .profiles
@@ -59,12 +60,17 @@ impl Converter<'_, '_> {
         }
 
         let files = self.request.files.iter().map(|it| self.path_argument(it));
-        let convert = Command::local("swarm-plan convert").words(files);
+        let convert = SuggestedCommand::local("swarm-plan convert").words(files);
         format!("{} -- ", self.with_paths(convert, "--env-file", &self.request.env_files))
     }
 
     /// Adds `option` once for each path.
-    fn with_paths(&self, command: Command, option: &'static str, paths: &[PathBuf]) -> Command {
+    fn with_paths(
+        &self,
+        command: SuggestedCommand,
+        option: &'static str,
+        paths: &[PathBuf],
+    ) -> SuggestedCommand {
         paths.iter().fold(command, |command, it| command.option(option, &self.path_argument(it)))
     }
 
@@ -75,19 +81,19 @@ impl Converter<'_, '_> {
     }
 }
 
-impl Step {
+impl SetupStep {
     /// Returns the shell command. `with_variables` precedes one that needs those of the project.
-    fn command(&self, compose: &Command, with_variables: &str) -> String {
+    fn command(&self, compose: &SuggestedCommand, with_variables: &str) -> String {
         match self {
             Self::Build => format!("{compose} build"),
-            Self::Directory(path) => Command::local("mkdir -p").argument(path).into(),
+            Self::Directory(path) => SuggestedCommand::local("mkdir -p").argument(path).into(),
             Self::Network(name) => {
-                let list = Command::docker(
+                let list = SuggestedCommand::docker(
                     SwarmSelection::DEFAULT,
                     "network ls --filter scope=swarm --format '{{.Name}}'",
                 );
-                let search = Command::local("grep -qxF").argument(name);
-                let create = Command::docker(
+                let search = SuggestedCommand::local("grep -qxF").argument(name);
+                let create = SuggestedCommand::docker(
                     SwarmSelection::DEFAULT,
                     "network create --driver overlay --attachable",
                 );
@@ -95,8 +101,8 @@ impl Step {
             }
             Self::Plain(command) => command.clone(),
             Self::Piped { variable, into } => {
-                let print =
-                    Command::local("sh").option("-c", &format!("printf %s \"${variable}\""));
+                let print = SuggestedCommand::local("sh")
+                    .option("-c", &format!("printf %s \"${variable}\""));
                 format!("{with_variables}{print} | {into}")
             }
         }

@@ -3,13 +3,15 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::compose::convert::Invalid;
-use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::InvalidProject;
+use crate::deployers::compose::convert::converter::{ComposeConverter, ConversionTopic};
 use crate::deployers::compose::project;
-use crate::deployers::compose::template::{self, PROJECT, Part, Variable, Variables};
+use crate::deployers::compose::template::{
+    self, ComposeVariables, InterpolationPart, PROJECT, VariableReference,
+};
 use crate::deployers::tree;
 
-const NO_EFFECT: Topic = (
+const NO_EFFECT: ConversionTopic = (
     "Docker has no such expression, so a variable no longer has its effect here",
     "keep the present result, or set the whole value with one new variable",
 );
@@ -22,14 +24,14 @@ pub(super) fn without_templates(text: &str) -> String {
     text.replace("{{", "{{\"{{\"}}")
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Returns the present value of a text, or the reason why Compose refuses it.
-    pub(super) fn checked_value(&self, text: &str, span: Span) -> Result<String, Invalid> {
+    pub(super) fn checked_value(&self, text: &str, span: Span) -> Result<String, InvalidProject> {
         project::checked_value(text, span, &self.request.variables)
     }
 
     /// Fails at the first value that Compose cannot interpolate.
-    pub(super) fn require_variables(&self, node: &Node) -> Result<(), Invalid> {
+    pub(super) fn require_variables(&self, node: &Node) -> Result<(), InvalidProject> {
         match &node.value {
             Value::Text(text) if text.contains('$') => {
                 self.checked_value(text, node.span()).map(drop)
@@ -100,24 +102,24 @@ impl Converter<'_, '_> {
 
 /// Writes parts in the syntax of Docker.
 struct Writer<'v, 't> {
-    variables: &'v Variables,
+    variables: &'v ComposeVariables,
     /// The variables that have lost a part of their effect.
     lost: Vec<&'t str>,
 }
 
 impl<'t> Writer<'_, 't> {
-    fn parts(&mut self, parts: &[Part<'t>]) -> String {
+    fn parts(&mut self, parts: &[InterpolationPart<'t>]) -> String {
         self.joined(parts, false)
     }
 
     /// `is_nested` says that unknown text follows, so that every name needs its braces.
-    fn joined(&mut self, parts: &[Part<'t>], is_nested: bool) -> String {
+    fn joined(&mut self, parts: &[InterpolationPart<'t>], is_nested: bool) -> String {
         let mut written = String::new();
         for (index, part) in parts.iter().enumerate() {
             let text = match (part, parts.get(index + 1)) {
-                (Part::Text(text), _) => template::escape(text),
+                (InterpolationPart::Text(text), _) => template::escape(text),
                 // Docker reads an operator also after a name without braces.
-                (Part::Variable(it), Some(Part::Text(next)))
+                (InterpolationPart::Variable(it), Some(InterpolationPart::Text(next)))
                     if !it.is_braced
                         && !is_nested
                         && it.name != PROJECT
@@ -126,7 +128,7 @@ impl<'t> Writer<'_, 't> {
                 {
                     format!("${}", it.name)
                 }
-                (Part::Variable(it), _) => self.variable(it),
+                (InterpolationPart::Variable(it), _) => self.variable(it),
             };
             written.push_str(&text);
         }
@@ -134,8 +136,8 @@ impl<'t> Writer<'_, 't> {
     }
 
     /// Writes a variable in a form that Docker reads. Adds to `lost` the names that then have no effect.
-    fn variable(&mut self, variable: &Variable<'t>) -> String {
-        let Variable { name, operator, argument, .. } = variable;
+    fn variable(&mut self, variable: &VariableReference<'t>) -> String {
+        let VariableReference { name, operator, argument, .. } = variable;
         let value = self.variables.get(*name);
         if *name == PROJECT && !variable.uses_argument(value) {
             return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
@@ -145,8 +147,10 @@ impl<'t> Writer<'_, 't> {
         if operator.is_empty() || operator.ends_with('?') {
             // Docker takes any `-` in the message for the start of a default.
             let words = argument.iter().map(|it| match it {
-                Part::Text(text) => text.replace(['-', '{', '}'], " ").replace(":?", ":"),
-                Part::Variable(it) => it.name.to_owned(),
+                InterpolationPart::Text(text) => {
+                    text.replace(['-', '{', '}'], " ").replace(":?", ":")
+                }
+                InterpolationPart::Variable(it) => it.name.to_owned(),
             });
             return format!("${{{name}{operator}{}}}", words.collect::<String>());
         }

@@ -9,12 +9,12 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Input, config_verdict};
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::deployers::compose::convert::converter::Converter;
-use crate::deployers::compose::convert::{Invalid, Kind, NewFile};
+use crate::deployers::compose::convert::converter::ComposeConverter;
+use crate::deployers::compose::convert::{ConversionNoteKind, InvalidProject, NewFile};
 use crate::deployers::tree;
 
 /// A stack file that is not written yet.
-pub(crate) struct Draft<'a> {
+pub(crate) struct DraftStackFile<'a> {
     pub(crate) text: &'a str,
     /// The name of the stack.
     pub(crate) name: &'a str,
@@ -25,9 +25,9 @@ pub(crate) struct Draft<'a> {
     pub(crate) disk: &'a dyn Files,
 }
 
-/// What `check` says about a [`Draft`].
+/// What `check` says about a [`DraftStackFile`].
 pub(crate) struct DraftFinding {
-    pub(crate) concern: Concern,
+    pub(crate) concern: DraftFindingKind,
     pub(crate) is_error: bool,
     pub(crate) rule: &'static str,
     /// The summary of the rule. The message of a finding could have the value of a variable.
@@ -40,7 +40,7 @@ pub(crate) struct DraftFinding {
 
 /// What a [`DraftFinding`] means for a conversion.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Concern {
+pub(crate) enum DraftFindingKind {
     /// Swarm restarts a command that Compose runs once.
     RepeatedJob,
     /// The project works under Compose, and may not in a swarm.
@@ -82,9 +82,9 @@ impl Files for Planned<'_> {
     }
 }
 
-impl Converter<'_, '_> {
+impl ComposeConverter<'_, '_> {
     /// Fails if Docker cannot load the tree.
-    pub(super) fn verify(&mut self, first: SourceId, root: &Node) -> Result<(), Invalid> {
+    pub(super) fn verify(&mut self, first: SourceId, root: &Node) -> Result<(), InvalidProject> {
         let working_dir = self.base().to_owned();
         let input = Input {
             files: &[first],
@@ -98,13 +98,13 @@ impl Converter<'_, '_> {
         let stack = stack::load_documents(self.sources, &input, vec![(first, document)], None);
         config_verdict(&stack.problems).map_or(Ok(()), |verdict| {
             let message = format!("Docker would reject the result: {}", verdict.text);
-            Err(Invalid { span: verdict.at, message })
+            Err(InvalidProject { span: verdict.at, message })
         })
     }
 
     /// Returns the findings of `check` for a text that has the value `root`.
     pub(super) fn check(&self, text: &str, root: &Node) -> Vec<Located> {
-        let findings = (self.request.check)(&Draft {
+        let findings = (self.request.check)(&DraftStackFile {
             text,
             name: &self.name,
             directory: self.base(),
@@ -120,7 +120,7 @@ impl Converter<'_, '_> {
     pub(super) fn learn(&mut self, findings: &[Located]) -> bool {
         let known = self.jobs.len() + self.kept_mounts.len();
         for Located { finding, span, .. } in findings {
-            if finding.concern == Concern::RepeatedJob {
+            if finding.concern == DraftFindingKind::RepeatedJob {
                 self.jobs.extend(finding.service.clone());
             } else if finding.is_error && self.replaced_mounts.contains(span) {
                 self.kept_mounts.insert(*span, finding.rule);
@@ -133,12 +133,12 @@ impl Converter<'_, '_> {
     pub(super) fn report(&mut self, findings: Vec<Located>) {
         for Located { finding, path, span } in findings {
             let path: Vec<&str> = path.iter().map(String::as_str).collect();
-            if finding.concern == Concern::Difference {
+            if finding.concern == DraftFindingKind::Difference {
                 self.enter(&path[..path.len().min(2)]);
                 let message = format!("`check` reports `{}`: {}", finding.rule, finding.summary);
                 let help = finding.help.as_deref().unwrap_or("run `swarm-plan check` for details");
                 let key = path.get(2).copied().unwrap_or_default();
-                self.note(Kind::Decision, key, span, "", (&message, help));
+                self.note(ConversionNoteKind::Decision, key, span, "", (&message, help));
             }
         }
     }

@@ -14,18 +14,18 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 pub(super) use read::{load, read_source};
-pub(super) use tree::{Paths, relative};
+pub(super) use tree::{PathStyle, relative};
 pub(super) use variables::{assign, assignments, checked_value, passed_names};
 
 use swarm_plan_core::source::{Files, SourceId, Span};
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::yaml::Document;
 
-use crate::deployers::compose::template::Variables;
+use crate::deployers::compose::template::ComposeVariables;
 
 /// A project to load. All paths are absolute.
-pub(super) struct Request<'a> {
+pub(super) struct ProjectRequest<'a> {
     /// The files of the command.
     pub(super) files: &'a [SourceId],
     /// The directory at which their relative paths start.
@@ -45,27 +45,27 @@ pub(super) struct Request<'a> {
 
 /// The files of a project, and how they belong together.
 #[derive(Default)]
-pub(super) struct Project {
+pub(super) struct ComposeProject {
     /// It is empty if no candidate has a character that Compose allows.
     pub(super) name: String,
     /// The files of the command come first. A file that is read with two sets of variables occurs twice.
     pub(super) documents: Vec<(SourceId, Document)>,
     /// The variables that the documents need besides those of the request.
-    pub(super) variables: Variables,
+    pub(super) variables: ComposeVariables,
     /// The variables of included projects that have a new name in the documents.
-    pub(super) renamed: Vec<Renamed>,
-    pub(super) merges: Vec<Merge>,
+    pub(super) renamed: Vec<RenamedVariable>,
+    pub(super) merges: Vec<MergePoint>,
     /// The paths of the files that were read.
     pub(super) inputs: Vec<PathBuf>,
     /// Whether an included project may have an env file that Git ignores, and that is not here.
     pub(super) lacks_variables: bool,
-    pub(super) given_up: Vec<GivenUp>,
+    pub(super) given_up: Vec<SkippedProjectPart>,
     /// One part for each file of the command.
-    parts: Vec<Part>,
+    parts: Vec<ProjectFile>,
 }
 
 /// A variable of an included project, whose name has another value elsewhere.
-pub(super) struct Renamed {
+pub(super) struct RenamedVariable {
     /// The first use in a file.
     pub(super) span: Span,
     pub(super) old: String,
@@ -73,7 +73,7 @@ pub(super) struct Renamed {
 }
 
 /// A place at which more is merged in.
-pub(super) enum Merge {
+pub(super) enum MergePoint {
     /// A file that overrides the one before it.
     File(SourceId),
     /// An item of `include`.
@@ -83,20 +83,20 @@ pub(super) enum Merge {
 }
 
 /// A part of the project that is left out.
-pub(super) struct GivenUp {
-    pub(super) reason: Invalid,
+pub(super) struct SkippedProjectPart {
+    pub(super) reason: InvalidProject,
     /// Why the stack is not known, or `None` if Compose certainly refuses the project.
-    pub(super) partial: Option<Partial>,
+    pub(super) partial: Option<PartialStack>,
 }
 
 /// The reason why a project is refused.
 #[derive(Debug)]
-pub(crate) struct Invalid {
+pub(crate) struct InvalidProject {
     pub(crate) span: Option<Span>,
     pub(crate) message: String,
 }
 
-impl Invalid {
+impl InvalidProject {
     pub(super) fn at(span: Span, message: impl Into<String>) -> Self {
         Self { span: Some(span), message: message.into() }
     }
@@ -104,24 +104,24 @@ impl Invalid {
 
 /// A document, and the absolute path at which its relative paths start.
 #[derive(Clone)]
-struct Located {
-    /// The index in [`Project::documents`].
+struct LocatedDocument {
+    /// The index in [`ComposeProject::documents`].
     document: usize,
     directory: PathBuf,
 }
 
 /// A file that is merged as a whole.
-struct Part {
-    file: Located,
+struct ProjectFile {
+    file: LocatedDocument,
     /// The files of each item of `include`.
-    includes: Vec<Vec<Part>>,
+    includes: Vec<Vec<ProjectFile>>,
     /// For each service, those that it extends, the nearest first.
-    bases: BTreeMap<String, Vec<Base>>,
+    bases: BTreeMap<String, Vec<ExtendedService>>,
 }
 
 /// A service that another extends.
-struct Base {
+struct ExtendedService {
     name: String,
     /// `None` for an included service, which is taken with its overrides.
-    file: Option<Located>,
+    file: Option<LocatedDocument>,
 }

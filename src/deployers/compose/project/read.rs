@@ -6,13 +6,14 @@ use std::rc::Rc;
 
 use swarm_plan_core::source::{self, Files, SourceId, Sources, Span, clean, go_error};
 use swarm_plan_core::stack::marks;
-use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deployers::compose::project::{
-    Base, GivenUp, Invalid, Located, Merge, Part, Project, Request, variables,
+    ComposeProject, ExtendedService, InvalidProject, LocatedDocument, MergePoint, ProjectFile,
+    ProjectRequest, SkippedProjectPart, variables,
 };
-use crate::deployers::compose::template::{self, PROJECT, Variables};
+use crate::deployers::compose::template::{self, ComposeVariables, PROJECT};
 use crate::deployers::tree;
 
 /// The maximum number of files in a project. A file counts each time it is included.
@@ -22,17 +23,20 @@ const MAX_FILES: usize = 200;
 const MAX_EXTENDS: usize = 64;
 
 /// Reads all files of a project, and adds them to `sources`.
-pub(in crate::deployers::compose) fn load(sources: &mut Sources, request: &Request) -> Project {
+pub(in crate::deployers::compose) fn load(
+    sources: &mut Sources,
+    request: &ProjectRequest,
+) -> ComposeProject {
     let mut reader = Reader {
         request,
         sources,
-        project: Project::default(),
+        project: ComposeProject::default(),
         scopes: Vec::new(),
         open: Vec::new(),
         included: 0,
     };
 
-    let mut outer = Variables::clone(request.environment);
+    let mut outer = ComposeVariables::clone(request.environment);
     for source in request.files {
         reader.parse(*source);
     }
@@ -47,7 +51,7 @@ pub(in crate::deployers::compose) fn load(sources: &mut Sources, request: &Reque
     let files = (0..request.files.len()).map(|it| (it, None)).collect();
     let parts = reader.parts(files, request.directory, &mut BTreeSet::new());
 
-    let mut project = Project { name, parts, ..reader.project };
+    let mut project = ComposeProject { name, parts, ..reader.project };
     let has_own_variables = reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer));
     if has_own_variables {
         variables::join(&mut project, &outer, &reader.scopes);
@@ -62,9 +66,11 @@ pub(in crate::deployers::compose) fn read_source(
     path: &Path,
     name: String,
     named_at: Option<Span>,
-) -> Result<SourceId, Invalid> {
-    let unread =
-        |why: String| Invalid { span: named_at, message: format!("cannot read {name}: {why}") };
+) -> Result<SourceId, InvalidProject> {
+    let unread = |why: String| InvalidProject {
+        span: named_at,
+        message: format!("cannot read {name}: {why}"),
+    };
     let bytes = disk.read(path).map_err(|it| unread(go_error(&it)))?;
     let text = source::decode(bytes).map_err(|at| unread(format!("byte {at} is not UTF-8")))?;
 
@@ -73,11 +79,11 @@ pub(in crate::deployers::compose) fn read_source(
 }
 
 struct Reader<'a> {
-    request: &'a Request<'a>,
+    request: &'a ProjectRequest<'a>,
     sources: &'a mut Sources,
-    project: Project,
+    project: ComposeProject,
     /// The variables of each document.
-    scopes: Vec<Rc<Variables>>,
+    scopes: Vec<Rc<ComposeVariables>>,
     /// The files whose includes are being read.
     open: Vec<SourceId>,
     /// The number of files that were included so far.
@@ -101,7 +107,7 @@ impl Reader<'_> {
     }
 
     /// Returns the name of the project, without the characters that Compose does not allow.
-    fn name(&self, variables: &Variables) -> String {
+    fn name(&self, variables: &ComposeVariables) -> String {
         let written =
             self.project.documents.iter().rev().find_map(|(_, document)| document.root.get("name"));
         let directory = self.request.named_after.file_name();
@@ -122,13 +128,15 @@ impl Reader<'_> {
 
     /// Records a mistake for which Compose refuses the project.
     fn refuse(&mut self, span: Option<Span>, message: String) {
-        self.project.given_up.push(GivenUp { reason: Invalid { span, message }, partial: None });
+        self.project
+            .given_up
+            .push(SkippedProjectPart { reason: InvalidProject { span, message }, partial: None });
     }
 
     /// Records a part that Compose may be able to follow on the machine that deploys.
-    fn give_up(&mut self, reason: Invalid) {
-        let partial = Some(Partial::Unread(reason.message.clone()));
-        self.project.given_up.push(GivenUp { reason, partial });
+    fn give_up(&mut self, reason: InvalidProject) {
+        let partial = Some(PartialStack::Unread(reason.message.clone()));
+        self.project.given_up.push(SkippedProjectPart { reason, partial });
     }
 
     /// Reads the file at `path`, which the node `written` leads to.
@@ -136,7 +144,7 @@ impl Reader<'_> {
         let name = (self.request.shown)(path);
         let span = written.span();
         let source = if self.request.root.is_some_and(|it| !path.starts_with(it)) {
-            Err(Invalid::at(span, format!("{name} is outside the repository")))
+            Err(InvalidProject::at(span, format!("{name} is outside the repository")))
         } else {
             read_source(self.sources, self.request.disk, path, name, Some(span))
         };
@@ -148,16 +156,22 @@ impl Reader<'_> {
             }
             Err(reason) => {
                 let path = tree::scalar_text(written).unwrap_or_default();
-                self.project
-                    .given_up
-                    .push(GivenUp { reason, partial: Some(Partial::MissingFile(path)) });
+                self.project.given_up.push(SkippedProjectPart {
+                    reason,
+                    partial: Some(PartialStack::MissingFile(path)),
+                });
                 None
             }
         }
     }
 
     /// Like [`Self::read`], for a Compose file with the variables `scope`. Returns the index of its document.
-    fn document(&mut self, path: &Path, written: &Node, scope: &Rc<Variables>) -> Option<usize> {
+    fn document(
+        &mut self,
+        path: &Path,
+        written: &Node,
+        scope: &Rc<ComposeVariables>,
+    ) -> Option<usize> {
         let name = (self.request.shown)(path);
         let mut all = self.project.documents.iter().zip(&self.scopes);
         let known = all
@@ -174,7 +188,7 @@ impl Reader<'_> {
     fn has_room(&mut self, files: usize, written: &Node) -> bool {
         if files >= MAX_FILES {
             let message = format!("the project has more than {MAX_FILES} files");
-            self.give_up(Invalid::at(written.span(), message));
+            self.give_up(InvalidProject::at(written.span(), message));
         }
         files < MAX_FILES
     }
@@ -186,7 +200,7 @@ impl Reader<'_> {
         documents: Vec<(usize, Option<Span>)>,
         directory: &Path,
         services: &mut BTreeSet<String>,
-    ) -> Vec<Part> {
+    ) -> Vec<ProjectFile> {
         let mut parts = Vec::new();
         for (document, named_at) in documents {
             let (source, _) = self.project.documents[document];
@@ -199,9 +213,9 @@ impl Reader<'_> {
             }
 
             if !parts.is_empty() {
-                self.project.merges.push(Merge::File(source));
+                self.project.merges.push(MergePoint::File(source));
             }
-            let file = Located { document, directory: directory.to_owned() };
+            let file = LocatedDocument { document, directory: directory.to_owned() };
             self.open.push(source);
             let items = tree::items(self.root(document).get("include")).to_vec();
             let includes = items.iter().map(|it| self.include(it, &file, services)).collect();
@@ -209,7 +223,7 @@ impl Reader<'_> {
 
             let bases = self.all_bases(&file, services);
             services.extend(self.services(document).iter().map(|it| it.key.text.clone()));
-            parts.push(Part { file, includes, bases });
+            parts.push(ProjectFile { file, includes, bases });
         }
         parts
     }
@@ -221,9 +235,9 @@ impl Reader<'_> {
     /// Follows the `extends` of each service of a file.
     fn all_bases(
         &mut self,
-        file: &Located,
+        file: &LocatedDocument,
         included: &BTreeSet<String>,
-    ) -> BTreeMap<String, Vec<Base>> {
+    ) -> BTreeMap<String, Vec<ExtendedService>> {
         let mut extending = Vec::new();
         for Entry { key, node } in self.services(file.document) {
             let extends = node.as_map().and_then(|it| it.entry("extends"));
@@ -233,7 +247,7 @@ impl Reader<'_> {
         let mut bases = BTreeMap::new();
         for (service, extends) in extending {
             let span = extends.key.span;
-            self.project.merges.push(Merge::Extends { service: service.clone(), span });
+            self.project.merges.push(MergePoint::Extends { service: service.clone(), span });
             bases.insert(service, self.bases(extends, file.clone(), included));
         }
         bases
@@ -243,9 +257,9 @@ impl Reader<'_> {
     fn include(
         &mut self,
         item: &Node,
-        file: &Located,
+        file: &LocatedDocument,
         services: &mut BTreeSet<String>,
-    ) -> Vec<Part> {
+    ) -> Vec<ProjectFile> {
         let outer = Rc::clone(&self.scopes[file.document]);
         let resolve = |it: &Node| clean(&file.directory.join(value(it, &outer)));
         let paths = tree::items(item.get("path").or(Some(item)));
@@ -265,7 +279,7 @@ impl Reader<'_> {
         }
         let scope = self.scope(&outer, &env_files);
 
-        self.project.merges.push(Merge::Include(item.span()));
+        self.project.merges.push(MergePoint::Include(item.span()));
         let mut documents = Vec::new();
         for path in paths {
             self.included += 1;
@@ -296,7 +310,11 @@ impl Reader<'_> {
     }
 
     /// Returns the variables of an included project. Those in `outer` win over its env files.
-    fn scope(&mut self, outer: &Rc<Variables>, env_files: &[(PathBuf, &Node)]) -> Rc<Variables> {
+    fn scope(
+        &mut self,
+        outer: &Rc<ComposeVariables>,
+        env_files: &[(PathBuf, &Node)],
+    ) -> Rc<ComposeVariables> {
         let environment = self.request.environment;
         let is_set =
             |name: &str| outer.contains_key(name) || environment.given().names.contains(name);
@@ -316,9 +334,9 @@ impl Reader<'_> {
     fn bases(
         &mut self,
         mut extends: Entry,
-        mut file: Located,
+        mut file: LocatedDocument,
         included: &BTreeSet<String>,
-    ) -> Vec<Base> {
+    ) -> Vec<ExtendedService> {
         let mut bases = Vec::new();
         let scope = Rc::clone(&self.scopes[file.document]);
 
@@ -327,7 +345,7 @@ impl Reader<'_> {
             if let Some(written) = other {
                 let path = clean(&file.directory.join(value(written, &scope)));
                 let Some(document) = self.document(&path, written, &scope) else { return bases };
-                file = Located { document, directory: parent(&path) };
+                file = LocatedDocument { document, directory: parent(&path) };
             }
 
             let written = extends.node.get("service").unwrap_or(&extends.node);
@@ -335,7 +353,7 @@ impl Reader<'_> {
             let services = self.root(file.document).get("services");
             let Some(service) = services.and_then(|it| it.get(&name)) else {
                 if other.is_none() && included.contains(&name) {
-                    bases.push(Base { name, file: None });
+                    bases.push(ExtendedService { name, file: None });
                 } else {
                     self.report_missing_base(&name, written, &file);
                 }
@@ -343,7 +361,7 @@ impl Reader<'_> {
             };
 
             let next = service.as_map().and_then(|it| it.entry("extends")).cloned();
-            bases.push(Base { name, file: Some(file.clone()) });
+            bases.push(ExtendedService { name, file: Some(file.clone()) });
             let Some(next) = next else { return bases };
             extends = next;
         }
@@ -353,7 +371,7 @@ impl Reader<'_> {
     }
 
     /// Records that `file` lacks the service to extend. A variable or broken YAML leaves a doubt.
-    fn report_missing_base(&mut self, name: &str, written: &Node, file: &Located) {
+    fn report_missing_base(&mut self, name: &str, written: &Node, file: &LocatedDocument) {
         let (source, document) = &self.project.documents[file.document];
         let is_certain = document.errors.is_empty()
             && document.guessed.is_empty()
@@ -364,13 +382,13 @@ impl Reader<'_> {
         if is_certain {
             self.refuse(Some(written.span()), message);
         } else {
-            self.give_up(Invalid::at(written.span(), message));
+            self.give_up(InvalidProject::at(written.span(), message));
         }
     }
 }
 
 /// Returns the present value of a scalar.
-fn value(node: &Node, variables: &Variables) -> String {
+fn value(node: &Node, variables: &ComposeVariables) -> String {
     template::value(&tree::scalar_text(node).unwrap_or_default(), variables)
 }
 

@@ -7,41 +7,41 @@ use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::path::is_absolute;
 use swarm_plan_core::yaml::{Entry, Key, Map, Node, Value};
 
-use crate::deployers::compose::merge::Merger;
-use crate::deployers::compose::project::{Base, Part, Project};
-use crate::deployers::compose::template::{self, Variables};
+use crate::deployers::compose::merge::ComposeMerger;
+use crate::deployers::compose::project::{ComposeProject, ExtendedService, ProjectFile};
+use crate::deployers::compose::template::{self, ComposeVariables};
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
 /// How the paths of the merged tree are written.
-pub(in crate::deployers::compose) struct Paths<'a> {
+pub(in crate::deployers::compose) struct PathStyle<'a> {
     /// The absolute path at which the relative ones start.
     pub(in crate::deployers::compose) base: &'a Path,
     /// The values of the variables in the trees, or `None` if the trees are interpolated.
-    pub(in crate::deployers::compose) variables: Option<&'a Variables>,
+    pub(in crate::deployers::compose) variables: Option<&'a ComposeVariables>,
 }
 
-impl Project {
+impl ComposeProject {
     /// Merges `roots`, which has one tree for each document.
     pub(in crate::deployers::compose) fn merge(
         &self,
         roots: &[&Node],
-        paths: &Paths,
+        paths: &PathStyle,
         sources: &Sources,
     ) -> Node {
-        Trees { roots, paths, rules: Merger { sources } }.merge(&self.parts)
+        Trees { roots, paths, rules: ComposeMerger { sources } }.merge(&self.parts)
     }
 }
 
 struct Trees<'a> {
     roots: &'a [&'a Node],
-    paths: &'a Paths<'a>,
-    rules: Merger<'a>,
+    paths: &'a PathStyle<'a>,
+    rules: ComposeMerger<'a>,
 }
 
 impl Trees<'_> {
     /// Merges files in their order, each after the projects that it includes.
-    fn merge(&self, parts: &[Part]) -> Node {
+    fn merge(&self, parts: &[ProjectFile]) -> Node {
         let place = parts.first().map(|it| self.roots[it.file.document].place);
         let mut merged = Node::new(Value::Map(Map::default()), place.unwrap_or_default());
         for part in parts {
@@ -62,7 +62,7 @@ impl Trees<'_> {
     }
 
     /// Returns the tree of one file with its paths rebased and its `extends` followed. `merged` is all before it.
-    fn resolved_root(&self, part: &Part, merged: &Node) -> Node {
+    fn resolved_root(&self, part: &ProjectFile, merged: &Node) -> Node {
         let mut root = self.roots[part.file.document].clone();
         tree::remove(&mut root, "include");
         self.paths.rebase_objects(&mut root, &part.file.directory);
@@ -77,13 +77,18 @@ impl Trees<'_> {
     }
 
     /// Returns a service after those that it extends. They get its key, so they are merged in this order.
-    fn with_bases(&self, Entry { key, node }: Entry, part: &Part, included: &Node) -> Vec<Entry> {
+    fn with_bases(
+        &self,
+        Entry { key, node }: Entry,
+        part: &ProjectFile,
+        included: &Node,
+    ) -> Vec<Entry> {
         let alone = |mut service: Node, directory: &Path| {
             tree::remove(&mut service, "extends");
             self.paths.rebase_service(&mut service, directory);
             service
         };
-        let declared = |Base { name, file }: &Base| {
+        let declared = |ExtendedService { name, file }: &ExtendedService| {
             let root = file.as_ref().map_or(included, |it| self.roots[it.document]);
             let directory = file.as_ref().map_or(self.paths.base, |it| &it.directory);
             Some(alone(root.get("services")?.get(name)?.clone(), directory))
@@ -99,7 +104,7 @@ impl Trees<'_> {
     }
 }
 
-impl Paths<'_> {
+impl PathStyle<'_> {
     fn value(&self, node: Option<&Node>) -> String {
         let text = node.and_then(Node::as_text).unwrap_or_default();
         self.variables.map_or_else(|| text.to_owned(), |it| template::value(text, it))

@@ -6,19 +6,21 @@ use std::rc::Rc;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::compose::project::{Invalid, Project, Renamed};
-use crate::deployers::compose::template::{self, Variables};
-use crate::deployers::env_file::{self, Assignment, MAX_VALUE};
+use crate::deployers::compose::project::{ComposeProject, InvalidProject, RenamedVariable};
+use crate::deployers::compose::template::{self, ComposeVariables};
+use crate::deployers::env_file::{self, EnvAssignment, MAX_VALUE};
 use crate::deployers::tree;
 
 /// Returns the variables of an env file. Fails at the first line that Compose refuses.
 pub(in crate::deployers::compose) fn assignments(
     sources: &Sources,
     source: SourceId,
-) -> Result<Vec<Assignment>, Invalid> {
+) -> Result<Vec<EnvAssignment>, InvalidProject> {
     let file = env_file::parse(&sources.get(source).text);
     match file.given_up.first() {
-        Some(it) => Err(Invalid::at(Span::new(source, it.range.start, it.range.start), it.reason)),
+        Some(it) => {
+            Err(InvalidProject::at(Span::new(source, it.range.start, it.range.start), it.reason))
+        }
         None => Ok(file.assignments),
     }
 }
@@ -28,22 +30,22 @@ pub(in crate::deployers::compose) fn assignments(
 pub(in crate::deployers::compose) fn assign(
     sources: &Sources,
     source: SourceId,
-    variables: &mut Variables,
+    variables: &mut ComposeVariables,
     is_set: &dyn Fn(&str) -> bool,
     is_open: bool,
-) -> Result<(), Invalid> {
-    for Assignment { name, range, text, .. } in assignments(sources, source)? {
+) -> Result<(), InvalidProject> {
+    for EnvAssignment { name, range, text, .. } in assignments(sources, source)? {
         let Some(text) = text else { continue };
         let parts = template::parse(&text).unwrap_or_default();
-        let is_lacking = |part: &template::Part| match part {
-            template::Part::Variable(it) => {
+        let is_lacking = |part: &template::InterpolationPart| match part {
+            template::InterpolationPart::Variable(it) => {
                 !it.operator.ends_with('-') && !variables.contains_key(it.name)
             }
-            template::Part::Text(_) => false,
+            template::InterpolationPart::Text(_) => false,
         };
 
         let value = if is_open && parts.iter().any(is_lacking) {
-            template::inline(&parts, &Variables::new(), variables)
+            template::inline(&parts, &ComposeVariables::new(), variables)
         } else {
             checked_value(&text, Span::new(source, range.start, range.end), variables)?
         };
@@ -58,23 +60,30 @@ pub(in crate::deployers::compose) fn assign(
 pub(in crate::deployers::compose) fn checked_value(
     text: &str,
     span: Span,
-    variables: &Variables,
-) -> Result<String, Invalid> {
+    variables: &ComposeVariables,
+) -> Result<String, InvalidProject> {
     let parts = template::parse(text).ok_or_else(|| {
-        Invalid::at(span, "this value has an invalid `${…}`; write `$$` for a dollar sign")
+        InvalidProject::at(span, "this value has an invalid `${…}`; write `$$` for a dollar sign")
     })?;
     let sizes = template::names(&parts).into_iter().filter_map(|it| variables.get(it));
     if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
-        return Err(Invalid::at(span, "the variables make this value too long"));
+        return Err(InvalidProject::at(span, "the variables make this value too long"));
     }
     template::evaluate(&parts, variables).map_err(|name| {
-        Invalid::at(span, format!("the required variable `{name}` has no value; set it in `.env`"))
+        InvalidProject::at(
+            span,
+            format!("the required variable `{name}` has no value; set it in `.env`"),
+        )
     })
 }
 
 /// Makes one set of the variables that the documents use. `scopes` has those of each document, and `outer`
 /// those of the command. A variable whose name has another value elsewhere gets a number, as in `TAG_2`.
-pub(super) fn join(project: &mut Project, outer: &Variables, scopes: &[Rc<Variables>]) {
+pub(super) fn join(
+    project: &mut ComposeProject,
+    outer: &ComposeVariables,
+    scopes: &[Rc<ComposeVariables>],
+) {
     let used: Vec<_> =
         project.documents.iter_mut().map(|(_, document)| uses(&mut document.root)).collect();
 
@@ -87,7 +96,7 @@ pub(super) fn join(project: &mut Project, outer: &Variables, scopes: &[Rc<Variab
     }
 
     for ((used, scope), (_, document)) in used.iter().zip(scopes).zip(&mut project.documents) {
-        let mut names = Variables::new();
+        let mut names = ComposeVariables::new();
         for (old, span) in used.iter().filter(|(name, _)| !outer.contains_key(*name)) {
             let Some(value) = scope.get(old) else { continue };
             let new = claim_name(old, value, &mut values);
@@ -95,7 +104,7 @@ pub(super) fn join(project: &mut Project, outer: &Variables, scopes: &[Rc<Variab
             project.variables.insert(new.clone(), value.clone());
             if new != *old {
                 names.insert(old.clone(), new.clone());
-                project.renamed.push(Renamed { span: *span, old: old.clone(), new });
+                project.renamed.push(RenamedVariable { span: *span, old: old.clone(), new });
             }
         }
         if !names.is_empty() {
@@ -182,7 +191,7 @@ fn visit_environment(node: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Optio
 }
 
 /// Gives variables the new `names`, whose values are in `variables`.
-fn rename(root: &mut Node, names: &Variables, variables: &Variables) {
+fn rename(root: &mut Node, names: &ComposeVariables, variables: &ComposeVariables) {
     let texts = names.iter().map(|(old, new)| (old.clone(), format!("${{{new}}}"))).collect();
     tree::for_each_scalar(root, &mut |node| {
         let parts = node.as_text().and_then(template::parse).unwrap_or_default();

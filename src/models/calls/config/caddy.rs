@@ -2,8 +2,10 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::models::calls::config::Reading;
-use crate::models::calls::config::tokens::{Directive, End, Syntax, directives};
+use crate::models::calls::config::ConfigReading;
+use crate::models::calls::config::tokens::{
+    ConfigDirective, ConfigSyntax, DirectiveEnd, directives,
+};
 
 /// The values of `lb_policy` that send a client to the same upstream again.
 const STICKY: &[&str] = &["client_ip_hash", "cookie", "header", "ip_hash", "query", "uri_hash"];
@@ -11,18 +13,18 @@ const STICKY: &[&str] = &["client_ip_hash", "cookie", "header", "ip_hash", "quer
 /// The most arguments of one snippet that are followed.
 const MAX_ARGUMENTS: usize = 16;
 
-pub(super) fn read(content: &str) -> Reading<'_> {
+pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let mut reader = Reader::default();
-    let directives = directives(content, Syntax::Caddy, &mut reader.reading);
+    let directives = directives(content, ConfigSyntax::Caddy, &mut reader.reading);
 
     // The words that start each open block.
     let mut blocks: Vec<&[&str]> = Vec::new();
-    for Directive { words, end } in &directives {
+    for ConfigDirective { words, end } in &directives {
         reader.directive(words, &blocks);
         match end {
-            End::Open => blocks.push(words),
-            End::Close => drop(blocks.pop()),
-            End::Plain => {}
+            DirectiveEnd::Open => blocks.push(words),
+            DirectiveEnd::Close => drop(blocks.pop()),
+            DirectiveEnd::Plain => {}
         }
     }
     reader.reading
@@ -30,7 +32,7 @@ pub(super) fn read(content: &str) -> Reading<'_> {
 
 #[derive(Default)]
 struct Reader<'a> {
-    reading: Reading<'a>,
+    reading: ConfigReading<'a>,
     /// The index of the first upstream of the current proxy.
     start: usize,
     /// Whether that proxy is sticky.

@@ -6,8 +6,8 @@ use std::path::Path;
 use swarm_plan_core::source::{self, Files, Place};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::mounts::Mounts;
-use crate::models::calls::config::{Program, grafana};
+use crate::models::calls::config::mounts::ContainerMounts;
+use crate::models::calls::config::{ConfiguredProgram, grafana};
 
 /// The size of the largest file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;
@@ -31,8 +31,8 @@ const OF_NGINX: [(&str, &str); 2] =
 type Contents = BTreeMap<String, String>;
 
 /// A configuration file of a service.
-pub(super) struct Mounted {
-    pub program: Program,
+pub(super) struct MountedConfig {
+    pub program: ConfiguredProgram,
     /// The absolute path in the repository.
     pub path: String,
     /// Whether its name in the container says that it is TOML.
@@ -43,22 +43,26 @@ pub(super) struct Mounted {
 
 /// Returns the configuration files that a service gets as configs, or mounts from the repository.
 /// `list` returns the names of the files in a directory.
-fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) -> Vec<Mounted> {
-    let mounts = Mounts::of(service, stack);
-    let mut found = Vec::<Mounted>::new();
+fn find(
+    service: &Service,
+    stack: &Stack,
+    list: &dyn Fn(&str) -> Vec<String>,
+) -> Vec<MountedConfig> {
+    let mounts = ContainerMounts::of(service, stack);
+    let mut found = Vec::<MountedConfig>::new();
     if mounts.all.iter().all(|it| it.source.is_none()) {
         return found;
     }
 
     // Adds the file that the container sees at `target`, if a known program reads it.
     let mut add = |target: &str| {
-        let Some(program) = Program::of(target, service) else { return };
+        let Some(program) = ConfiguredProgram::of(target, service) else { return };
         let Some(mount) = mounts.holder(target) else { return };
         if let Some(path) = mount.source_of(target)
             && found.iter().all(|it| it.path != path)
         {
             let is_toml = target.rsplit('.').next() == Some("toml");
-            found.push(Mounted { program, path, is_toml, place: mount.place });
+            found.push(MountedConfig { program, path, is_toml, place: mount.place });
         }
     };
 
@@ -80,7 +84,7 @@ fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) ->
 }
 
 /// Returns the configuration files of a service that were read, each with its content.
-pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str)> {
+pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &'s str)> {
     let contents = &stack.surroundings.config_contents;
     if contents.is_empty() {
         return Vec::new();
@@ -100,7 +104,8 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
     let mut unread = Vec::new();
     let mut marked = Vec::new();
     for service in &stack.services {
-        for Mounted { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it))) {
+        for MountedConfig { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it)))
+        {
             let is_seen = found.contains_key(&path) || unread.contains(&path);
             let exists = || disk.size(Path::new(&path)).is_ok();
             if is_seen || !exists() {

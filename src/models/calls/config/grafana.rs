@@ -4,7 +4,7 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::models::calls::config::Reading;
+use crate::models::calls::config::ConfigReading;
 use crate::models::services::variable;
 
 /// Returns the directory in the container whose YAML files define data sources.
@@ -14,9 +14,9 @@ pub(super) fn data_source_directory(service: &Service) -> String {
 }
 
 /// Reads the URLs of the data sources in one file.
-pub(super) fn read(content: &str) -> Reading<'_> {
+pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
-    let mut reading = Reading::default();
+    let mut reading = ConfigReading::default();
     if let Some(error) = errors.first() {
         reading.given_up.push(content.get(error.span.start()..).unwrap_or(content));
     }

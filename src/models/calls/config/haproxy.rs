@@ -1,15 +1,16 @@
 //! The servers in `haproxy.cfg`.
 
-use crate::models::calls::config::Reading;
-use crate::models::calls::config::tokens::{Syntax, directives};
+use crate::models::calls::config::ConfigReading;
+use crate::models::calls::config::tokens::{ConfigSyntax, directives};
 
 /// Reads the addresses of the servers, and marks those whose section keeps a client on one server.
-pub(super) fn read(content: &str) -> Reading<'_> {
-    let mut reading = Reading::default();
+pub(super) fn read(content: &str) -> ConfigReading<'_> {
+    let mut reading = ConfigReading::default();
     // The first server of the current section, and whether that is sticky.
     let mut start = 0;
     let mut is_sticky = false;
-    let lines = directives(content, Syntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
+    let lines =
+        directives(content, ConfigSyntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
 
     // A section is completed when the next starts, so an empty one is added at the end.
     for words in lines.chain([vec!["backend"]]) {

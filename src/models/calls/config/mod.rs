@@ -13,21 +13,21 @@ mod words;
 
 pub(crate) use files::{contents, read_bytes};
 pub(crate) use prometheus::record_types;
-pub(crate) use words::{ConfigFile, config_files};
+pub(crate) use words::{ProxyConfigFile, config_files};
 
 use swarm_plan_core::image::repository;
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::address::{Expect, addresses, range_in};
-use crate::models::calls::call::{Balancing, Call, FilePart, Source};
-use crate::models::calls::config::files::{Mounted, mounted};
-use crate::models::calls::dns::Member;
+use crate::models::calls::address::{ExpectedValue, addresses, range_in};
+use crate::models::calls::call::{Balancing, CallSource, ExternalFileRange, ServiceCall};
+use crate::models::calls::config::files::{MountedConfig, mounted};
+use crate::models::calls::dns::DnsMember;
 
 /// A program whose configuration is understood.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Program {
+pub(crate) enum ConfiguredProgram {
     Caddy,
     Grafana,
     HaProxy,
@@ -36,7 +36,7 @@ pub(crate) enum Program {
     Traefik,
 }
 
-impl Program {
+impl ConfiguredProgram {
     /// Returns the program that reads the file at `target` in the containers of a service.
     fn of(target: &str, service: &Service) -> Option<Self> {
         let (directory, name) = target.rsplit_once('/').unwrap_or(("", target));
@@ -70,13 +70,13 @@ struct Upstream<'a> {
 
 /// What a reader has understood of a file, and what it has not.
 #[derive(Debug, Default)]
-struct Reading<'a> {
+struct ConfigReading<'a> {
     upstreams: Vec<Upstream<'a>>,
     /// The slices of the file in which a call can be lost.
     given_up: Vec<&'a str>,
 }
 
-impl<'a> Reading<'a> {
+impl<'a> ConfigReading<'a> {
     /// Adds the known start of an address, or gives the address up if a variable is part of its host.
     fn add(&mut self, setting: &'a str, address: &'a str) {
         let host = address.find("://").map_or(0, |it| it + "://".len());
@@ -99,19 +99,22 @@ impl<'a> Reading<'a> {
 }
 
 /// Reads the configuration files of a service.
-fn readings<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str, Reading<'s>)> {
+fn readings<'s>(
+    service: &Service,
+    stack: &'s Stack,
+) -> Vec<(MountedConfig, &'s str, ConfigReading<'s>)> {
     let files = mounted(service, stack);
-    let of_nginx = files.iter().filter(|(file, _)| file.program == Program::Nginx);
+    let of_nginx = files.iter().filter(|(file, _)| file.program == ConfiguredProgram::Nginx);
     let groups = of_nginx.flat_map(|(_, content)| nginx::groups(content)).collect();
 
-    let read = |(file, content): (Mounted, &'s str)| {
+    let read = |(file, content): (MountedConfig, &'s str)| {
         let reading = match file.program {
-            Program::Caddy => caddy::read(content),
-            Program::Grafana => grafana::read(content),
-            Program::HaProxy => haproxy::read(content),
-            Program::Nginx => nginx::read(content, &groups),
-            Program::Prometheus => prometheus::read(content),
-            Program::Traefik => traefik::read(content, file.is_toml),
+            ConfiguredProgram::Caddy => caddy::read(content),
+            ConfiguredProgram::Grafana => grafana::read(content),
+            ConfiguredProgram::HaProxy => haproxy::read(content),
+            ConfiguredProgram::Nginx => nginx::read(content, &groups),
+            ConfiguredProgram::Prometheus => prometheus::read(content),
+            ConfiguredProgram::Traefik => traefik::read(content, file.is_toml),
         };
         (file, content, reading)
     };
@@ -142,29 +145,35 @@ pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<Place> {
     }
     let files = mounted(service, stack).into_iter().map(|(file, _)| file);
     files
-        .filter(|it| it.program == Program::Nginx && marked.contains(&it.path))
+        .filter(|it| it.program == ConfiguredProgram::Nginx && marked.contains(&it.path))
         .map(|it| it.place)
         .collect()
 }
 
 /// Adds the unresolved calls in the configuration files of a service.
-pub(super) fn read(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
+pub(super) fn read(caller: DnsMember, stack: &Stack, calls: &mut Vec<ServiceCall>) {
     for (file, content, reading) in readings(caller.service, stack) {
         let line_of = lines(content);
         for Upstream { setting, address: written, balancing } in reading.upstreams {
             // A variable of nginx can hold anything.
-            let expect = if setting == "set" { Expect::Address } else { Expect::Host };
+            let expect =
+                if setting == "set" { ExpectedValue::Address } else { ExpectedValue::Host };
             let Some(address) = addresses(written, expect).into_iter().next() else { continue };
 
             let host = &written[address.host.clone()];
-            let part = FilePart {
+            let part = ExternalFileRange {
                 path: file.path.clone(),
                 line: line_of(host),
                 range: range_in(content, host),
             };
-            let source = Source::Config(file.program);
-            let call = Call::new(caller.id(), source, file.place, written, &address);
-            calls.push(Call { setting: setting.to_owned(), balancing, file: Some(part), ..call });
+            let source = CallSource::Config(file.program);
+            let call = ServiceCall::new(caller.id(), source, file.place, written, &address);
+            calls.push(ServiceCall {
+                setting: setting.to_owned(),
+                balancing,
+                file: Some(part),
+                ..call
+            });
         }
     }
 }

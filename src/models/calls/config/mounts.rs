@@ -63,11 +63,11 @@ impl<'a> Mount<'a> {
 }
 
 /// All that is mounted into the containers of a service.
-pub(crate) struct Mounts<'a> {
+pub(crate) struct ContainerMounts<'a> {
     pub all: Vec<Mount<'a>>,
 }
 
-impl<'a> Mounts<'a> {
+impl<'a> ContainerMounts<'a> {
     pub(crate) fn of(service: &'a Service, stack: &'a Stack) -> Self {
         let configs = service.configs.iter().map(|it| Mount::of_config(it, stack));
         let secrets = service.secrets.iter().map(Mount::of_secret);

@@ -2,16 +2,18 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::models::calls::config::Reading;
-use crate::models::calls::config::tokens::{Directive, End, Syntax, directives};
+use crate::models::calls::config::ConfigReading;
+use crate::models::calls::config::tokens::{
+    ConfigDirective, ConfigSyntax, DirectiveEnd, directives,
+};
 
 /// The blocks whose lines are data, not directives.
 const TABLES: [&str; 5] = ["charset_map", "geo", "map", "split_clients", "types"];
 
 /// Returns the names of the `upstream` blocks in lowercase, since nginx ignores their case.
 pub(super) fn groups(content: &str) -> Vec<String> {
-    let all = directives(content, Syntax::Nginx, &mut Reading::default()).into_iter();
-    let name = |it: Directive| match it.words[..] {
+    let all = directives(content, ConfigSyntax::Nginx, &mut ConfigReading::default()).into_iter();
+    let name = |it: ConfigDirective| match it.words[..] {
         ["upstream", name] => Some(name.to_ascii_lowercase()),
         _ => None,
     };
@@ -21,9 +23,9 @@ pub(super) fn groups(content: &str) -> Vec<String> {
 /// Reads the addresses that nginx passes requests to. The names in `groups` are not hosts.
 ///
 /// The setting is `resolve` or `set` for an address that nginx does not resolve when it starts.
-pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<'a> {
-    let mut reading = Reading::default();
-    let directives = directives(content, Syntax::Nginx, &mut reading);
+pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> ConfigReading<'a> {
+    let mut reading = ConfigReading::default();
+    let directives = directives(content, ConfigSyntax::Nginx, &mut reading);
 
     // In `set $app web; proxy_pass http://$app;`, the address is taken from `set`.
     let is_pass = |name: &str| name.ends_with("_pass");
@@ -38,14 +40,15 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
     let mut block_start = 0;
     let mut is_sticky = false;
     let mut is_table = false;
-    for Directive { words, end } in &directives {
+    for ConfigDirective { words, end } in &directives {
         match (&words[..], end) {
-            (_, End::Open | End::Close) => {
+            (_, DirectiveEnd::Open | DirectiveEnd::Close) => {
                 if std::mem::take(&mut is_sticky) {
                     reading.make_sticky(block_start);
                 }
                 block_start = reading.upstreams.len();
-                is_table = *end == End::Open && words.first().is_some_and(|it| TABLES.contains(it));
+                is_table = *end == DirectiveEnd::Open
+                    && words.first().is_some_and(|it| TABLES.contains(it));
             }
             _ if is_table => {}
             (["hash" | "ip_hash" | "sticky", ..], _) => is_sticky = true,
@@ -69,10 +72,10 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
 
 /// Returns the variables that are the host in the first argument of a directive whose name `is_wanted`.
 fn variables_after<'a>(
-    directives: &[Directive<'a>],
+    directives: &[ConfigDirective<'a>],
     is_wanted: impl Fn(&str) -> bool,
 ) -> FxHashSet<&'a str> {
-    let variable = |directive: &Directive<'a>| match directive.words[..] {
+    let variable = |directive: &ConfigDirective<'a>| match directive.words[..] {
         [name, argument, ..] if is_wanted(name) => host(argument).strip_prefix('$'),
         _ => None,
     };

@@ -4,12 +4,12 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::models::calls::call::Balancing;
-use crate::models::calls::config::Reading;
+use crate::models::calls::config::ConfigReading;
 
 /// Reads the addresses that a `prometheus.yml` names.
-pub(super) fn read(content: &str) -> Reading<'_> {
+pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
-    let mut reading = Reading::default();
+    let mut reading = ConfigReading::default();
     if let Some(error) = errors.first() {
         reading.given_up.push(content.get(error.span.start()..).unwrap_or(content));
     }
@@ -31,7 +31,7 @@ pub(super) fn read(content: &str) -> Reading<'_> {
 }
 
 /// Adds the addresses that a job scrapes.
-fn add_job<'a>(reading: &mut Reading<'a>, content: &'a str, job: &Node) {
+fn add_job<'a>(reading: &mut ConfigReading<'a>, content: &'a str, job: &Node) {
     // If a rule replaces the address, Prometheus asks an exporter about each target.
     let sets_address = |rule: &&Node| text(rule, "target_label") == Some("__address__");
     if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
@@ -54,7 +54,7 @@ fn add_job<'a>(reading: &mut Reading<'a>, content: &'a str, job: &Node) {
 
 /// Adds the address in `node`, as it is written in `content`.
 fn add_address<'a>(
-    reading: &mut Reading<'a>,
+    reading: &mut ConfigReading<'a>,
     content: &'a str,
     setting: &'a str,
     node: &Node,

@@ -1,10 +1,10 @@
 //! Splits the configuration of a proxy into directives.
 
-use crate::models::calls::config::Reading;
+use crate::models::calls::config::ConfigReading;
 
 /// The language of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Syntax {
+pub(super) enum ConfigSyntax {
     Caddy,
     HaProxy,
     Nginx,
@@ -12,14 +12,14 @@ pub(super) enum Syntax {
 
 /// A directive. All its words are slices of the file, without their quotes.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Directive<'a> {
+pub(super) struct ConfigDirective<'a> {
     pub words: Vec<&'a str>,
-    pub end: End,
+    pub end: DirectiveEnd,
 }
 
 /// What ends a directive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum DirectiveEnd {
     /// A semicolon in nginx, and else the end of the line.
     Plain,
     /// The start of its block.
@@ -31,26 +31,26 @@ pub(super) enum End {
 /// Returns the directives of a file. A quote that is never closed is given up, with the rest of the file.
 pub(super) fn directives<'a>(
     content: &'a str,
-    syntax: Syntax,
-    reading: &mut Reading<'a>,
-) -> Vec<Directive<'a>> {
+    syntax: ConfigSyntax,
+    reading: &mut ConfigReading<'a>,
+) -> Vec<ConfigDirective<'a>> {
     let mut found = Vec::new();
     let mut words = Vec::new();
     let mut rest = content.trim_start_matches('\u{feff}');
     while let Some(first) = rest.bytes().next() {
         let stands_alone = rest.as_bytes().get(1).is_none_or(u8::is_ascii_whitespace);
         let has_blocks = match syntax {
-            Syntax::Nginx => true,
-            Syntax::Caddy => stands_alone,
-            Syntax::HaProxy => false,
+            ConfigSyntax::Nginx => true,
+            ConfigSyntax::Caddy => stands_alone,
+            ConfigSyntax::HaProxy => false,
         };
 
         // The length of the next token, and how it ends the directive, if it does.
         let (length, end) = match first {
-            b'\n' | b'\r' if syntax != Syntax::Nginx => (1, Some(End::Plain)),
-            b';' if syntax == Syntax::Nginx => (1, Some(End::Plain)),
-            b'{' if has_blocks => (1, Some(End::Open)),
-            b'}' if has_blocks => (1, Some(End::Close)),
+            b'\n' | b'\r' if syntax != ConfigSyntax::Nginx => (1, Some(DirectiveEnd::Plain)),
+            b';' if syntax == ConfigSyntax::Nginx => (1, Some(DirectiveEnd::Plain)),
+            b'{' if has_blocks => (1, Some(DirectiveEnd::Open)),
+            b'}' if has_blocks => (1, Some(DirectiveEnd::Close)),
             // A backslash continues the line.
             b'\\' if rest[1..].starts_with("\r\n") => (3, None),
             b'\\' if rest[1..].starts_with(['\n', '\r']) => (2, None),
@@ -67,28 +67,28 @@ pub(super) fn directives<'a>(
         };
 
         // A brace counts even without words, but an empty line does not.
-        if let Some(end) = end.filter(|it| *it != End::Plain || !words.is_empty()) {
-            found.push(Directive { words: std::mem::take(&mut words), end });
+        if let Some(end) = end.filter(|it| *it != DirectiveEnd::Plain || !words.is_empty()) {
+            found.push(ConfigDirective { words: std::mem::take(&mut words), end });
         }
         rest = &rest[length..];
     }
 
     if !words.is_empty() {
-        found.push(Directive { words, end: End::Plain });
+        found.push(ConfigDirective { words, end: DirectiveEnd::Plain });
     }
     found
 }
 
 /// Returns the word at the start of `text` and its length with quotes, or `None` if it has no end.
-fn word(text: &str, syntax: Syntax) -> Option<(&str, usize)> {
-    let quotes: &[u8] = if syntax == Syntax::Caddy { b"\"`" } else { b"\"'" };
+fn word(text: &str, syntax: ConfigSyntax) -> Option<(&str, usize)> {
+    let quotes: &[u8] = if syntax == ConfigSyntax::Caddy { b"\"`" } else { b"\"'" };
     if let Some(quote) = text.bytes().next().filter(|it| quotes.contains(it)) {
         return quoted_word(text, quote);
     }
 
     let (word, rest) = text.split_at(unquoted_length(text.as_bytes(), syntax));
     // A heredoc of Caddy ends where its marker is repeated.
-    if syntax == Syntax::Caddy
+    if syntax == ConfigSyntax::Caddy
         && let Some(marker) = word.strip_prefix("<<")
         && !marker.is_empty()
     {
@@ -110,14 +110,14 @@ fn quoted_word(text: &str, quote: u8) -> Option<(&str, usize)> {
 }
 
 /// Returns the length of the word without quotes at the start of `bytes`.
-fn unquoted_length(bytes: &[u8], syntax: Syntax) -> usize {
+fn unquoted_length(bytes: &[u8], syntax: ConfigSyntax) -> usize {
     let mut at = 0;
     while let Some(&byte) = bytes.get(at).filter(|it| !it.is_ascii_whitespace()) {
         match (syntax, byte) {
             // The brace of `${name}` opens no block.
-            (Syntax::Nginx, b'{') if at > 0 && bytes[at - 1] == b'$' => {}
-            (Syntax::Nginx, b';' | b'{') | (Syntax::HaProxy, b'#') => break,
-            (Syntax::Nginx | Syntax::HaProxy, b'\\') => {
+            (ConfigSyntax::Nginx, b'{') if at > 0 && bytes[at - 1] == b'$' => {}
+            (ConfigSyntax::Nginx, b';' | b'{') | (ConfigSyntax::HaProxy, b'#') => break,
+            (ConfigSyntax::Nginx | ConfigSyntax::HaProxy, b'\\') => {
                 at += usize::from(bytes.get(at + 1).is_some_and(u8::is_ascii_punctuation));
             }
             _ => {}
@@ -131,29 +131,29 @@ fn unquoted_length(bytes: &[u8], syntax: Syntax) -> usize {
 mod tests {
     use super::*;
 
-    fn words(content: &str, syntax: Syntax) -> Vec<String> {
-        let all = directives(content, syntax, &mut Reading::default());
+    fn words(content: &str, syntax: ConfigSyntax) -> Vec<String> {
+        let all = directives(content, syntax, &mut ConfigReading::default());
         all.iter().map(|it| it.words.join("|")).collect()
     }
 
     #[test]
     fn quotes_comments_and_line_ends_are_understood() {
         assert_eq!(
-            words("a \"#b;\" c#d; # it's\re ${F}{ }", Syntax::Nginx),
+            words("a \"#b;\" c#d; # it's\re ${F}{ }", ConfigSyntax::Nginx),
             ["a|#b;|c#d", "e|${F}", ""]
         );
         assert_eq!(
-            words("\u{feff}a {b} {\r\nc `d\ne` \\\r\n f\n}", Syntax::Caddy),
+            words("\u{feff}a {b} {\r\nc `d\ne` \\\r\n f\n}", ConfigSyntax::Caddy),
             ["a|{b}", "c|d\ne|f", ""]
         );
-        assert_eq!(words("a <<END\nb {\nEND 200\n", Syntax::Caddy), ["a|\nb {\n|200"]);
-        assert_eq!(words("a b#c\rd 'é'", Syntax::HaProxy), ["a|b", "d|é"]);
+        assert_eq!(words("a <<END\nb {\nEND 200\n", ConfigSyntax::Caddy), ["a|\nb {\n|200"]);
+        assert_eq!(words("a b#c\rd 'é'", ConfigSyntax::HaProxy), ["a|b", "d|é"]);
     }
 
     #[test]
     fn an_open_quote_is_given_up() {
-        let mut reading = Reading::default();
-        assert_eq!(directives("a;\nb \"c\\é;", Syntax::Nginx, &mut reading).len(), 2);
+        let mut reading = ConfigReading::default();
+        assert_eq!(directives("a;\nb \"c\\é;", ConfigSyntax::Nginx, &mut reading).len(), 2);
         assert_eq!(reading.given_up, ["\"c\\é;"]);
     }
 }

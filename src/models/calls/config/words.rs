@@ -4,12 +4,12 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::files::mounted;
-use crate::models::calls::config::tokens::{self, End, Syntax};
-use crate::models::calls::config::{Program, Reading, lines};
+use crate::models::calls::config::tokens::{self, ConfigSyntax, DirectiveEnd};
+use crate::models::calls::config::{ConfigReading, ConfiguredProgram, lines};
 
 /// A configuration file of a proxy.
-pub(crate) struct ConfigFile<'a> {
-    pub program: Program,
+pub(crate) struct ProxyConfigFile<'a> {
+    pub program: ConfiguredProgram,
     /// The location of the config or the mount in the service.
     pub place: Place,
     /// The name of the file in the repository.
@@ -26,16 +26,16 @@ pub(crate) struct Directive<'a> {
 }
 
 /// Returns the configuration files of the proxy that a service runs.
-pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<ConfigFile<'a>> {
-    let files = mounted(service, stack)
-        .into_iter()
-        .filter(|(file, _)| !matches!(file.program, Program::Grafana | Program::Prometheus));
+pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<ProxyConfigFile<'a>> {
+    let files = mounted(service, stack).into_iter().filter(|(file, _)| {
+        !matches!(file.program, ConfiguredProgram::Grafana | ConfiguredProgram::Prometheus)
+    });
     let name = |path: &str| {
         let path =
             stack.surroundings.config_contents.get_key_value(path).map_or("", |(key, _)| key);
         path.rsplit(['/', '\\']).next().unwrap_or(path)
     };
-    let files = files.map(|(file, content)| ConfigFile {
+    let files = files.map(|(file, content)| ProxyConfigFile {
         program: file.program,
         place: file.place,
         name: name(&file.path),
@@ -45,29 +45,30 @@ pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<Confi
 }
 
 /// Splits the configuration file of a program into directives, each with its words and its line.
-fn directives(content: &str, program: Program) -> Vec<Directive<'_>> {
+fn directives(content: &str, program: ConfiguredProgram) -> Vec<Directive<'_>> {
     let syntax = match program {
-        Program::Caddy => Syntax::Caddy,
-        Program::Nginx => Syntax::Nginx,
+        ConfiguredProgram::Caddy => ConfigSyntax::Caddy,
+        ConfiguredProgram::Nginx => ConfigSyntax::Nginx,
         // YAML and TOML have the same lines and comments.
-        Program::Grafana | Program::HaProxy | Program::Prometheus | Program::Traefik => {
-            Syntax::HaProxy
-        }
+        ConfiguredProgram::Grafana
+        | ConfiguredProgram::HaProxy
+        | ConfiguredProgram::Prometheus
+        | ConfiguredProgram::Traefik => ConfigSyntax::HaProxy,
     };
 
     let line_of = lines(content);
     let mut found = Vec::new();
-    for tokens::Directive { mut words, end } in
-        tokens::directives(content, syntax, &mut Reading::default())
+    for tokens::ConfigDirective { mut words, end } in
+        tokens::directives(content, syntax, &mut ConfigReading::default())
     {
         let line = words.first().map_or(1, |it| line_of(it));
-        if program == Program::Traefik {
+        if program == ConfiguredProgram::Traefik {
             let parts =
                 words.iter().flat_map(|it| it.split(['"', '\'', '[', ']', '{', '}', ',', '=']));
             words = parts.filter(|it| !it.is_empty()).collect();
         }
         // The block of global options has no name.
-        if program == Program::Caddy && end == End::Open {
+        if program == ConfiguredProgram::Caddy && end == DirectiveEnd::Open {
             words.push("{");
         }
         if !words.is_empty() {

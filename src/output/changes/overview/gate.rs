@@ -9,24 +9,24 @@ use termcolor::WriteColor;
 
 use crate::deploy::full_path;
 use crate::output::changes::View;
-use crate::output::changes::body::Body;
+use crate::output::changes::body::DiffBody;
 use crate::output::changes::overview::{Overview, StackChange};
-use crate::output::changes::problem::Problem;
-use crate::output::links::Links;
+use crate::output::changes::problem::DiffProblem;
+use crate::output::links::WebLinks;
 use crate::output::signs::Sign;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckFormat, CheckView, Checked, Mark, ReportedFinding, fingerprint, place, pull_request,
-    without_secrets,
+    CheckFormat, CheckView, Checked, FindingMetadata, ReportedFinding, fingerprint, place,
+    pull_request, without_secrets,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, Listing};
+use crate::rules::framework::finding::{Finding, ListingFacts};
 
 /// What `check` and `diff` both know of a finding: its rule, its file and its line.
 type Key = (&'static str, PathBuf, usize);
 
 /// The listed findings of one stack of `check`.
-type Listed<'a> = (&'a Sources, &'a mut Vec<Diagnostic>, &'a mut Vec<Mark>);
+type Listed<'a> = (&'a Sources, &'a mut Vec<Diagnostic>, &'a mut Vec<FindingMetadata>);
 
 /// The indexes of a stack of `check`, and of one of its findings.
 #[derive(Clone, Copy)]
@@ -132,7 +132,7 @@ impl GateReport {
     fn match_findings(&mut self, checked: &mut [Listed]) {
         let mut index = CheckIndex::of(checked);
 
-        for Problem { sign, finding, .. } in problems_of_change(&mut self.stacks) {
+        for DiffProblem { sign, finding, .. } in problems_of_change(&mut self.stacks) {
             let Some(concern) = finding else { continue };
 
             // A new finding that only `diff` has joins those of `check`.
@@ -183,7 +183,7 @@ impl GateReport {
         let overview = Overview { stacks: &self.stacks };
         let view = View { width: Some(check.width), ..View::default() };
         let mut body = overview.body(view);
-        body.links = Links { top: self.files_url.as_deref(), below: check.below };
+        body.links = WebLinks { top: self.files_url.as_deref(), below: check.below };
         self.add_verdict(&mut body, &failing);
 
         overview.human(&body, view, log)?;
@@ -205,7 +205,7 @@ impl GateReport {
     }
 
     /// Makes the first line agree with the result of the job. `failing` has the levels of the other findings that fail it.
-    fn add_verdict(&self, body: &mut Body, failing: &[Severity]) {
+    fn add_verdict(&self, body: &mut DiffBody, failing: &[Severity]) {
         let line = &mut body.headline;
         if self.stacks.is_empty() {
             line.sign = Sign::Risk;
@@ -234,7 +234,7 @@ impl GateReport {
 }
 
 /// Returns the problems of the stacks that the change touches, and those that belong to no stack.
-fn problems_of_change(stacks: &mut [StackChange]) -> impl Iterator<Item = &mut Problem> {
+fn problems_of_change(stacks: &mut [StackChange]) -> impl Iterator<Item = &mut DiffProblem> {
     stacks.iter_mut().flat_map(|StackChange { content, loose, is_untouched, .. }| {
         let own = (!*is_untouched).then_some(content);
         loose.iter_mut().chain(own).flat_map(|it| &mut it.problems)
@@ -276,8 +276,8 @@ fn add(concern: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
 
         let mut finding = Finding::new(finding);
         finding.harm = concern.harm();
-        finding.listing = Some(Listing { is_new: true, ..Listing::default() });
-        let (finding, mark) = Mark::split(finding);
+        finding.listing = Some(ListingFacts { is_new: true, ..ListingFacts::default() });
+        let (finding, mark) = FindingMetadata::split(finding);
         findings.push(finding);
         marks.push(mark);
         Some(Position { stack, at: findings.len() - 1 })

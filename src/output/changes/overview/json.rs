@@ -8,10 +8,10 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::About;
-use crate::output::changes::document::Undeclared;
+use crate::output::changes::document::UndeclaredStackJson;
 use crate::output::changes::overview::Overview;
-use crate::output::changes::overview::stack::State;
-use crate::output::concern_json::ShownConcern;
+use crate::output::changes::overview::stack::StackChangeState;
+use crate::output::concern_json::StatusFindingJson;
 #[cfg(test)]
 use crate::output::schema;
 use crate::secrecy::escape::write_json;
@@ -31,11 +31,11 @@ struct Document<'a> {
     not_checked: NotChecked,
     /// The findings that belong to none of today's stacks: about a script, a template or a removed stack.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    findings: Vec<ShownConcern>,
+    findings: Vec<StatusFindingJson>,
     /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    undeclared: Vec<Undeclared<'a>>,
+    undeclared: Vec<UndeclaredStackJson<'a>>,
     /// Services that belong to no stack, such as those from `docker service create`. Only if
     /// `diff --live` compares the whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -52,7 +52,7 @@ struct Entry<'a> {
     label: &'a str,
     /// `gone`: no file deploys it any more, but it still runs; `fails`: the deploy does not finish,
     /// or some tasks cannot run; `refused`: Docker refuses the file.
-    state: State,
+    state: StackChangeState,
     /// The services that still run, of a stack that is not in the repository any more.
     left: Vec<OrphanedService<'a>>,
     /// The changes, with the schema `diff`; null if there is nothing to compare.
@@ -111,9 +111,9 @@ impl Overview<'_> {
             findings: loose
                 .flat_map(|it| &it.finding)
                 .filter(|it| !it.is_doubt())
-                .map(ShownConcern::from)
+                .map(StatusFindingJson::from)
                 .collect(),
-            undeclared: Undeclared::all(undeclared),
+            undeclared: UndeclaredStackJson::all(undeclared),
             standalone_services: standalone.iter().map(String::as_str).collect(),
         };
 

@@ -14,11 +14,11 @@ use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::output::PlanFormat;
-use crate::output::changes::body::Body;
+use crate::output::changes::body::DiffBody;
 use crate::output::changes::headline::proviso;
 use crate::output::changes::human::{self, wrap};
 use crate::output::changes::{View, html, markdown, problem};
-use crate::output::markdown::{Comment, plain, with_code};
+use crate::output::markdown::{MarkdownComment, plain, with_code};
 use crate::output::not_checked::{Gaps, assumed_values};
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -124,11 +124,11 @@ impl Overview<'_> {
         ))
     }
 
-    fn body(&self, view: View) -> Body<'_> {
+    fn body(&self, view: View) -> DiffBody<'_> {
         let loose = self.stacks.iter().flat_map(|it| &it.loose);
         let contents: Vec<_> =
             self.described(view).into_iter().map(|it| &it.content).chain(loose).collect();
-        let mut body = Body::of(&contents, view);
+        let mut body = DiffBody::of(&contents, view);
 
         let headline = &mut body.headline;
         if contents.is_empty() {
@@ -142,8 +142,8 @@ impl Overview<'_> {
         body
     }
 
-    fn markdown(&self, body: &Body, view: View) -> Comment {
-        let mut comment = Comment::default();
+    fn markdown(&self, body: &DiffBody, view: View) -> MarkdownComment {
+        let mut comment = MarkdownComment::default();
         let mut end = self.gaps(view).markdown(view) + &markdown::totals(body);
         if let Some(text) = self.untouched(view) {
             end.extend(["\n", &plain(Sign::Fails.sign()), " ", &with_code(&text), "\n"]);
@@ -155,7 +155,7 @@ impl Overview<'_> {
         comment
     }
 
-    fn human(&self, body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    fn human(&self, body: &DiffBody, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         human::body(body, None, view, out)?;
         for stack in self.described(view).into_iter().filter(|it| it.has_pending_tasks) {
             human::plan_problems(&stack.content, view, out)?;

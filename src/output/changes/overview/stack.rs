@@ -6,31 +6,33 @@ use serde::Serialize;
 use termcolor::Buffer;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::DeploySign;
+use crate::analysis::outcome::DeployStatus;
 use crate::change::LooseFinding;
 use crate::change::SkippedEdits;
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::changes::answer::{Answer, Content};
-use crate::output::changes::document::Document;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::changes::answer::{DiffAnswer, StackDiffContent};
+use crate::output::changes::document::DiffJson;
 use crate::output::changes::html::PlanData;
 use crate::output::changes::markdown::PlanText;
-use crate::output::changes::problem::Problem;
+use crate::output::changes::problem::DiffProblem;
 use crate::output::changes::summary::StackEvent;
-use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View, written};
+use crate::output::changes::{
+    Comparison, DiffReview, RejectionSummary, ReviewedComparison, View, written,
+};
 use crate::output::not_checked::Gaps;
 use crate::output::signs::Sign;
 use crate::output::views::concerns;
 use crate::output::{About, PlanFormat, ReportedFinding};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::secrecy::mask::Mask;
 
 /// The result of comparing one stack.
 pub struct StackChange {
     pub(super) about: About,
-    pub(super) state: State,
+    pub(super) state: StackChangeState,
     /// The complete report for this stack alone, in the requested format.
     pub(super) report: Vec<u8>,
-    pub(super) content: Content,
+    pub(super) content: StackDiffContent,
     /// Whether the deploy will finish, but leave tasks pending.
     pub(super) has_pending_tasks: bool,
     /// Its plan for a comment.
@@ -45,7 +47,7 @@ pub struct StackChange {
     pub(super) left: Vec<String>,
     pub(super) gaps: Gaps,
     /// The findings of the whole change that belong to no stack. Only the first stack of an overview has them.
-    pub(super) loose: Vec<Content>,
+    pub(super) loose: Vec<StackDiffContent>,
     /// Likewise, the gaps of the whole change.
     pub(super) loose_gaps: Gaps,
     /// Whether the change edits something that the stack uses, even to no effect.
@@ -56,7 +58,7 @@ pub struct StackChange {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
-pub(super) enum State {
+pub(super) enum StackChangeState {
     /// Docker refuses the stack file.
     Refused,
     /// The deploy fails, or some tasks cannot run after it.
@@ -81,7 +83,7 @@ impl StackChange {
         Self::reviewed(
             about,
             is_new,
-            &Reviewed { comparison: *it, review: &Review::of(it) },
+            &ReviewedComparison { comparison: *it, review: &DiffReview::of(it) },
             format,
             view,
             out,
@@ -92,23 +94,23 @@ impl StackChange {
     pub(crate) fn reviewed(
         about: About,
         is_new: bool,
-        reviewed: &Reviewed,
+        reviewed: &ReviewedComparison,
         format: PlanFormat,
         view: View,
         mut out: Buffer,
     ) -> io::Result<Self> {
         let mask = Mask::of_comparison(reviewed);
-        let document = Document::of(reviewed, &mask);
-        let answer = Answer::of(reviewed, &document, &mask, view);
+        let document = DiffJson::of(reviewed, &mask);
+        let answer = DiffAnswer::of(reviewed, &document, &mask, view);
 
-        let state = if reviewed.sign() == DeploySign::Fails {
-            State::Fails
+        let state = if reviewed.sign() == DeployStatus::Fails {
+            StackChangeState::Fails
         } else if is_new {
-            State::New
+            StackChangeState::New
         } else if document.summary.changes {
-            State::Changed
+            StackChangeState::Changed
         } else {
-            State::Unchanged
+            StackChangeState::Unchanged
         };
 
         reviewed.write(&document, &answer, format, view, &mut out)?;
@@ -135,19 +137,19 @@ impl StackChange {
     }
 
     /// Like [`Self::refused`], with the reason and what else the change does.
-    pub(crate) fn refused_for(about: About, refusal: Refusal, view: View) -> Self {
+    pub(crate) fn refused_for(about: About, refusal: RejectionSummary, view: View) -> Self {
         let mut findings = refusal.findings.into_iter();
         let of_error = refusal
             .dockers_error
-            .map(|it| Problem::failure(format!("Docker will reject the file: {it}")));
+            .map(|it| DiffProblem::failure(format!("Docker will reject the file: {it}")));
         let first = of_error.or_else(|| {
             let first = findings.next()?;
             let effect = Some("Docker will reject the file".to_owned());
-            Some(Problem::of(first, effect))
+            Some(DiffProblem::of(first, effect))
         });
 
-        let problems = first.into_iter().chain(findings.map(|it| Problem::of(it, None)));
-        let mut stack = Self::new(about, State::Refused, problems.collect());
+        let problems = first.into_iter().chain(findings.map(|it| DiffProblem::of(it, None)));
+        let mut stack = Self::new(about, StackChangeState::Refused, problems.collect());
         stack.is_untouched = refusal.is_untouched;
         stack.content.rows = refusal.draft_edits.rows;
         stack.content.shorten(view);
@@ -156,25 +158,31 @@ impl StackChange {
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
     pub fn refused(about: About) -> Self {
-        let problem = Problem::failure("Docker will reject the file and change nothing".to_owned());
-        Self::new(about, State::Refused, vec![problem])
+        let problem =
+            DiffProblem::failure("Docker will reject the file and change nothing".to_owned());
+        Self::new(about, StackChangeState::Refused, vec![problem])
     }
 
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
-        let removal = Command::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
-        let text = Action::RemoveStack.advise(format!(
+        let removal =
+            SuggestedCommand::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
+        let text = SuggestedAction::RemoveStack.advise(format!(
             "no file deploys this stack, but it will keep running until you run `{removal}`"
         ));
         Self {
             left,
-            ..Self::new(about, State::Gone, vec![Problem::without_finding(Sign::Risk, text)])
+            ..Self::new(
+                about,
+                StackChangeState::Gone,
+                vec![DiffProblem::without_finding(Sign::Risk, text)],
+            )
         }
     }
 
     /// Like [`Self::gone`], if a finding of the whole change reports that.
     pub(crate) fn removed(about: About, left: Vec<String>) -> Self {
-        let mut stack = Self { left, ..Self::new(about, State::Gone, Vec::new()) };
+        let mut stack = Self { left, ..Self::new(about, StackChangeState::Gone, Vec::new()) };
         stack.content.event = Some(StackEvent::Removed);
         stack.content.orphaned = stack.left.len();
         stack
@@ -182,16 +190,16 @@ impl StackChange {
 
     /// Creates the entry for a stack without changes or concerns, if its report is not shown.
     pub(crate) fn same(about: About) -> Self {
-        Self::new(about, State::Unchanged, Vec::new())
+        Self::new(about, StackChangeState::Unchanged, Vec::new())
     }
 
-    fn new(about: About, state: State, problems: Vec<Problem>) -> Self {
+    fn new(about: About, state: StackChangeState, problems: Vec<DiffProblem>) -> Self {
         Self {
-            content: Content {
+            content: StackDiffContent {
                 name: about.name.clone(),
                 label: about.name.clone(),
                 problems,
-                ..Content::default()
+                ..StackDiffContent::default()
             },
             about,
             state,
@@ -231,16 +239,16 @@ impl StackChange {
             let findings =
                 concerns::of_findings(report.findings.clone(), &report.sources).into_iter();
             // A removed stack has no line for a comment.
-            let problems =
-                findings.map(|it| Problem::of(ReportedFinding { accepted_by: None, ..it }, None));
+            let problems = findings
+                .map(|it| DiffProblem::of(ReportedFinding { accepted_by: None, ..it }, None));
             let edits = edits.iter().filter(|it| it.file == report.label);
-            let mut content = Content {
+            let mut content = StackDiffContent {
                 label: report.label.clone(),
                 problems: problems.collect(),
                 rows: edits
                     .filter_map(|it| written::row_of_file(&it.file, &it.edits, &it.sources))
                     .collect(),
-                ..Content::default()
+                ..StackDiffContent::default()
             };
             content.shorten(view);
             if !content.problems.is_empty() {
@@ -274,12 +282,12 @@ impl StackChange {
     }
 
     pub fn is_gone(&self) -> bool {
-        self.state == State::Gone
+        self.state == StackChangeState::Gone
     }
 
     /// Whether nothing changes, and nothing needs attention.
     pub(super) fn is_unremarkable(&self) -> bool {
-        self.state == State::Unchanged
+        self.state == StackChangeState::Unchanged
             && self.content.problems.is_empty()
             && self.content.rows.is_empty()
             && self.content.event.is_none()
@@ -293,7 +301,7 @@ impl StackChange {
 }
 
 /// Whether an edit of a stack's files has no effect, and the stack only has the risks that it had before.
-fn has_only_old_risks(reviewed: &Reviewed, content: &Content) -> bool {
+fn has_only_old_risks(reviewed: &ReviewedComparison, content: &StackDiffContent) -> bool {
     let concerns = &reviewed.review.concerns;
     reviewed.succeeds()
         && !reviewed.diff.running.is_whole

@@ -10,7 +10,7 @@ use crate::output::WIDTH;
 use crate::output::markdown::block;
 use crate::output::plan::chart::UpdateChart;
 use crate::output::plan::chart::bar::{SlotState, time_axis};
-use crate::output::plan::page::Page;
+use crate::output::plan::page::TerminalPage;
 use crate::output::text::padded;
 
 const MIN_BAR_WIDTH: usize = 10;
@@ -26,7 +26,7 @@ impl UpdateChart {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let page = &mut Page { out, width };
+        let page = &mut TerminalPage { out, width };
         page.blank()?;
         let states = self.write_bars(page)?;
         if self.omitted_services > 0 {
@@ -55,7 +55,7 @@ impl UpdateChart {
     }
 
     /// Writes the services and the time axis. Returns the states that appear in the bars.
-    fn write_bars(&self, page: &mut Page) -> io::Result<BTreeSet<SlotState>> {
+    fn write_bars(&self, page: &mut TerminalPage) -> io::Result<BTreeSet<SlotState>> {
         let tasks = || self.services.iter().flat_map(|it| &it.tasks);
         let name_width = tasks().map(|it| it.name.chars().count()).max().unwrap_or(0);
         let label = |name: &str, node: &str| {
@@ -91,7 +91,7 @@ fn write_bar(bar: &[SlotState], out: &mut dyn WriteColor) -> io::Result<()> {
     writeln!(out)
 }
 
-fn write_legend(states: &BTreeSet<SlotState>, page: &mut Page) -> io::Result<()> {
+fn write_legend(states: &BTreeSet<SlotState>, page: &mut TerminalPage) -> io::Result<()> {
     let mut column = 0;
     for state in states {
         let entry_width = "   x ".len() + state.meaning().len();

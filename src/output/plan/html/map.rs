@@ -15,7 +15,7 @@ const MAX_SERVICES: usize = 1_000;
 
 /// The boxes of the map, and the arrows between them.
 #[derive(Default, Serialize)]
-pub(super) struct Map {
+pub(super) struct ServiceMap {
     boxes: Vec<Item>,
     arrows: Vec<Arrow>,
 }
@@ -79,7 +79,7 @@ enum Link {
     Needed,
 }
 
-impl Map {
+impl ServiceMap {
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
     pub(super) fn of(plan: &Plan, extras: PlanExtras) -> Option<Self> {
         let connections = extras.connections;

@@ -13,12 +13,12 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
-use crate::output::concern::{Broken, ReportedFinding, verdict_word};
+use crate::output::concern::{DisprovedPart, ReportedFinding, verdict_word};
 use crate::output::finding::FindingBlock;
 use crate::output::not_checked;
-use crate::output::plan::html::map::Map;
+use crate::output::plan::html::map::ServiceMap;
 use crate::output::plan::words;
-use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
+use crate::output::plan::{PlanExtras, PlanView, TableCell, human, json};
 use crate::output::signs::Sign;
 
 const PAGE: &str = include_str!("page.html");
@@ -58,7 +58,7 @@ impl SwarmPage {
         plan: &Plan,
         swarm: &SwarmSelection,
         entrances: &Entrances,
-        broken: &BTreeMap<String, Broken>,
+        broken: &BTreeMap<String, DisprovedPart>,
     ) -> io::Result<Value> {
         let extras = Some(PlanExtras { broken, ..PlanExtras::of_diff(plan, entrances) });
         let mut document = NoColor::new(Vec::new());
@@ -165,8 +165,8 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
     let findings = PlanExtras::shown(extras, plan).into_iter().map(|it| finding(it, extras));
 
     let services = human::services(plan, extras);
-    let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
-    let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
+    let cell = |it: &TableCell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
+    let row = |it: &Vec<TableCell>| it.iter().map(cell).collect::<Value>();
 
     let has_risks =
         plan.succeeds() && plan.what_if.is_none() && !PlanExtras::has_assumed_nodes(extras);
@@ -177,7 +177,7 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
         "outlook": words::verdict_with(plan, swarm, extras).outlook.join(" "),
         "problems": words::problems(plan, swarm, extras).iter().map(finding_json).collect::<Value>(),
         "findings": findings.collect::<Value>(),
-        "map": extras.filter(|it| !it.is_of_diff()).and_then(|it| Map::of(plan, it)),
+        "map": extras.filter(|it| !it.is_of_diff()).and_then(|it| ServiceMap::of(plan, it)),
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
         "advice": extras.and_then(|it| it.advice),

@@ -9,12 +9,12 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::page::{Cell, Page, Table};
-use crate::output::plan::words::{self, Line};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
+use crate::output::plan::words::{self, FailureRow};
 use crate::output::signs::Sign;
 use crate::output::text::{either, few};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::advice::dependents::Dependents;
 
 /// The maximum number of failures and of services that are listed.
@@ -28,7 +28,7 @@ pub(super) fn write_asked(
     plan: &Plan,
     swarm: &SwarmSelection,
     dependents: &Dependents,
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     const MAX_NAME_WIDTH: usize = 30;
 
@@ -68,12 +68,13 @@ fn rebalance(
     plan: &Plan,
     swarm: &SwarmSelection,
     failures: &[&Failure],
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
     let can_spread = |task: &Move| {
-        Action::Spread(&plan.services[task.service], slice::from_ref(task)).offer(task.service)
+        SuggestedAction::Spread(&plan.services[task.service], slice::from_ref(task))
+            .offer(task.service)
     };
     let services: BTreeSet<usize> = elsewhere.filter_map(can_spread).collect();
     if services.is_empty() {
@@ -84,7 +85,7 @@ fn rebalance(
     let names: Vec<&str> = services.iter().map(|it| plan.services[*it].name).collect();
     let (spelled_out, others) = names.split_at(names.len().min(MAX_COMMANDS));
     for name in spelled_out {
-        page.command(2, &Command::restart_service(swarm, name).to_string())?;
+        page.command(2, &SuggestedCommand::restart_service(swarm, name).to_string())?;
     }
     if others.is_empty() {
         Ok(())
@@ -98,7 +99,7 @@ pub(super) fn write(
     plan: &Plan,
     swarm: &SwarmSelection,
     fault: Sign,
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     let listed_failures = listed_failures(plan);
     if listed_failures.is_empty() || plan.services.is_empty() {
@@ -126,9 +127,9 @@ pub(super) fn write(
 /// Writes at least one table, each with as many of the `services` as fit. The last also has the column for the managers.
 fn write_parts(
     plan: &Plan,
-    rows: &[(String, &Line)],
+    rows: &[(String, &FailureRow)],
     mut services: &[usize],
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     let has_managers = !plan.quorum.managers.is_empty();
     let mut done = 0;
@@ -175,7 +176,7 @@ fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
-pub(in crate::output::plan) fn failures(plan: &Plan, fault: Sign) -> Option<Table> {
+pub(in crate::output::plan) fn failures(plan: &Plan, fault: Sign) -> Option<ColumnTable> {
     let listed_failures = listed_failures(plan);
     let matrix = words::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
@@ -185,7 +186,7 @@ pub(in crate::output::plan) fn failures(plan: &Plan, fault: Sign) -> Option<Tabl
 }
 
 /// Explains the arrows in the table, using one of its cells as the example.
-fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
+fn explain(listed_failures: &[&Failure], page: &mut TerminalPage) -> io::Result<()> {
     let mut hits =
         listed_failures.iter().flat_map(|it| &it.hits).filter(|it| it.at_once != it.after);
     let Some((hit, back)) = hits.find_map(|it| Some((it, it.back_after?))) else {
@@ -205,9 +206,13 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
 
 /// Merges failures with the same result into one row, and returns the label and the cells of each
 /// row.
-fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(String, &'l Line)> {
+fn rows<'l>(
+    plan: &Plan,
+    failures: &[&Failure],
+    lines: &'l [FailureRow],
+) -> Vec<(String, &'l FailureRow)> {
     let pairs = failures.iter().filter(|it| matches!(it.lost, Lost::Managers(..))).count();
-    let mut rows: Vec<(&Lost, Vec<String>, &Line)> = Vec::new();
+    let mut rows: Vec<(&Lost, Vec<String>, &FailureRow)> = Vec::new();
     for (Failure { lost, .. }, line) in failures.iter().zip(lines) {
         let is_same_kind = |other: &Lost| discriminant(other) == discriminant(lost);
         let name = words::lost_short(plan, lost);
@@ -217,7 +222,7 @@ fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(Strin
         }
     }
 
-    let named = |(lost, names, line): (&Lost, Vec<String>, &'l Line)| {
+    let named = |(lost, names, line): (&Lost, Vec<String>, &'l FailureRow)| {
         let is_any = matches!(lost, Lost::Managers(..)) && names.len() > 1 && names.len() == pairs;
         (if is_any { "any 2 managers".to_owned() } else { either(&names) }, line)
     };
@@ -227,19 +232,22 @@ fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(Strin
 /// Returns the table for `services`, whose cells start at index `from` of each row.
 fn part(
     plan: &Plan,
-    rows: &[(String, &Line)],
+    rows: &[(String, &FailureRow)],
     from: usize,
     services: &[usize],
     has_managers: bool,
-) -> Table {
+) -> ColumnTable {
     let mut heads = vec!["IF THIS FAILS"];
     heads.extend(services.iter().map(|it| plan.services[*it].name));
     heads.extend(has_managers.then_some("MANAGERS"));
-    let mut table = Table::new(&heads, &[]);
+    let mut table = ColumnTable::new(&heads, &[]);
 
     for (name, line) in rows.iter().take(MOST) {
-        let cell = |it: &words::Cell| Cell { sign: it.sign, ..Cell::from(it.text.as_str()) };
-        let mut row = vec![Cell::from(name.as_str())];
+        let cell = |it: &words::FailureCell| TableCell {
+            sign: it.sign,
+            ..TableCell::from(it.text.as_str())
+        };
+        let mut row = vec![TableCell::from(name.as_str())];
         row.extend(line.cells[from..from + services.len()].iter().map(cell));
         row.extend(has_managers.then(|| cell(&line.managers)));
         table.rows.push(row);

@@ -4,14 +4,14 @@ use std::io;
 
 use swarm_plan_core::plan::Plan;
 
-use crate::output::plan::page::{Cell, Page, Table};
+use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 
 /// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;
 
-pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut Page) -> io::Result<()> {
+pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut TerminalPage) -> io::Result<()> {
     if plan.addresses.is_empty() {
         return Ok(());
     }
@@ -20,11 +20,11 @@ pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut Page) -> io::
 }
 
 /// Returns the table of the addresses that each network uses. A shortage gets the sign `fault`.
-pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> Table {
-    let mut table = Table::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
+pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> ColumnTable {
+    let mut table = ColumnTable::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
     for network in &plan.addresses {
         table.rows.push(vec![
-            Cell::from(network.name.as_str()),
+            TableCell::from(network.name.as_str()),
             usage_cell(network.used(), network.size, fault),
             usage_cell(network.used() + network.surge, network.size, fault),
         ]);
@@ -33,20 +33,20 @@ pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> Table {
 }
 
 /// Returns a cell such as `250 of 254 ! nearly full`, or only the number if the `size` of the network is unknown.
-fn usage_cell(used: u64, size: Option<u64>, fault: Sign) -> Cell {
-    let Some(size) = size else { return Cell::from(used.to_string()) };
+fn usage_cell(used: u64, size: Option<u64>, fault: Sign) -> TableCell {
+    let Some(size) = size else { return TableCell::from(used.to_string()) };
 
     let usage = format!("{used} of {size}");
     if used > size {
-        Cell::signed(&format!("{usage} {}", fault.sign()), fault)
+        TableCell::signed(&format!("{usage} {}", fault.sign()), fault)
     } else if used * 100 > size * NEARLY {
-        Cell::signed(&format!("{usage} ! nearly full"), Sign::Risk)
+        TableCell::signed(&format!("{usage} ! nearly full"), Sign::Risk)
     } else {
-        Cell::from(usage)
+        TableCell::from(usage)
     }
 }
 
-pub(super) fn write_capacities(plan: &Plan, page: &mut Page) -> io::Result<()> {
+pub(super) fn write_capacities(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     if plan.capacities.is_empty() {
         return Ok(());
     }
@@ -55,14 +55,18 @@ pub(super) fn write_capacities(plan: &Plan, page: &mut Page) -> io::Result<()> {
 }
 
 /// Returns the table of how many more tasks each replicated service can run.
-pub(in crate::output::plan) fn capacities(plan: &Plan) -> Table {
-    let mut table = Table::new(&["SERVICE", "MORE TASKS", "LIMIT"], &[]);
+pub(in crate::output::plan) fn capacities(plan: &Plan) -> ColumnTable {
+    let mut table = ColumnTable::new(&["SERVICE", "MORE TASKS", "LIMIT"], &[]);
     for capacity in &plan.capacities {
         let more = capacity.more.map_or_else(|| "no limit".to_owned(), |it| it.to_string());
         let limits: Vec<String> = capacity.limits.iter().map(words::limit).collect();
         let limits = if limits.is_empty() { "-".to_owned() } else { limits.join(", ") };
         let name = plan.services[capacity.service].name;
-        table.rows.push(vec![Cell::from(name), Cell::from(more), Cell::from(limits)]);
+        table.rows.push(vec![
+            TableCell::from(name),
+            TableCell::from(more),
+            TableCell::from(limits),
+        ]);
     }
     table
 }

@@ -22,7 +22,7 @@ use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
-use crate::output::plan::page::Page;
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::view::{PlanSection, PlanView};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
@@ -35,7 +35,7 @@ pub(super) fn write(
     view: &PlanView,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let page = &mut Page { out, width: view.width };
+    let page = &mut TerminalPage { out, width: view.width };
     let verdict = words::verdict_with(plan, swarm, extras);
     let title = PlanExtras::title(extras, plan);
     let mut findings = PlanExtras::findings(extras, plan);
@@ -72,7 +72,7 @@ fn optional_sections(
     swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
     view: &PlanView,
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     let fault = PlanExtras::fault(extras);
     for section in PlanSection::ALL.into_iter().filter(|it| view.shows(*it)) {
@@ -99,7 +99,7 @@ pub(in crate::output) fn placement(
         Some(PlanExtras::of_diff(plan, entrances)),
         false,
         true,
-        &mut Page { out, width: WIDTH },
+        &mut TerminalPage { out, width: WIDTH },
     )
     .map(drop)
 }
@@ -109,7 +109,12 @@ const RISKS: usize = 3;
 
 /// Writes the single failures from which a service or the quorum does not recover. If the table
 /// `has_all_rows`, it has named the services that are pinned to a node.
-fn risks(plan: &Plan, view: &PlanView, has_all_rows: bool, page: &mut Page) -> io::Result<()> {
+fn risks(
+    plan: &Plan,
+    view: &PlanView,
+    has_all_rows: bool,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     let shared =
         words::shared(plan).into_iter().filter(|(decides, _)| *decides).map(|(_, text)| text);
     let mut risks: Vec<String> =
@@ -139,7 +144,7 @@ fn footer(
     extras: Option<PlanExtras>,
     view: &PlanView,
     works: bool,
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     let is_last = extras.is_none_or(|it| !it.is_followed);
 

@@ -9,7 +9,7 @@ use swarm_plan_core::plan::{Load, Plan, Share};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::value::constraint::Role;
 
-use crate::output::plan::page::{Cell, Page, Table};
+use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::{column, few};
@@ -17,7 +17,7 @@ use crate::output::text::{column, few};
 /// The maximum number of rows.
 const SHOWN: usize = 60;
 
-pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     if plan.cluster.nodes.is_empty() {
         return Ok(());
     }
@@ -36,9 +36,9 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
 }
 
 /// Returns the table of nodes, with equal nodes in one row, and the number of nodes left out.
-pub(in crate::output::plan) fn nodes(plan: &Plan) -> (Table, usize) {
+pub(in crate::output::plan) fn nodes(plan: &Plan) -> (ColumnTable, usize) {
     let heads = ["NODE", "ROLE", "STATE", "TASKS", "CPUS RESERVED", "MEMORY RESERVED"];
-    let mut table = Table::new(&heads, &[3]);
+    let mut table = ColumnTable::new(&heads, &[3]);
     let mut rows: Vec<(Vec<&str>, [String; 5])> = Vec::new();
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads) {
         let cells = cells(node, load);
@@ -49,9 +49,9 @@ pub(in crate::output::plan) fn nodes(plan: &Plan) -> (Table, usize) {
     }
 
     for (names, cells) in rows.iter().take(SHOWN) {
-        table
-            .rows
-            .push([column(names)].iter().chain(cells).map(|it| Cell::from(it.as_str())).collect());
+        table.rows.push(
+            [column(names)].iter().chain(cells).map(|it| TableCell::from(it.as_str())).collect(),
+        );
     }
     (table, rows.iter().skip(SHOWN).map(|(names, _)| names.len()).sum())
 }
@@ -88,7 +88,7 @@ fn part_of(part: &str, total: &str) -> String {
 }
 
 /// Warns about nodes whose tasks' limits exceed their resources.
-fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
+fn write_limits(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads).take(SHOWN) {
         let over = |what: &str, it: Share, words: fn(i64, i64) -> String| {
             let total = it.total.filter(|total| *total > 0 && it.limit > *total)?;
@@ -112,7 +112,7 @@ fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
 }
 
 /// Warns about managers that run tasks, unless the swarm has no workers.
-fn write_busy_managers(plan: &Plan, page: &mut Page) -> io::Result<()> {
+fn write_busy_managers(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let managers = &plan.quorum.managers;
     let busy = |it: &&u32| plan.loads.get(**it as usize).is_some_and(|it| it.tasks > 0);
     let busy: Vec<&str> = managers.iter().filter(busy).map(|it| plan.node(*it)).collect();
@@ -129,7 +129,7 @@ fn write_busy_managers(plan: &Plan, page: &mut Page) -> io::Result<()> {
 }
 
 /// Explains the placement of each service.
-fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
+fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let mut rows = Vec::new();
     for service in &plan.services {
         let Some(why) = words::why(plan, service) else { continue };
@@ -147,7 +147,7 @@ fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
 
 /// Writes the error that `docker service ps` shows for pending tasks, and the services that hold
 /// the resources they need.
-fn write_messages(plan: &Plan, page: &mut Page) -> io::Result<()> {
+fn write_messages(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     for pending in &plan.pending {
         page.blank()?;
         let (tasks, ..) = words::waiting(plan, pending);

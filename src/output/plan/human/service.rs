@@ -7,8 +7,8 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::{abridged, count};
 
 use crate::output::plan::PlanExtras;
-use crate::output::plan::page::{Cell, Page, Table};
-use crate::output::plan::words::{self, FlexibleCell, Row, RowAfter};
+use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
+use crate::output::plan::words::{self, FlexibleCell, PlanServiceRow, RowAfter};
 
 /// With more services than this, only those with a problem get a row.
 const MANY: usize = 30;
@@ -53,7 +53,7 @@ impl Shortening {
 
 /// The table of services, and the sentences that its cells refer to as `[1]`, `[2]` and so on.
 struct ServiceTable<'r> {
-    table: Table,
+    table: ColumnTable,
     footnotes: IndexSet<&'r str>,
 }
 
@@ -78,7 +78,7 @@ pub(super) fn write(
     extras: Option<PlanExtras>,
     whole: bool,
     has_failures: bool,
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<bool> {
     let columns = Columns::of(plan, has_failures);
     if let Some(failure) = &plan.what_if {
@@ -121,7 +121,7 @@ pub(super) fn write(
 }
 
 /// Counts the services that have no row.
-fn write_rest(shown: usize, all: usize, page: &mut Page) -> io::Result<()> {
+fn write_rest(shown: usize, all: usize, page: &mut TerminalPage) -> io::Result<()> {
     match all - shown {
         0 => Ok(()),
         rest if shown == 0 => {
@@ -138,7 +138,7 @@ fn write_rest(shown: usize, all: usize, page: &mut Page) -> io::Result<()> {
 }
 
 /// Returns the table of all services, without a limit on its width.
-pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>) -> Table {
+pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>) -> ColumnTable {
     let columns = Columns::of(plan, !PlanExtras::has_assumed_nodes(extras));
     match &plan.what_if {
         Some(failure) => table_after(&words::rows_after(plan, extras, failure), columns),
@@ -146,29 +146,29 @@ pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>)
     }
 }
 
-fn table_after(rows: &[RowAfter], columns: Columns) -> Table {
+fn table_after(rows: &[RowAfter], columns: Columns) -> ColumnTable {
     let mut heads = vec!["SERVICE", "BEFORE", "AFTER"];
     heads.extend(columns.has_nodes.then_some("NODES AFTER"));
-    let mut table = Table::new(&heads, &[]);
+    let mut table = ColumnTable::new(&heads, &[]);
     for RowAfter { name, before, after, nodes } in rows {
-        let mut row = vec![Cell::from(name.as_str()), before.clone(), after.clone()];
-        row.extend(columns.has_nodes.then(|| Cell::from(names(nodes, NODES))));
+        let mut row = vec![TableCell::from(name.as_str()), before.clone(), after.clone()];
+        row.extend(columns.has_nodes.then(|| TableCell::from(names(nodes, NODES))));
         table.rows.push(row);
     }
     table
 }
 
-fn table(rows: &[Row], columns: Columns, shortening: Shortening) -> ServiceTable<'_> {
+fn table(rows: &[PlanServiceRow], columns: Columns, shortening: Shortening) -> ServiceTable<'_> {
     let Columns { update, has_nodes, has_failures, node_count } = columns;
     let mut heads = vec!["SERVICE", "TASKS"];
     heads.extend(has_nodes.then_some("NODES"));
     heads.push(update);
     heads.extend(has_failures.then_some(FAILURES));
 
-    let mut table = Table::new(&heads, &[]);
+    let mut table = ColumnTable::new(&heads, &[]);
     let mut footnotes = IndexSet::new();
     for row in rows {
-        let mut cells = vec![Cell::from(row.name.as_str()), row.tasks.clone()];
+        let mut cells = vec![TableCell::from(row.name.as_str()), row.tasks.clone()];
         if has_nodes {
             cells.push(nodes_cell(row, node_count, shortening).into());
         }
@@ -190,19 +190,22 @@ fn choose_form<'r>(
     cell: &'r FlexibleCell,
     is_short: bool,
     footnotes: &mut IndexSet<&'r str>,
-) -> Cell {
+) -> TableCell {
     match &cell.footnote {
         _ if !is_short => cell.full.clone(),
         None => cell.short.clone(),
         Some(footnote) => {
             let (index, _) = footnotes.insert_full(footnote);
-            Cell { text: format!("{} [{}]", cell.short.text, index + 1), sign: cell.short.sign }
+            TableCell {
+                text: format!("{} [{}]", cell.short.text, index + 1),
+                sign: cell.short.sign,
+            }
         }
     }
 }
 
 /// Names or counts the nodes of a service, in a swarm of `node_count` nodes.
-fn nodes_cell(row: &Row, node_count: usize, shortening: Shortening) -> String {
+fn nodes_cell(row: &PlanServiceRow, node_count: usize, shortening: Shortening) -> String {
     let used = row.nodes.len();
     let is_counted = match used {
         0 => false,
@@ -228,7 +231,7 @@ fn names(them: &[String], most: usize) -> String {
         .unwrap_or_else(|| them.join(", "))
 }
 
-fn blocks(rows: &[Row], columns: Columns, page: &mut Page) -> io::Result<()> {
+fn blocks(rows: &[PlanServiceRow], columns: Columns, page: &mut TerminalPage) -> io::Result<()> {
     let Columns { update, has_nodes, has_failures, .. } = columns;
     for service_row in rows {
         let nodes = match names(&service_row.nodes, NODES) {

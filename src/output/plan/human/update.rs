@@ -5,12 +5,16 @@ use std::io;
 use swarm_plan_core::plan::{Plan, Update};
 
 use crate::output::plan::chart::update_title;
-use crate::output::plan::page::Page;
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::{PlanExtras, UpdateChart, words};
 use crate::output::signs::Sign;
 
 /// Draws the updates of this deploy. If it makes none, draws an update of every service.
-pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     let name = |update: &Update| plan.services[update.service].name;
     // The simulation assumes that new tasks work, so its timeline is wrong for a broken service.
     let (broken, working): (Vec<_>, Vec<_>) =
@@ -52,7 +56,7 @@ pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) ->
 fn write_list(
     heading: &str,
     items: impl Iterator<Item = String>,
-    page: &mut Page,
+    page: &mut TerminalPage,
 ) -> io::Result<()> {
     for (index, item) in items.enumerate() {
         if index == 0 {

@@ -7,7 +7,7 @@ use crate::output::plan::words;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Failure<'a> {
+pub(super) struct FailureJson<'a> {
     kind: FailureKind,
     /// The failed nodes or zone, as text.
     lost: String,
@@ -87,7 +87,7 @@ struct AffectedService<'a> {
     varies: Option<bool>,
 }
 
-impl<'a> Failure<'a> {
+impl<'a> FailureJson<'a> {
     /// Converts a simulated failure to its JSON form.
     pub(super) fn new(plan: &'a Plan, failure: &'a plan::Failure) -> Self {
         let kind = match failure.lost {

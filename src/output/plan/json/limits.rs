@@ -7,7 +7,7 @@ use crate::output::plan::words;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Quorum<'a> {
+pub(super) struct QuorumJson<'a> {
     /// The names of the managers in the inventory.
     managers: Vec<&'a str>,
     reachable: usize,
@@ -34,7 +34,7 @@ struct SharedHost<'a> {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Addresses<'a> {
+pub(super) struct AddressesJson<'a> {
     network: &'a str,
     /// Null if Swarm chooses it.
     subnet: Option<&'a str>,
@@ -50,7 +50,7 @@ pub(super) struct Addresses<'a> {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Capacity<'a> {
+pub(super) struct CapacityJson<'a> {
     /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
     /// The number of further replicas that can run; null if there is no limit.
@@ -66,7 +66,7 @@ struct Limit {
     nodes: usize,
 }
 
-pub(super) fn quorum<'p>(plan: &'p Plan) -> Quorum<'p> {
+pub(super) fn quorum<'p>(plan: &'p Plan) -> QuorumJson<'p> {
     let quorum = &plan.quorum;
     let shared_hosts = quorum.shared_hosts().map(|(host, managers)| SharedHost {
         host,
@@ -74,7 +74,7 @@ pub(super) fn quorum<'p>(plan: &'p Plan) -> Quorum<'p> {
         decides: quorum.decide(managers),
     });
 
-    Quorum {
+    QuorumJson {
         managers: quorum.managers.iter().map(|it| plan.node(*it)).collect(),
         reachable: quorum.reachable.len(),
         needed: quorum.needed(),
@@ -86,8 +86,8 @@ pub(super) fn quorum<'p>(plan: &'p Plan) -> Quorum<'p> {
     }
 }
 
-pub(super) fn addresses(it: &plan::Addresses) -> Addresses<'_> {
-    Addresses {
+pub(super) fn addresses(it: &plan::Addresses) -> AddressesJson<'_> {
+    AddressesJson {
         network: &it.name,
         subnet: it.subnet.as_deref(),
         size: it.size,
@@ -99,9 +99,9 @@ pub(super) fn addresses(it: &plan::Addresses) -> Addresses<'_> {
     }
 }
 
-pub(super) fn capacity<'p>(plan: &'p Plan, it: &plan::Capacity) -> Capacity<'p> {
+pub(super) fn capacity<'p>(plan: &'p Plan, it: &plan::Capacity) -> CapacityJson<'p> {
     let limit = |limit @ &(_, nodes)| Limit { what: words::limit(limit), nodes };
-    Capacity {
+    CapacityJson {
         service: plan.services[it.service].name,
         more: it.more,
         limits: it.limits.iter().map(limit).collect(),

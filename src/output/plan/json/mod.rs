@@ -17,13 +17,13 @@ use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::Connections;
 use crate::output::concern::verdict_word;
-use crate::output::concern_json::ShownConcern;
-use crate::output::plan::json::failure::Failure;
-use crate::output::plan::json::limits::{Addresses, Capacity, Quorum};
-use crate::output::plan::json::node::Node;
-use crate::output::plan::json::pending::Pending;
-use crate::output::plan::json::placement::{Leaving, Service, Task};
-use crate::output::plan::json::update::Update;
+use crate::output::concern_json::StatusFindingJson;
+use crate::output::plan::json::failure::FailureJson;
+use crate::output::plan::json::limits::{AddressesJson, CapacityJson, QuorumJson};
+use crate::output::plan::json::node::NodeJson;
+use crate::output::plan::json::pending::PendingJson;
+use crate::output::plan::json::placement::{LeavingTaskJson, ServiceJson, TaskJson};
+use crate::output::plan::json::update::UpdateJson;
 use crate::output::plan::{PlanExtras, words};
 #[cfg(test)]
 use crate::output::schema;
@@ -50,7 +50,7 @@ struct Document<'a> {
     not_checked: Option<&'a NotChecked>,
     /// The findings of `check` that affect the verdict.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    findings: Vec<ShownConcern>,
+    findings: Vec<StatusFindingJson>,
     #[serde(flatten)]
     connections: &'a Connections,
     /// The steps of a safe order for the update, each with the names of its services. Swarm itself updates all
@@ -78,30 +78,30 @@ struct PlanFields<'a> {
     stack: &'a str,
     summary: Summary<'a>,
     /// All tasks that run or must run, including those of other stacks.
-    placement: Vec<Task<'a>>,
+    placement: Vec<TaskJson<'a>>,
     /// Tasks that stop.
-    leaving: Vec<Leaving<'a>>,
-    services: Vec<Service<'a>>,
-    pending: Vec<Pending<'a>>,
+    leaving: Vec<LeavingTaskJson<'a>>,
+    services: Vec<ServiceJson<'a>>,
+    pending: Vec<PendingJson<'a>>,
     /// 2 deploy orders of the services, if one has more pending tasks than the other. Docker uses a
     /// random order. Null if there are none.
     order: Option<Order<'a>>,
-    nodes: Vec<Node<'a>>,
+    nodes: Vec<NodeJson<'a>>,
     /// How Swarm replaces the tasks of each service, in this deploy or in the next one that changes
     /// the service.
-    update: Vec<Update<'a>>,
+    update: Vec<UpdateJson<'a>>,
     /// The jobs of the stack.
     jobs: Vec<Job<'a>>,
     assumptions: Assumptions,
     /// The result if a node, a zone or a pair of managers fails.
-    failures: Vec<Failure<'a>>,
+    failures: Vec<FailureJson<'a>>,
     /// The number of failures that the plan does not simulate, because the swarm is large.
     failures_left_out: usize,
     /// The result if the nodes of `--down` and `--drain` fail.
-    what_if: Option<Failure<'a>>,
-    quorum: Quorum<'a>,
-    addresses: Vec<Addresses<'a>>,
-    capacity: Vec<Capacity<'a>>,
+    what_if: Option<FailureJson<'a>>,
+    quorum: QuorumJson<'a>,
+    addresses: Vec<AddressesJson<'a>>,
+    capacity: Vec<CapacityJson<'a>>,
     /// Requirements in the settings that the plan does not meet.
     breaches: Vec<String>,
 }
@@ -206,7 +206,7 @@ pub(super) fn write(
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
         labels: extras.map(|it| it.telling_labels(plan)).unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),
-        findings: extras.iter().flat_map(|it| it.concerns).map(ShownConcern::from).collect(),
+        findings: extras.iter().flat_map(|it| it.concerns).map(StatusFindingJson::from).collect(),
     };
 
     write_json(out, &document)?;
@@ -245,7 +245,7 @@ fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
     })
 }
 
-fn summary<'a>(plan: &Plan, verdict: &'a words::Conclusion) -> Summary<'a> {
+fn summary<'a>(plan: &Plan, verdict: &'a words::PlanConclusion) -> Summary<'a> {
     let causes = verdict.causes.iter().map(|(cause, text)| Cause {
         verdict: if cause.is_fatal() { "bad" } else { "doubtful" },
         text,
@@ -278,7 +278,7 @@ fn plan_fields<'a>(
     plan: &'a Plan,
     swarm: &SwarmSelection,
     entrances: &Entrances,
-    verdict: &'a words::Conclusion,
+    verdict: &'a words::PlanConclusion,
 ) -> PlanFields<'a> {
     PlanFields {
         schema: SCHEMA,
@@ -288,7 +288,7 @@ fn plan_fields<'a>(
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
         services: placement::services(plan),
-        pending: plan.pending.iter().map(|it| Pending::new(plan, swarm, it)).collect(),
+        pending: plan.pending.iter().map(|it| PendingJson::new(plan, swarm, it)).collect(),
         order: order(plan, swarm),
         nodes: node::nodes(plan),
         update: plan.updates.iter().map(|it| update::update(plan, swarm, entrances, it)).collect(),
@@ -300,9 +300,9 @@ fn plan_fields<'a>(
             withdrawal_ms: plan::WITHDRAWAL,
             work_ms: plan.assumptions.work,
         },
-        failures: plan.failures.iter().map(|it| Failure::new(plan, it)).collect(),
+        failures: plan.failures.iter().map(|it| FailureJson::new(plan, it)).collect(),
         failures_left_out: plan.failures_left_out,
-        what_if: plan.what_if.as_ref().map(|it| Failure::new(plan, it)),
+        what_if: plan.what_if.as_ref().map(|it| FailureJson::new(plan, it)),
         quorum: limits::quorum(plan),
         addresses: plan.addresses.iter().map(limits::addresses).collect(),
         capacity: plan.capacities.iter().map(|it| limits::capacity(plan, it)).collect(),

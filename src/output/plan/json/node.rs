@@ -8,7 +8,7 @@ use swarm_plan_core::value::constraint::Role;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Node<'a> {
+pub(super) struct NodeJson<'a> {
     /// The name of the node in the inventory.
     name: &'a str,
     #[cfg_attr(test, schemars(extend("enum" = [Role::Manager, Role::Worker].map(role))))]
@@ -40,8 +40,8 @@ impl From<Share> for Amount {
     }
 }
 
-pub(super) fn nodes<'p>(plan: &'p Plan) -> Vec<Node<'p>> {
-    let nodes = plan.cluster.nodes.iter().zip(&plan.loads).map(|(own, load)| Node {
+pub(super) fn nodes<'p>(plan: &'p Plan) -> Vec<NodeJson<'p>> {
+    let nodes = plan.cluster.nodes.iter().zip(&plan.loads).map(|(own, load)| NodeJson {
         name: &own.name.value,
         role: role(own.role.value),
         availability: own.availability.value.as_str(),

@@ -9,7 +9,7 @@ use crate::output::plan::words;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Pending<'a> {
+pub(super) struct PendingJson<'a> {
     /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
     tasks: usize,
@@ -56,7 +56,7 @@ struct FailedFilter {
     lacks: Vec<String>,
 }
 
-impl<'a> Pending<'a> {
+impl<'a> PendingJson<'a> {
     pub(super) fn new(plan: &'a Plan, swarm: &SwarmSelection, pending: &'a plan::Pending) -> Self {
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
         let reason = |given: &'a plan::Reason| RejectedNodes {

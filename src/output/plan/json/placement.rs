@@ -14,7 +14,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Task<'a> {
+pub(super) struct TaskJson<'a> {
     /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
     /// The number of a replicated task; null for tasks of global services.
@@ -35,7 +35,7 @@ pub(super) struct Task<'a> {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Leaving<'a> {
+pub(super) struct LeavingTaskJson<'a> {
     /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
     /// The number of a replicated task; null for tasks of global services.
@@ -57,7 +57,7 @@ enum StopReason {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Service<'a> {
+pub(super) struct ServiceJson<'a> {
     /// The name of the service in the swarm, such as `shop_web`.
     name: &'a str,
     /// The name in the stack file; null for services of other stacks.
@@ -165,11 +165,11 @@ struct Reservations {
     memory_bytes: i64,
 }
 
-pub(super) fn tasks<'p>(plan: &'p Plan) -> Vec<Task<'p>> {
+pub(super) fn tasks<'p>(plan: &'p Plan) -> Vec<TaskJson<'p>> {
     let mut tasks = Vec::new();
     for service in &plan.services {
         for it in service.tasks.iter().filter(|it| is_running(it) || is_pending(it)) {
-            tasks.push(Task {
+            tasks.push(TaskJson {
                 service: service.name,
                 slot: it.slot,
                 node: it.node.map(|it| plan.node(it)),
@@ -183,7 +183,7 @@ pub(super) fn tasks<'p>(plan: &'p Plan) -> Vec<Task<'p>> {
     tasks
 }
 
-pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<Leaving<'p>> {
+pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<LeavingTaskJson<'p>> {
     let mut leaving = Vec::new();
     for service in &plan.services {
         for it in &service.tasks {
@@ -194,15 +194,15 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<Leaving<'p>> {
                 _ => continue,
             };
             let node = it.node.map(|it| plan.node(it));
-            leaving.push(Leaving { service: service.name, slot: it.slot, node, reason });
+            leaving.push(LeavingTaskJson { service: service.name, slot: it.slot, node, reason });
         }
     }
     leaving
 }
 
 /// Converts the services of a plan to their JSON form.
-pub(super) fn services<'p>(plan: &'p Plan) -> Vec<Service<'p>> {
-    let service = |planned: &'p swarm_plan_core::plan::Service| Service {
+pub(super) fn services<'p>(plan: &'p Plan) -> Vec<ServiceJson<'p>> {
+    let service = |planned: &'p swarm_plan_core::plan::Service| ServiceJson {
         name: planned.name,
         key: planned.key,
         mode: planned.mode(),

@@ -5,13 +5,13 @@ use swarm_plan_core::plan::{self, Happens, Plan};
 use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
-use crate::analysis::requests::{Entrances, Way};
+use crate::analysis::requests::{Entrances, RequestPath};
 use crate::deployers::command::SwarmSelection;
 use crate::output::plan::words;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Update<'a> {
+pub(super) struct UpdateJson<'a> {
     /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
     /// Whether this deploy updates the service. Otherwise, this is the next update.
@@ -64,11 +64,11 @@ fn requests(plan: &Plan, entrances: &Entrances, update: &plan::Update) -> Option
     let entrance = entrances.of(plan.services[update.service].spec);
     let way = match entrance.way {
         _ if update.never_ends() => return None,
-        Way::None => return None,
-        Way::VirtualAddress => "virtual-address",
-        Way::HostPort => "host-port",
-        Way::Traefik { .. } => "traefik",
-        Way::ResolvedOnce(_) => "resolved-once",
+        RequestPath::None => return None,
+        RequestPath::VirtualAddress => "virtual-address",
+        RequestPath::HostPort => "host-port",
+        RequestPath::Traefik { .. } => "traefik",
+        RequestPath::ResolvedOnce(_) => "resolved-once",
     };
 
     let (all_fail_ms, some_fail_ms) =
@@ -149,7 +149,7 @@ pub(super) fn update<'p>(
     swarm: &SwarmSelection,
     entrances: &Entrances,
     update: &'p plan::Update,
-) -> Update<'p> {
+) -> UpdateJson<'p> {
     let step = |step: &plan::Step| Step {
         at_ms: step.at,
         task: words::place(plan, update, step.place),
@@ -158,7 +158,7 @@ pub(super) fn update<'p>(
     };
     let state = update.course.update.as_ref().map(|it| it.state).unwrap_or_default();
 
-    Update {
+    UpdateJson {
         service: plan.services[update.service].name,
         deploy: update.is_deploy,
         order: if update.start_first { UpdateOrder::StartFirst } else { UpdateOrder::StopFirst },

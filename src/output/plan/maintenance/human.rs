@@ -2,13 +2,13 @@
 
 use std::io;
 
-use crate::analysis::outcome::DeploySign;
-use crate::output::plan::maintenance::step::{Action, Step};
+use crate::analysis::outcome::DeployStatus;
+use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
-use crate::output::plan::page::Page;
+use crate::output::plan::page::TerminalPage;
 use crate::output::signs::Sign;
 
-pub(super) fn write(report: &MaintenanceReport, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(report: &MaintenanceReport, page: &mut TerminalPage) -> io::Result<()> {
     page.verdict(report.sign.into(), &report.headline())?;
     report.notes.iter().try_for_each(|it| page.line(2, it))?;
 
@@ -30,11 +30,15 @@ pub(super) fn write(report: &MaintenanceReport, page: &mut Page) -> io::Result<(
 }
 
 /// Writes a step, with no sign that is worse than the `verdict` of the report.
-fn write_step(step: &Step, verdict: DeploySign, page: &mut Page) -> io::Result<()> {
+fn write_step(
+    step: &ShownMaintenanceStep,
+    verdict: DeployStatus,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     for effect in &step.services {
         let text = format!("{}: {}", effect.service, effect.text);
         match effect.sign().min(verdict) {
-            DeploySign::Works => page.entry(2, &text)?,
+            DeployStatus::Works => page.entry(2, &text)?,
             sign => page.marked(2, sign.into(), &text)?,
         }
     }
@@ -50,11 +54,11 @@ fn write_step(step: &Step, verdict: DeploySign, page: &mut Page) -> io::Result<(
     }
     for action in &step.actions {
         match action {
-            Action::Run(command) => {
+            MaintenanceAction::Run(command) => {
                 page.line(2, "- Run:")?;
                 page.command(6, command)?;
             }
-            Action::Wait(text) => page.entry(2, &format!("- {text}"))?,
+            MaintenanceAction::Wait(text) => page.entry(2, &format!("- {text}"))?,
         }
     }
     Ok(())

@@ -2,14 +2,14 @@
 
 use std::io::{self, Write};
 
-use crate::analysis::outcome::DeploySign;
+use crate::analysis::outcome::DeployStatus;
 use crate::output::markdown::{block, code, plain, with_code};
-use crate::output::plan::maintenance::step::{Action, Step};
+use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
 
 /// Writes the headline, the notes, the steps, and the services that end up on other nodes.
 pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Result<()> {
-    let sign = if report.sign == DeploySign::Works { "✅ " } else { mark(report.sign) };
+    let sign = if report.sign == DeployStatus::Works { "✅ " } else { mark(report.sign) };
     writeln!(out, "### {sign}{}", with_code(&report.headline()))?;
     for note in &report.notes {
         writeln!(out, "\n{}", with_code(note))?;
@@ -35,26 +35,30 @@ pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Resu
 }
 
 /// Writes a step, with no sign that is worse than the `verdict` of the report.
-fn write_step(step: &Step, verdict: DeploySign, out: &mut dyn Write) -> io::Result<()> {
+fn write_step(
+    step: &ShownMaintenanceStep,
+    verdict: DeployStatus,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     for effect in &step.services {
         let sign = effect.sign().min(verdict);
         writeln!(out, "- {}{}: {}", mark(sign), code(effect.service), with_code(&effect.text))?;
     }
     if let Some(text) = &step.quorum {
-        let sign = DeploySign::of_quorum(step.has_quorum);
+        let sign = DeployStatus::of_quorum(step.has_quorum);
         writeln!(out, "- {}{}", mark(sign), plain(text))?;
     }
 
     step.actions.iter().try_for_each(|action| match action {
-        Action::Run(command) => writeln!(out, "- [ ] {}", code(command)),
-        Action::Wait(text) => writeln!(out, "- [ ] {}", with_code(text)),
+        MaintenanceAction::Run(command) => writeln!(out, "- [ ] {}", code(command)),
+        MaintenanceAction::Wait(text) => writeln!(out, "- [ ] {}", with_code(text)),
     })
 }
 
-fn mark(sign: DeploySign) -> &'static str {
+fn mark(sign: DeployStatus) -> &'static str {
     match sign {
-        DeploySign::Works => "",
-        DeploySign::Unknown | DeploySign::Risk => "⚠️ ",
-        DeploySign::Fails => "⛔ ",
+        DeployStatus::Works => "",
+        DeployStatus::Unknown | DeployStatus::Risk => "⚠️ ",
+        DeployStatus::Fails => "⛔ ",
     }
 }

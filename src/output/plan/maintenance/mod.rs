@@ -11,19 +11,19 @@ use std::io;
 use serde::Serialize;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plan::maintenance::{Maintenance, Placement};
+use swarm_plan_core::plan::maintenance::{Maintenance, TasksPerNode};
 use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::DeploySign;
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::analysis::outcome::DeployStatus;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::not_checked;
-use crate::output::plan::maintenance::step::{Step, set_availability};
-use crate::output::plan::page::{Page, Table};
+use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
+use crate::output::plan::page::{ColumnTable, TerminalPage};
 use crate::output::plan::{PlanExtras, PlanFormat, words};
 use crate::output::text::{column, either, few};
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
 
@@ -46,7 +46,7 @@ pub(crate) struct MaintenanceReport<'a> {
     summary: String,
     /// Remarks on the whole plan, such as nodes that are left out.
     notes: Vec<String>,
-    steps: Vec<Step<'a>>,
+    steps: Vec<ShownMaintenanceStep<'a>>,
     /// The services that end on other nodes than they began.
     moved: Vec<Moved<'a>>,
     /// The commands that spread the tasks again after the last step.
@@ -56,7 +56,7 @@ pub(crate) struct MaintenanceReport<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     other_swarms: &'a [serde_json::Value],
     #[serde(skip)]
-    sign: DeploySign,
+    sign: DeployStatus,
 }
 
 /// The number of running tasks of a service on each node, before the first step and after the last.
@@ -70,7 +70,7 @@ struct Moved<'a> {
 
 /// What only a running swarm shows about its managers.
 #[derive(Clone, Copy)]
-pub(crate) struct Managers {
+pub(crate) struct ManagerFacts {
     /// The index of the leader.
     pub leader: Option<u32>,
     /// Whether a manager needs a key after a reboot.
@@ -85,27 +85,26 @@ impl<'a> MaintenanceReport<'a> {
         plan: &'a Plan,
         swarm: &SwarmSelection,
         maintenance: &Maintenance,
-        managers: Managers,
+        managers: ManagerFacts,
         extras: PlanExtras<'a>,
     ) -> Self {
         let dependents = extras.connections.dependents();
-        let steps = maintenance
-            .steps
-            .iter()
-            .map(|it| Step::new(plan, swarm, it, &maintenance.before, managers, &dependents));
-        let steps: Vec<Step> = steps.collect();
+        let steps = maintenance.steps.iter().map(|it| {
+            ShownMaintenanceStep::new(plan, swarm, it, &maintenance.before, managers, &dependents)
+        });
+        let steps: Vec<ShownMaintenanceStep> = steps.collect();
 
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
         let start = if is_resumed && !maintenance.has_pending {
-            DeploySign::default()
+            DeployStatus::default()
         } else {
             extras.sign
         };
-        let deploy_fails = start == DeploySign::Fails;
+        let deploy_fails = start == DeployStatus::Fails;
 
         // With an inventory that was only half understood, no step fails for certain.
-        let worst = DeploySign::of_concern(extras.half_read_inventory.is_none());
+        let worst = DeployStatus::of_concern(extras.half_read_inventory.is_none());
         let signs = steps.iter().map(|it| it.sign().min(worst));
         let sign = start.with_maintenance(!extras.assumed.is_empty(), signs);
 
@@ -114,9 +113,9 @@ impl<'a> MaintenanceReport<'a> {
             stack: plan.stack,
             labels: extras.telling_labels(plan),
             verdict: match sign {
-                DeploySign::Works => "works",
-                DeploySign::Unknown | DeploySign::Risk => "risk",
-                DeploySign::Fails => "fails",
+                DeployStatus::Works => "works",
+                DeployStatus::Unknown | DeployStatus::Risk => "risk",
+                DeployStatus::Fails => "fails",
             },
             summary: summary(swarm, &steps, deploy_fails),
             notes: notes(plan, swarm, maintenance, managers, extras),
@@ -131,7 +130,7 @@ impl<'a> MaintenanceReport<'a> {
 
     /// Whether every task runs again with its data after the last step.
     pub(crate) fn succeeds(&self) -> bool {
-        self.sign < DeploySign::Fails
+        self.sign < DeployStatus::Fails
     }
 
     /// Writes the report. `width` applies to text, which also stands in for HTML.
@@ -148,7 +147,7 @@ impl<'a> MaintenanceReport<'a> {
                 write!(out, "{}", not_checked::markdown(self.not_checked))
             }
             PlanFormat::Human | PlanFormat::Html => {
-                human::write(self, &mut Page { out, width })?;
+                human::write(self, &mut TerminalPage { out, width })?;
                 not_checked::human(self.not_checked, width, out)
             }
         }
@@ -158,7 +157,7 @@ impl<'a> MaintenanceReport<'a> {
         format!("{}: {}", self.stack, self.summary)
     }
 
-    fn table(&self) -> Table {
+    fn table(&self) -> ColumnTable {
         let nodes = |tasks: &BTreeMap<&str, usize>| {
             let name = |(node, tasks): (&&str, &usize)| match tasks {
                 1 => (*node).to_owned(),
@@ -168,7 +167,7 @@ impl<'a> MaintenanceReport<'a> {
             if names.is_empty() { "-".to_owned() } else { column(&names) }
         };
 
-        let mut table = Table::new(&["SERVICE", "BEFORE", "AT THE END"], &[]);
+        let mut table = ColumnTable::new(&["SERVICE", "BEFORE", "AT THE END"], &[]);
         let row =
             |it: &Moved| vec![it.service.into(), nodes(&it.before).into(), nodes(&it.after).into()];
         table.rows.extend(self.moved.iter().map(row));
@@ -178,7 +177,7 @@ impl<'a> MaintenanceReport<'a> {
 
 fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a>> {
     let named =
-        |it: &Placement| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
+        |it: &TasksPerNode| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
     let placements = maintenance.before.iter().zip(&maintenance.after);
 
     let mut moved = Vec::new();
@@ -196,20 +195,21 @@ fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenanc
         let service = &plan.services[index];
         let moves: Vec<_> =
             maintenance.steps.iter().flat_map(|it| it.drain.moves_of(index)).cloned().collect();
-        Action::Spread(service, &moves).offer(Command::restart_service(swarm, service.name).into())
+        SuggestedAction::Spread(service, &moves)
+            .offer(SuggestedCommand::restart_service(swarm, service.name).into())
     });
     commands.collect()
 }
 
 /// Returns the text of the headline, such as `some services will be down when you drain w1`.
-fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String {
-    let nodes_where = |is_wanted: fn(&Step) -> bool| -> Vec<&str> {
+fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails: bool) -> String {
+    let nodes_where = |is_wanted: fn(&ShownMaintenanceStep) -> bool| -> Vec<&str> {
         steps.iter().filter(|step| is_wanted(step)).map(|step| step.node).collect()
     };
     let impacts = [
         (
             "some tasks will not recover, or will start without their data, if you drain",
-            nodes_where(|step| step.sign() == DeploySign::Fails),
+            nodes_where(|step| step.sign() == DeployStatus::Fails),
         ),
         (
             "some services will be down when you drain",
@@ -234,7 +234,7 @@ fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String
     }
 
     if deploy_fails {
-        let plan = Command::swarm_plan(swarm, "plan").with_same_stacks();
+        let plan = SuggestedCommand::swarm_plan(swarm, "plan").with_same_stacks();
         parts.insert(0, format!("`{plan}` already fails before any maintenance"));
     }
     if parts.is_empty() {
@@ -251,7 +251,7 @@ fn notes(
     plan: &Plan,
     swarm: &SwarmSelection,
     maintenance: &Maintenance,
-    managers: Managers,
+    managers: ManagerFacts,
     extras: PlanExtras,
 ) -> Vec<String> {
     let mut notes = Vec::new();
@@ -295,18 +295,18 @@ fn unready_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
 }
 
 /// Returns the notes on the leader and on autolock.
-fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: Managers) -> Vec<String> {
+fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: ManagerFacts) -> Vec<String> {
     let mut notes = Vec::new();
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Reboot the leader last. Find it with `{}`, or use --live.",
-            Command::docker(swarm, "node ls")
+            SuggestedCommand::docker(swarm, "node ls")
         ));
     }
     if managers.has_autolock {
         notes.push(format!(
             "The swarm has autolock. Before the first reboot, save the key that `{}` prints.",
-            Command::docker(swarm, "swarm unlock-key")
+            SuggestedCommand::docker(swarm, "swarm unlock-key")
         ));
     }
     notes

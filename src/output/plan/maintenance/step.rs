@@ -6,22 +6,22 @@ use std::fmt::Display;
 use serde::Serialize;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::Availability;
-use swarm_plan_core::plan::maintenance::{self, Placement};
+use swarm_plan_core::plan::maintenance::{self, TasksPerNode};
 use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
-use crate::analysis::outcome::DeploySign;
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::maintenance::Managers;
+use crate::analysis::outcome::DeployStatus;
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};
 use crate::rules::advice::dependents::Dependents;
-use crate::rules::advice::{self, Drain, Loss};
+use crate::rules::advice::{self, ActionCost, Drain};
 
 /// The maintenance of one node.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Step<'a> {
+pub(super) struct ShownMaintenanceStep<'a> {
     pub(super) node: &'a str,
     #[cfg_attr(test, schemars(extend("enum" = ["worker", "manager", "leader"])))]
     role: &'static str,
@@ -32,7 +32,7 @@ pub(super) struct Step<'a> {
     /// The services that have tasks on the node.
     pub(super) services: Vec<Effect<'a>>,
     /// What to do, in this order.
-    pub(super) actions: Vec<Action>,
+    pub(super) actions: Vec<MaintenanceAction>,
     /// Whether the node is drained already, and tasks wait for it.
     #[serde(skip)]
     pub(super) is_awaited: bool,
@@ -44,7 +44,7 @@ pub(super) struct Step<'a> {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Action {
+pub(super) enum MaintenanceAction {
     Run(String),
     Wait(String),
 }
@@ -77,17 +77,17 @@ pub(super) struct Effect<'a> {
     /// The effect as text.
     pub(super) text: String,
     #[serde(skip)]
-    sign: DeploySign,
+    sign: DeployStatus,
 }
 
-impl<'a> Step<'a> {
+impl<'a> ShownMaintenanceStep<'a> {
     /// Describes the drain and the reboot of one node. `start` has the placement of each service before the first step.
     pub(super) fn new(
         plan: &'a Plan,
         swarm: &SwarmSelection,
-        step: &maintenance::Step,
-        start: &[Placement],
-        managers: Managers,
+        step: &maintenance::MaintenanceStep,
+        start: &[TasksPerNode],
+        managers: ManagerFacts,
         dependents: &Dependents,
     ) -> Self {
         let hits = step.drain.hits.iter().zip(&step.restored);
@@ -99,7 +99,7 @@ impl<'a> Step<'a> {
         };
         let services: Vec<Effect> = hits.map(effect).collect();
 
-        let quorum_loss = advice::Action::Reboot(step.node, &plan.quorum).losses().pop();
+        let quorum_loss = advice::SuggestedAction::Reboot(step.node, &plan.quorum).losses().pop();
         let has_quorum = quorum_loss.is_none();
         let quorum = quorum_sentence(plan, step.node, quorum_loss.as_ref());
 
@@ -125,9 +125,9 @@ impl<'a> Step<'a> {
         format!("{}. {} ({})", index + 1, self.node, self.role)
     }
 
-    pub(super) fn sign(&self) -> DeploySign {
-        let own = DeploySign::of_quorum(self.has_quorum)
-            .max(DeploySign::of_drain(false, self.is_awaited));
+    pub(super) fn sign(&self) -> DeployStatus {
+        let own = DeployStatus::of_quorum(self.has_quorum)
+            .max(DeployStatus::of_drain(false, self.is_awaited));
         self.services.iter().map(Effect::sign).fold(own, Ord::max)
     }
 }
@@ -138,8 +138,9 @@ pub(super) fn set_availability(
     swarm: &SwarmSelection,
     node: u32,
     availability: Availability,
-) -> Command {
-    let update = Command::docker(swarm, "node update --availability").text(availability.as_str());
+) -> SuggestedCommand {
+    let update =
+        SuggestedCommand::docker(swarm, "node update --availability").text(availability.as_str());
     update.argument(words::known_as(plan, node))
 }
 
@@ -168,7 +169,7 @@ fn shows(
     counts: impl Iterator<Item = (impl Display, usize)>,
 ) -> Option<String> {
     let counts: Vec<String> = counts.map(|(name, to)| format!("{name} at {to}")).collect();
-    let list = Command::docker(swarm, "service ls");
+    let list = SuggestedCommand::docker(swarm, "service ls");
     (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
 }
 
@@ -177,27 +178,27 @@ fn reboot(
     plan: &Plan,
     swarm: &SwarmSelection,
     node: u32,
-    managers: Managers,
+    managers: ManagerFacts,
     is_drained: bool,
-) -> Action {
+) -> MaintenanceAction {
     let name = plan.node(node);
     let is_manager = plan.quorum.managers.contains(&node);
     let state = if is_manager { "Ready, and Reachable or Leader" } else { "Ready" };
     let unless = if is_drained { " unless you have done so" } else { "" };
     let unlock = if is_manager && managers.has_autolock {
-        format!(", run `{}` on it", Command::local("docker swarm unlock"))
+        format!(", run `{}` on it", SuggestedCommand::local("docker swarm unlock"))
     } else {
         String::new()
     };
 
-    Action::Wait(format!(
+    MaintenanceAction::Wait(format!(
         "Reboot {name}{unless}{unlock}, and wait until `{}` shows it {state}.",
-        Command::docker(swarm, "node ls")
+        SuggestedCommand::docker(swarm, "node ls")
     ))
 }
 
 /// Says what the reboot of a node does to the quorum. Returns `None` for a worker whose reboot has no `loss`.
-fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&Loss>) -> Option<String> {
+fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&ActionCost>) -> Option<String> {
     match loss {
         None if plan.quorum.managers.contains(&node) => {
             let left = plan.quorum.without(&[node]);
@@ -219,13 +220,15 @@ fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&Loss>) -> Option<String
 fn actions(
     plan: &Plan,
     swarm: &SwarmSelection,
-    step: &maintenance::Step,
-    managers: Managers,
+    step: &maintenance::MaintenanceStep,
+    managers: ManagerFacts,
     services: &[Effect],
     blocked: &BTreeSet<&str>,
-) -> Vec<Action> {
+) -> Vec<MaintenanceAction> {
     let availability = plan.cluster.nodes[step.node as usize].availability.value;
-    let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
+    let set = |to: Availability| {
+        MaintenanceAction::Run(set_availability(plan, swarm, step.node, to).into())
+    };
     // The number of tasks of a service that can be expected to run while the node is drained.
     let while_drained =
         |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
@@ -238,11 +241,14 @@ fn actions(
         actions.push(set(Availability::Drain));
     }
     if !services.is_empty() {
-        let tasks = Command::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
+        let tasks =
+            SuggestedCommand::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
         let moving = services.iter().filter(|it| while_drained(it) > it.at_once);
         let moved = shows(swarm, moving.map(|it| (it.service, it.drained)));
         let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();
-        actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
+        actions.push(MaintenanceAction::Wait(format!(
+            "Wait until `{tasks}` shows no running task{moved}."
+        )));
     }
 
     // Reboot it, and restore its availability. A node that was drained before becomes active only if tasks wait for it.
@@ -258,7 +264,7 @@ fn actions(
     let returning = returning.map(|it| (it.service, it.restored));
     let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks));
     if let Some(restored) = shows(swarm, returning.chain(awaiting)) {
-        actions.push(Action::Wait(format!("Wait until {restored}.")));
+        actions.push(MaintenanceAction::Wait(format!("Wait until {restored}.")));
     }
     actions
 }
@@ -268,7 +274,7 @@ impl<'a> Effect<'a> {
     fn new(plan: &'a Plan, drain: Drain, swarm: &SwarmSelection, was_spread: bool) -> Self {
         let Drain { hit, moves, restored, .. } = drain;
         let service = &plan.services[hit.service];
-        let losses = advice::Action::Drain(drain).losses();
+        let losses = advice::SuggestedAction::Drain(drain).losses();
         let mut effect = Self {
             service: service.name,
             before: hit.before,
@@ -276,8 +282,8 @@ impl<'a> Effect<'a> {
             drained: hit.after,
             restored,
             back_after_ms: hit.back_after,
-            sign: DeploySign::of_drain(
-                losses.iter().any(Loss::outlasts_drain),
+            sign: DeployStatus::of_drain(
+                losses.iter().any(ActionCost::outlasts_drain),
                 hit.at_once == 0 || !losses.is_empty(),
             ),
             ..Self::default()
@@ -290,12 +296,12 @@ impl<'a> Effect<'a> {
         }
 
         let node = moves.first().map_or("", |it| plan.node(it.from));
-        let restart = Command::restart_service(swarm, service.name);
+        let restart = SuggestedCommand::restart_service(swarm, service.name);
         let mut sentences = vec![effect.course(node, moves)];
         for loss in losses {
             sentences.extend(match loss {
-                Loss::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
-                Loss::Address(_) => words::dead_address(plan, moves),
+                ActionCost::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
+                ActionCost::Address(_) => words::dead_address(plan, moves),
                 _ => Some(loss.sentence()),
             });
             effect.record(loss);
@@ -306,7 +312,7 @@ impl<'a> Effect<'a> {
         let is_down_needlessly = was_spread && hit.at_once == 0 && hit.after > 1;
         if is_down_needlessly {
             sentences.extend(
-                advice::Action::Spread(service, moves)
+                advice::SuggestedAction::Spread(service, moves)
                     .offer(format!("To avoid this, run `{restart}` first.")),
             );
         }
@@ -315,11 +321,11 @@ impl<'a> Effect<'a> {
     }
 
     /// Keeps the details of a loss that JSON has fields for.
-    fn record(&mut self, loss: Loss) {
+    fn record(&mut self, loss: ActionCost) {
         match loss {
-            Loss::DataOnDrained { places, .. } => self.left_behind = places,
-            Loss::Address(port) => self.moved_ports.push(port),
-            Loss::Dependents { callers, routes } => self.affects = [callers, routes].concat(),
+            ActionCost::DataOnDrained { places, .. } => self.left_behind = places,
+            ActionCost::Address(port) => self.moved_ports.push(port),
+            ActionCost::Dependents { callers, routes } => self.affects = [callers, routes].concat(),
             _ => {}
         }
     }
@@ -355,7 +361,7 @@ impl<'a> Effect<'a> {
         parts.join("; ") + "."
     }
 
-    pub(super) fn sign(&self) -> DeploySign {
+    pub(super) fn sign(&self) -> DeployStatus {
         self.sign
     }
 }

@@ -3,7 +3,7 @@
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Plan, Update};
 
-use crate::analysis::requests::{Entrance, Way};
+use crate::analysis::requests::{Entrance, RequestPath};
 use crate::output::downtime::Downtime;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::FlexibleCell;
@@ -64,10 +64,10 @@ fn downtime_cell(
         (Downtime::PortMoves, _) => cell
             .or_short("port will move")
             .with_footnote("Its host-mode port will move to another node."),
-        (_, Way::ResolvedOnce(proxy)) => {
+        (_, RequestPath::ResolvedOnce(proxy)) => {
             cell.or_short("down").with_footnote(format!("Until {proxy} restarts."))
         }
-        (_, Way::Traefik { .. }) if outage.all > 0 => cell
+        (_, RequestPath::Traefik { .. }) if outage.all > 0 => cell
             .or_short(down)
             .with_footnote("The downtime can be shorter. It ends when Traefik finds the new task."),
         _ if outage.all > 0 => cell.or_short(down),

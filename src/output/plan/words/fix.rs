@@ -4,13 +4,15 @@ use swarm_plan_core::amount::{cpus, cpus_named, memory, memory_written};
 use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::words::known_as;
-use crate::rules::advice::{Action, NodeChange, Workload, label_command, misspelled_label};
+use crate::rules::advice::{
+    NodeChange, SuggestedAction, Workload, label_command, misspelled_label,
+};
 
 /// A fix, as a description, as commands that can be pasted, or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::output::plan) struct Advice {
+pub(in crate::output::plan) struct FixAdvice {
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) commands: Vec<String>,
 }
@@ -21,7 +23,7 @@ pub(in crate::output::plan) fn remedy(
     swarm: &SwarmSelection,
     remedy: &Remedy,
 ) -> String {
-    let Advice { text, commands } = advice(plan, swarm, remedy);
+    let FixAdvice { text, commands } = advice(plan, swarm, remedy);
     let commands = commands.join(" && ");
     match (text.is_empty(), commands.is_empty()) {
         (true, _) => commands,
@@ -35,7 +37,7 @@ pub(in crate::output::plan) fn advice(
     plan: &Plan,
     swarm: &SwarmSelection,
     remedy: &Remedy,
-) -> Advice {
+) -> FixAdvice {
     let mut advice = of(plan, swarm, &remedy.fix);
     if remedy.leaves > 0 {
         let tasks = count(remedy.leaves, "task");
@@ -48,13 +50,13 @@ pub(in crate::output::plan) fn advice(
 }
 
 /// Returns the wording of a fix, or the commands that apply it.
-fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
+fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> FixAdvice {
     let text = match fix {
         Fix::Activate { nodes } => {
             return commands(
                 plan,
                 nodes,
-                &Command::docker(swarm, "node update --availability active"),
+                &SuggestedCommand::docker(swarm, "node update --availability active"),
             );
         }
         Fix::Label { nodes, labels } => {
@@ -103,7 +105,7 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
         Fix::KeepOff { service, node } => {
             let host = &plan.cluster.nodes[*node as usize].hostname.value;
             let name = plan.services[*service].name;
-            Action::Move(Workload::of_spec(plan.services[*service].spec))
+            SuggestedAction::Move(Workload::of_spec(plan.services[*service].spec))
                 .advise(format!("add the constraint `node.hostname != {host}` to {name}"))
         }
         Fix::CpusOf { service, now, most } => format!(
@@ -123,7 +125,7 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
             format!("deploy {name} first, from a file without the other services")
         }
     };
-    Advice { text, commands: Vec::new() }
+    FixAdvice { text, commands: Vec::new() }
 }
 
 /// Returns a suffix such as ` (4 CPUs, 8 GiB)`, or an empty string if the size of the node is unknown.
@@ -146,8 +148,8 @@ fn services_with<'a>(plan: &'a Plan, fix: &'a Fix) -> impl Iterator<Item = &'a S
         .map(|(service, _)| &plan.services[service])
 }
 
-fn scale_down(service: &Service) -> Action<'static> {
-    Action::ScaleDown(Workload::of_spec(service.spec).on_several_nodes())
+fn scale_down(service: &Service) -> SuggestedAction<'static> {
+    SuggestedAction::ScaleDown(Workload::of_spec(service.spec).on_several_nodes())
 }
 
 /// Describes how the `waiting` services get nodes with their labels. The `nodes` have room for them.
@@ -157,11 +159,11 @@ fn label<'a>(
     nodes: &[u32],
     labels: &[(String, String)],
     waiting: impl Iterator<Item = &'a Service<'a>>,
-) -> Advice {
+) -> FixAdvice {
     if let Some((name, value)) =
         labels.iter().find_map(|(name, value)| misspelled_label(name, value, plan.cluster))
     {
-        return Advice {
+        return FixAdvice {
             text: format!("correct the constraint to `node.labels.{name} == {value}`"),
             commands: Vec::new(),
         };
@@ -175,14 +177,14 @@ fn label<'a>(
     if let Some(node) = with_data
         && plan.cluster.nodes.len() > 1
     {
-        return Advice {
+        return FixAdvice {
             text: format!("label {node}"),
             commands: vec![update.text("NODE").into()],
         };
     }
 
     let services = plan.services.iter().map(|it| it.spec).collect();
-    let action = Action::ChangeNodes {
+    let action = SuggestedAction::ChangeNodes {
         change: NodeChange::Labels(labels),
         nodes,
         cluster: plan.cluster,
@@ -192,11 +194,11 @@ fn label<'a>(
     if action.losses().is_empty() {
         advice
     } else {
-        Advice { text: action.advise("change the label"), ..advice }
+        FixAdvice { text: action.advise("change the label"), ..advice }
     }
 }
 
-fn commands(plan: &Plan, nodes: &[u32], update: &Command) -> Advice {
+fn commands(plan: &Plan, nodes: &[u32], update: &SuggestedCommand) -> FixAdvice {
     let one = |it: &u32| update.clone().argument(known_as(plan, *it)).to_string();
-    Advice { text: String::new(), commands: nodes.iter().map(one).collect() }
+    FixAdvice { text: String::new(), commands: nodes.iter().map(one).collect() }
 }

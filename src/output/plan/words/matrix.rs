@@ -14,21 +14,21 @@ pub(in crate::output::plan) struct Matrix {
     /// The indexes of the services that at least one failure affects.
     pub(in crate::output::plan) services: Vec<usize>,
     /// One row for each failure, in the order given.
-    pub(in crate::output::plan) lines: Vec<Line>,
+    pub(in crate::output::plan) lines: Vec<FailureRow>,
 }
 
 /// The result of one failure.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::output::plan) struct Line {
+pub(in crate::output::plan) struct FailureRow {
     /// One cell for each entry of `Matrix::services`.
-    pub(in crate::output::plan) cells: Vec<Cell>,
+    pub(in crate::output::plan) cells: Vec<FailureCell>,
     /// The number of managers that remain reachable, such as `2 of 3`.
-    pub(in crate::output::plan) managers: Cell,
+    pub(in crate::output::plan) managers: FailureCell,
 }
 
 /// A count such as `2 → 4`. It has a sign if tasks, data or the quorum are lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::output::plan) struct Cell {
+pub(in crate::output::plan) struct FailureCell {
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) sign: Option<Sign>,
 }
@@ -44,17 +44,17 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault:
         let quorum =
             if failure.has_quorum { String::new() } else { format!(" {} no quorum", fault.sign()) };
         let managers = format!("{} of {all}{quorum}", failure.managers);
-        Line {
+        FailureRow {
             cells: services.iter().map(|at| cell(plan, failure, *at, fault)).collect(),
-            managers: Cell { text: managers, sign: (!failure.has_quorum).then_some(fault) },
+            managers: FailureCell { text: managers, sign: (!failure.has_quorum).then_some(fault) },
         }
     };
     Matrix { lines: failures.iter().map(line).collect(), services }
 }
 
-fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> Cell {
+fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> FailureCell {
     let Some(hit) = failure.hit_of(service) else {
-        return Cell { text: plan.services[service].running().to_string(), sign: None };
+        return FailureCell { text: plan.services[service].running().to_string(), sign: None };
     };
 
     let is_bad = !failure.moves_of(service).iter().all(is_harmless);
@@ -68,5 +68,5 @@ fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> Cell {
     } else {
         format!("{} → {}{sign}", hit.at_once, hit.after)
     };
-    Cell { text, sign: is_bad.then_some(fault) }
+    FailureCell { text, sign: is_bad.then_some(fault) }
 }

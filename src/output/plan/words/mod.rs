@@ -26,17 +26,18 @@ pub(super) use cell::FlexibleCell;
 pub(super) use failure::{
     affected, after_deploy, breach, breaches, chance, hit, limit, lost, lost_short,
 };
-pub(super) use fix::{Advice, advice, remedy};
+pub(super) use fix::{FixAdvice, advice, remedy};
 pub(super) use holder::holders;
 pub(super) use lack::{constraint, lack, lacks, needs};
 pub(super) use loss::{is_harmless, is_worth_listing, summary};
-pub(super) use matrix::{Cell, Line, matrix};
+pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, order};
 pub(super) use problem::{problems, waiting};
 pub(super) use quorum::{about_nodes, assumed_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{
-    Row, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count, unrecovered,
+    PlanServiceRow, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count,
+    unrecovered,
 };
 pub(in crate::output) use steps::order_sentence;
 pub(super) use steps::{no_waiting, safe_order};
@@ -44,7 +45,7 @@ pub(super) use update::{
     assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,
 };
 pub(super) use verdict::{
-    Conclusion, changed, one_possibility, partly_known, resumed, tasks, verdict, verdict_with,
+    PlanConclusion, changed, one_possibility, partly_known, resumed, tasks, verdict, verdict_with,
 };
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};

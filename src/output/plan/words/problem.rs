@@ -7,13 +7,13 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::models::words::tried_orders;
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::PlanExtras;
-use crate::output::plan::words::{Advice, advice, breaches, example, lacks, order};
+use crate::output::plan::words::{FixAdvice, advice, breaches, example, lacks, order};
 use crate::output::text::few;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The maximum number of fixes that are shown for one problem.
@@ -26,7 +26,7 @@ struct ProblemText {
     /// Sentences with details, such as why each node is unsuitable.
     notes: Vec<String>,
     /// Alternative fixes, best first.
-    fixes: Vec<Advice>,
+    fixes: Vec<FixAdvice>,
     /// The keys of the affected services in their stack files.
     services: Vec<String>,
     waiting: Option<Waiting>,
@@ -51,7 +51,7 @@ impl ProblemText {
     }
 }
 
-fn help_line(Advice { text, mut commands }: Advice, is_alternative: bool) -> HelpLine {
+fn help_line(FixAdvice { text, mut commands }: FixAdvice, is_alternative: bool) -> HelpLine {
     for command in commands.iter_mut().rev().skip(1) {
         command.push_str(" &&");
     }
@@ -164,8 +164,8 @@ fn problem(plan: &Plan, swarm: &SwarmSelection, issue: &Problem) -> Option<Probl
     })
 }
 
-fn text(text: String) -> Advice {
-    Advice { text, commands: Vec::new() }
+fn text(text: String) -> FixAdvice {
+    FixAdvice { text, commands: Vec::new() }
 }
 
 fn no_quorum(plan: &Plan) -> ProblemText {
@@ -196,9 +196,9 @@ fn refused(plan: &Plan, swarm: &SwarmSelection, at: usize) -> ProblemText {
     ProblemText {
         message: format!("Swarm will reject the change to {name}"),
         notes: vec![format!("Docker's error: {message}")],
-        fixes: vec![Advice {
-            text: Action::Recreate(service.spec).advise("remove the service first"),
-            commands: vec![Command::remove_service(swarm, name, None).into()],
+        fixes: vec![FixAdvice {
+            text: SuggestedAction::Recreate(service.spec).advise("remove the service first"),
+            commands: vec![SuggestedCommand::remove_service(swarm, name, None).into()],
         }],
         ..ProblemText::default()
     }
@@ -226,7 +226,7 @@ fn rejected(swarm: &SwarmSelection, service: &Service) -> Option<ProblemText> {
         notes: vec![format!("Docker's error: {reason}")],
         fixes: vec![text(format!(
             "correct the value; `{}` shows its line",
-            Command::swarm_plan(swarm, "check").with_same_stacks()
+            SuggestedCommand::swarm_plan(swarm, "check").with_same_stacks()
         ))],
         ..ProblemText::default()
     })
@@ -245,7 +245,7 @@ fn pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> ProblemTex
     }
 }
 
-fn fixes_for_pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> Vec<Advice> {
+fn fixes_for_pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> Vec<FixAdvice> {
     let placement = plan.services[pending.service].spec.task_template.placement.as_ref();
     let is_pinned = placement.is_some_and(|it| !it.constraints.is_empty());
 

@@ -4,7 +4,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::analysis::requests::{Edit, Entrances, Outage, Remedy, Way};
+use crate::analysis::requests::{Entrances, Outage, OutageEdit, OutageRemedy, RequestPath};
 use crate::output::downtime::Downtime;
 use crate::output::plan::words::replaces;
 use crate::output::text::few;
@@ -45,7 +45,9 @@ impl Entrances {
         let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
             // The outage outlasts the update.
             return Some(match entrance.way {
-                Way::ResolvedOnce(proxy) => Downtime::Whole(format!("until {proxy} restarts")),
+                RequestPath::ResolvedOnce(proxy) => {
+                    Downtime::Whole(format!("until {proxy} restarts"))
+                }
                 _ => Downtime::PortMoves,
             });
         };
@@ -60,11 +62,13 @@ impl Entrances {
             && entrance.lag().is_none()
             && update.course.min_running > 0;
         let how_long = match entrance.way {
-            Way::HostPort if update.course.min_running > 0 => {
+            RequestPath::HostPort if update.course.min_running > 0 => {
                 return Some(Downtime::OnEachNode(format!("for {lasts}")));
             }
             _ if is_only_unready => "until the new task is ready".to_owned(),
-            Way::Traefik { .. } => format!("for up to {lasts} while Traefik switches tasks"),
+            RequestPath::Traefik { .. } => {
+                format!("for up to {lasts} while Traefik switches tasks")
+            }
             _ => format!("for {lasts}"),
         };
 
@@ -80,9 +84,11 @@ impl Entrances {
         let entrance = self.of(spec);
         let starts_first = spec.starts_first();
         match &entrance.way {
-            Way::ResolvedOnce(proxy) => Some(Downtime::Whole(format!("until {proxy} restarts"))),
-            Way::HostPort if starts_first => Some(Downtime::PortMoves),
-            Way::HostPort => Some(Downtime::OnEachNode("for a while".to_owned())),
+            RequestPath::ResolvedOnce(proxy) => {
+                Some(Downtime::Whole(format!("until {proxy} restarts")))
+            }
+            RequestPath::HostPort if starts_first => Some(Downtime::PortMoves),
+            RequestPath::HostPort => Some(Downtime::OnEachNode("for a while".to_owned())),
             _ if entrance.lag().is_some() => {
                 Some(Downtime::Partial("while Traefik switches tasks".to_owned()))
             }
@@ -112,19 +118,19 @@ impl Entrances {
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
     ) -> Option<String> {
-        let Remedy { edits, is_partial } = self.remedy(services);
-        let clause = |(edit, names): (&Edit, &Vec<&str>)| match edit {
-            Edit::Refresh { proxy, option } => {
+        let OutageRemedy { edits, is_partial } = self.remedy(services);
+        let clause = |(edit, names): (&OutageEdit, &Vec<&str>)| match edit {
+            OutageEdit::Refresh { proxy, option } => {
                 format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
             }
-            Edit::VirtualAddress { provider } => {
+            OutageEdit::VirtualAddress { provider } => {
                 format!(
                     "add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {}",
                     few(names)
                 )
             }
-            Edit::HealthCheck => format!("add a health check to {}", few(names)),
-            Edit::StartFirst => {
+            OutageEdit::HealthCheck => format!("add a health check to {}", few(names)),
+            OutageEdit::StartFirst => {
                 format!(
                     "use `order: start-first` for {}, in `update_config` and `rollback_config`",
                     few(names)

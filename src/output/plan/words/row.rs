@@ -7,9 +7,9 @@ use indexmap::IndexMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
-use crate::output::concern::Broken;
+use crate::output::concern::DisprovedPart;
 use crate::output::plan::PlanExtras;
-use crate::output::plan::page::Cell;
+use crate::output::plan::page::TableCell;
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::loss::reason;
 use crate::output::plan::words::{FlexibleCell, availability};
@@ -20,10 +20,10 @@ use crate::output::text::few;
 pub(in crate::output::plan) const SEE_ERROR: &str = "✗ see the error";
 
 /// The row of one service.
-pub(in crate::output::plan) struct Row {
+pub(in crate::output::plan) struct PlanServiceRow {
     pub(in crate::output::plan) name: String,
     /// The running and the desired number of tasks, such as `2/4`.
-    pub(in crate::output::plan) tasks: Cell,
+    pub(in crate::output::plan) tasks: TableCell,
     /// The nodes with their numbers of tasks, such as `w1 ×2`.
     pub(in crate::output::plan) nodes: Vec<String>,
     /// Whether each of those nodes has exactly one task.
@@ -42,22 +42,32 @@ pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
 }
 
 /// The rows of the stack's services, those with a problem first.
-pub(in crate::output::plan) fn rows(plan: &Plan, extras: Option<PlanExtras>) -> Vec<Row> {
+pub(in crate::output::plan) fn rows(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+) -> Vec<PlanServiceRow> {
     let own = (0..plan.services.len()).filter(|it| plan.services[*it].key.is_some());
     let is_deploy = replaces(plan);
     let worst = worst(plan);
-    let mut rows: Vec<Row> = own.map(|it| row(plan, extras, it, is_deploy, worst[it])).collect();
+    let mut rows: Vec<PlanServiceRow> =
+        own.map(|it| row(plan, extras, it, is_deploy, worst[it])).collect();
     rows.sort_by_key(|it| !it.is_bad);
     rows
 }
 
 /// Returns the row of the service with the index `at`. `worst` is the node failure that harms it most.
-fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, worst: Worst) -> Row {
+fn row(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    at: usize,
+    is_deploy: bool,
+    worst: Worst,
+) -> PlanServiceRow {
     let service = &plan.services[at];
     let tasks = task_count(plan, extras, at);
     let update = match update(plan, extras, at, is_deploy) {
         cell if cell.full.sign.is_none() && PlanExtras::broken(extras, service.name).is_some() => {
-            FlexibleCell::new(Cell::signed(SEE_ERROR, Sign::Fails))
+            FlexibleCell::new(TableCell::signed(SEE_ERROR, Sign::Fails))
         }
         cell => cell,
     };
@@ -77,7 +87,7 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
     };
     let nodes = places(plan, nodes_of(service));
 
-    Row {
+    PlanServiceRow {
         name: service.name.to_owned(),
         has_one_task_per_node: nodes.len() == nodes_of(service).count(),
         nodes,
@@ -100,28 +110,28 @@ pub(in crate::output::plan) fn task_count(
     plan: &Plan,
     extras: Option<PlanExtras>,
     at: usize,
-) -> Cell {
+) -> TableCell {
     let service = &plan.services[at];
     let count = format!("{}/{}", running(service), service.wanted());
     let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
     if (service.missing() > 0 || service.is_rejected()) && !waits {
         let fault = PlanExtras::fault(extras);
-        Cell::signed(&format!("{count} {}", fault.sign()), fault)
+        TableCell::signed(&format!("{count} {}", fault.sign()), fault)
     } else if service.wanted() > 0
-        && PlanExtras::broken(extras, service.name) == Some(Broken::Tasks)
+        && PlanExtras::broken(extras, service.name) == Some(DisprovedPart::Tasks)
     {
-        Cell::from(format!("?/{}", service.wanted()))
+        TableCell::from(format!("?/{}", service.wanted()))
     } else {
-        Cell::from(count)
+        TableCell::from(count)
     }
 }
 
 /// The row of one service in the table for `--down` and `--drain`.
 pub(in crate::output::plan) struct RowAfter {
     pub(in crate::output::plan) name: String,
-    pub(in crate::output::plan) before: Cell,
+    pub(in crate::output::plan) before: TableCell,
     /// The running and the desired number of tasks when Swarm has replaced all that it can.
-    pub(in crate::output::plan) after: Cell,
+    pub(in crate::output::plan) after: TableCell,
     /// The nodes of those tasks, such as `w1 ×2`.
     pub(in crate::output::plan) nodes: Vec<String>,
 }
@@ -154,18 +164,18 @@ pub(in crate::output::plan) fn rows_after(
 }
 
 /// Like [`task_count`], after the recovery from a failure. Missing tasks and lost data get the sign `fault`.
-fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign) -> Cell {
+fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign) -> TableCell {
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
     let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
     let left = hit.after.min(running(service)) as u64;
 
     if left < wanted {
-        Cell::signed(&format!("{left}/{wanted} {}", fault.sign()), fault)
+        TableCell::signed(&format!("{left}/{wanted} {}", fault.sign()), fault)
     } else if loses_data(failure, hit.service) {
-        Cell::signed(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
+        TableCell::signed(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
     } else {
-        Cell::from(format!("{left}/{wanted}"))
+        TableCell::from(format!("{left}/{wanted}"))
     }
 }
 
@@ -209,8 +219,9 @@ fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
 fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -> FlexibleCell {
     let fault = PlanExtras::fault(extras);
     let service = &plan.services[at];
-    let failed =
-        |text: &str| FlexibleCell::new(Cell::signed(&format!("{} {text}", fault.sign()), fault));
+    let failed = |text: &str| {
+        FlexibleCell::new(TableCell::signed(&format!("{} {text}", fault.sign()), fault))
+    };
 
     if service.is_refused() {
         return failed("rejected");

@@ -5,7 +5,7 @@ use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, P
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::outcome;
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::{SuggestedCommand, SwarmSelection};
 use crate::output::ReportedFinding;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::address::dead_address_clause;
@@ -18,7 +18,7 @@ use crate::rules;
 use crate::rules::framework::rule::Stops;
 
 /// The headline of a plan, and its problems with the worst first.
-pub(in crate::output::plan) struct Conclusion {
+pub(in crate::output::plan) struct PlanConclusion {
     pub(in crate::output::plan) sign: Sign,
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
@@ -30,7 +30,7 @@ pub(in crate::output::plan) struct Conclusion {
 }
 
 /// Returns the verdict on a plan.
-pub(in crate::output::plan) fn verdict(plan: &Plan, swarm: &SwarmSelection) -> Conclusion {
+pub(in crate::output::plan) fn verdict(plan: &Plan, swarm: &SwarmSelection) -> PlanConclusion {
     verdict_with(plan, swarm, None)
 }
 
@@ -39,7 +39,7 @@ pub(in crate::output::plan) fn verdict_with(
     plan: &Plan,
     swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
-) -> Conclusion {
+) -> PlanConclusion {
     let causes = all_causes(plan, extras);
     let sign = extras.map_or_else(|| outcome::sign_of_problems(plan), |it| it.sign);
 
@@ -57,7 +57,13 @@ pub(in crate::output::plan) fn verdict_with(
         outlook.extend(result_despite_findings(plan, extras));
     }
 
-    Conclusion { sign: sign.into(), text, causes, leads_with_finding: leading.is_some(), outlook }
+    PlanConclusion {
+        sign: sign.into(),
+        text,
+        causes,
+        leads_with_finding: leading.is_some(),
+        outlook,
+    }
 }
 
 /// Whether a finding of the rules is more serious than every problem of the simulation.
@@ -69,7 +75,7 @@ fn is_finding_most_serious(plan: &Plan, extras: PlanExtras) -> bool {
     if worst.breaks {
         others.iter().all(|(cause, _)| !cause.is_fatal())
     } else {
-        others.is_empty() && extras.sign != outcome::DeploySign::Fails
+        others.is_empty() && extras.sign != outcome::DeployStatus::Fails
     }
 }
 
@@ -166,7 +172,7 @@ fn headline(
     swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
     causes: &[(Cause, String)],
-    sign: outcome::DeploySign,
+    sign: outcome::DeployStatus,
 ) -> String {
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
@@ -175,8 +181,8 @@ fn headline(
 
     let Some((cause, text)) = causes.first() else {
         return match sign {
-            outcome::DeploySign::Fails => stops(),
-            outcome::DeploySign::Works => what_works,
+            outcome::DeployStatus::Fails => stops(),
+            outcome::DeployStatus::Works => what_works,
             _ if plan.cluster.down_nodes().next().is_some() => what_works,
             _ => format!("{what_works}, but `{}` shows a risk", diff_command(swarm)),
         };
@@ -191,7 +197,7 @@ fn headline(
             Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
             None => text.clone(),
         }
-    } else if sign == outcome::DeploySign::Fails {
+    } else if sign == outcome::DeployStatus::Fails {
         stops()
     } else if runs_nowhere
         || (plan.what_if.is_none()
@@ -245,8 +251,8 @@ pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
     (plan.cluster.running.is_some() && !names.is_empty()).then(|| few(&names))
 }
 
-fn diff_command(swarm: &SwarmSelection) -> Command {
-    Command::swarm_plan(swarm, "diff").with_same_stack()
+fn diff_command(swarm: &SwarmSelection) -> SuggestedCommand {
+    SuggestedCommand::swarm_plan(swarm, "diff").with_same_stack()
 }
 
 /// Says which parts of the plan are only one possible result.

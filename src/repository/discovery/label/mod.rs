@@ -9,7 +9,7 @@ use rustc_hash::FxHashMap;
 
 use crate::repository::discovery::words::{GENERIC, spelled_out, words};
 use crate::repository::discovery::{
-    DeployFacts, Deployment, Evidence, Origin, Route, name_of, path,
+    DeployEvidence, DeployFacts, DeployRoute, Deployment, Origin, name_of, path,
 };
 
 /// Identifies a deploy in its repository, whichever part of that was searched.
@@ -28,10 +28,10 @@ type Property = fn(&Deployment, &DeployFacts) -> Vec<String>;
 const PROPERTIES: [Property; 8] = [
     |stack, _| telling_words(&stack.files),
     |stack, facts| telling_words(facts.sourced.iter().chain(&stack.env_files)),
-    |_, facts| facts.routes.iter().find_map(Route::destination).into_iter().collect(),
+    |_, facts| facts.routes.iter().find_map(DeployRoute::destination).into_iter().collect(),
     |_, facts| telling_words(facts.entry.iter().flat_map(|it| &it.deploy.nodes)),
     run_words,
-    |_, facts| facts.routes.first().map(Route::choices).unwrap_or_default(),
+    |_, facts| facts.routes.first().map(DeployRoute::choices).unwrap_or_default(),
     |stack, _| stack.files.last().map(|it| path::name(it).to_owned()).into_iter().collect(),
     |stack, _| match &stack.from {
         Origin::Deployed { path, line } | Origin::Settings { path, line } => {
@@ -54,7 +54,7 @@ pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> 
 /// Returns the words of the script, target or job that deploys a stack. The place of a command in a document says
 /// nothing about the deploy.
 fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
-    if facts.evidence != Evidence::Deployed {
+    if facts.evidence != DeployEvidence::Deployed {
         return Vec::new();
     }
 

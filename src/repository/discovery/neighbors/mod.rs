@@ -18,14 +18,14 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::neighborhood::{Directory, Neighborhood, Relation};
+use swarm_plan_core::stack::neighborhood::{NeighborRelation, Neighborhood, StackDirectory};
 use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, Tie};
 
-use crate::repository::discovery::Evidence;
+use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::Origin;
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
-use crate::repository::discovery::route::{Route, Site, Target};
+use crate::repository::discovery::route::{DeployRoute, DeploySite, DeployTarget};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,7 +46,7 @@ pub struct Home {
 /// because their commands are only examples.
 pub fn deployed_by(origin: &Origin) -> Option<&str> {
     match origin {
-        Origin::Deployed { path, .. } if kind(path) == Some(Kind::Document) => None,
+        Origin::Deployed { path, .. } if kind(path) == Some(ScriptFormat::Document) => None,
         Origin::Deployed { path, .. } | Origin::Settings { path, .. } => Some(path),
         Origin::Look => None,
     }
@@ -54,13 +54,13 @@ pub fn deployed_by(origin: &Origin) -> Option<&str> {
 
 /// A stack that may have neighbors.
 #[derive(Clone, Debug)]
-pub(crate) struct Member {
+pub(crate) struct NeighborCandidate {
     pub(crate) home: Home,
     /// The ways in which scripts deploy it.
-    pub(crate) routes: Vec<Route>,
+    pub(crate) routes: Vec<DeployRoute>,
     /// Whether it may be on a network that another stack uses.
     pub(crate) may_share_network: bool,
-    pub(crate) evidence: Evidence,
+    pub(crate) evidence: DeployEvidence,
     /// Whether it is in a list with `discover = false`.
     pub(crate) is_declared: bool,
     /// Whether it runs on a developer's machine.
@@ -84,7 +84,7 @@ enum Bond<'a> {
     Nodes(&'a Path),
     Run(&'a str),
     Script(&'a Path),
-    Destination(&'a Target),
+    Destination(&'a DeployTarget),
     Named,
     /// An external network, by its name. Before the stacks are loaded, the name is empty.
     Network(&'a str),
@@ -96,11 +96,11 @@ pub fn neighbors(
     homes: &[Home],
     load: impl Fn(&[usize]) -> Vec<NeighborStack>,
 ) -> Vec<Arc<Neighbors>> {
-    let member = |home: &Home| Member {
+    let member = |home: &Home| NeighborCandidate {
         home: home.clone(),
         routes: Vec::new(),
         may_share_network: false,
-        evidence: Evidence::Deployed,
+        evidence: DeployEvidence::Deployed,
         is_declared: false,
         is_for_development: false,
         place: None,
@@ -114,7 +114,7 @@ pub fn neighbors(
 /// Returns the neighbors of the first `chosen` members. All members are grouped into swarms if one has an
 /// inventory, or if the caller `needs_swarms`. `load` is called once.
 pub(crate) fn related_stacks(
-    members: Arc<[Member]>,
+    members: Arc<[NeighborCandidate]>,
     chosen: usize,
     needs_swarms: bool,
     load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
@@ -147,8 +147,11 @@ pub(crate) fn related_stacks(
     let swarms = if is_grouped { ties.assign_swarms() } else { Vec::new() };
 
     let left_out = left_out(&ties.members);
-    let directory =
-        Directory::new(stacks, left_out, Box::new(move |one, other| ties.relation(one, other)));
+    let directory = StackDirectory::new(
+        stacks,
+        left_out,
+        Box::new(move |one, other| ties.relation(one, other)),
+    );
     let around =
         |index| if has_bond[index] { directory.around(index) } else { Neighborhood::default() };
     Relations { neighbors: (0..chosen).map(around).collect(), swarms }
@@ -159,7 +162,7 @@ type Groups<'a> = BTreeMap<Bond<'a>, Vec<usize>>;
 
 /// Returns the stack and the traits of each member. One that is not `wanted` gets an empty stack, and no traits.
 fn load_members(
-    members: &[Member],
+    members: &[NeighborCandidate],
     wanted: &[usize],
     load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
 ) -> (Vec<Arc<NeighborStack>>, Vec<Option<StackTraits>>) {
@@ -191,31 +194,33 @@ fn number_bonds<'a>(mut groups: Groups<'a>, stacks: &'a [Arc<NeighborStack>]) ->
 }
 
 /// Returns for each member whether the commands that deploy most stacks leave it out.
-fn left_out(members: &[Member]) -> Vec<bool> {
-    let is_usual = |least: &Evidence| {
+fn left_out(members: &[NeighborCandidate]) -> Vec<bool> {
+    let is_usual = |least: &DeployEvidence| {
         2 * members.iter().filter(|it| it.evidence >= *least).count() > members.len()
     };
-    let usual =
-        [Evidence::Deployed, Evidence::Described].into_iter().find(is_usual).unwrap_or_default();
+    let usual = [DeployEvidence::Deployed, DeployEvidence::Described]
+        .into_iter()
+        .find(is_usual)
+        .unwrap_or_default();
     members.iter().map(|it| it.evidence < usual).collect()
 }
 
 /// The data for deciding whether two members share a swarm. Each list has an item for each member.
 struct Ties {
-    members: Arc<[Member]>,
+    members: Arc<[NeighborCandidate]>,
     /// `None` for a stack that was not loaded.
     traits: Vec<Option<StackTraits>>,
     /// The numbers of its bonds, sorted.
     bonds: Vec<Vec<usize>>,
     /// The number of its swarm.
     swarm_of: Vec<usize>,
-    strongest: Evidence,
+    strongest: DeployEvidence,
 }
 
 impl Ties {
     /// Starts with all members in one swarm.
     fn new(
-        members: Arc<[Member]>,
+        members: Arc<[NeighborCandidate]>,
         traits: Vec<Option<StackTraits>>,
         bonds: Vec<Vec<usize>>,
     ) -> Self {
@@ -239,7 +244,7 @@ impl Ties {
         self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok())
     }
 
-    fn relation(&self, own: usize, at: usize) -> Option<Relation> {
+    fn relation(&self, own: usize, at: usize) -> Option<NeighborRelation> {
         if !self.have_bond(own, at) {
             return None;
         }
@@ -254,7 +259,7 @@ impl Ties {
 
         let is_certain = one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
-        Some(Relation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
+        Some(NeighborRelation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
     }
 
     /// A guess that two stacks are variants of one counts only if no command says otherwise.
@@ -284,12 +289,14 @@ impl Ties {
         match one.tie(other) {
             Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
             // Unrelated commands that need the same port must have different targets.
-            Some(_) if weaker == Evidence::Deployed && !self.have_bond(index, other_index) => {
+            Some(_)
+                if weaker == DeployEvidence::Deployed && !self.have_bond(index, other_index) =>
+            {
                 !shares_port()
             }
             Some(_) => true,
             // A guessed name does not say that two files are one stack.
-            None if weaker == Evidence::Resembles => !(are_alternatives() || are_apart()),
+            None if weaker == DeployEvidence::Resembles => !(are_alternatives() || are_apart()),
             // Entries with one name are parts of one stack, unless they have a service in common.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
             None => one.adds_to(other),
@@ -320,10 +327,13 @@ fn by_network<'a>(
 
 /// Puts each member into the first swarm in which it can run next to all others. The result does not
 /// depend on the order of the members, so it is the same whichever stacks the user chooses.
-fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+fn swarms(
+    members: &[NeighborCandidate],
+    can_meet: impl Fn(usize, usize) -> bool,
+) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..members.len()).collect();
     order.sort_by_key(|at| {
-        let Member { home, routes, evidence, place, .. } = &members[*at];
+        let NeighborCandidate { home, routes, evidence, place, .. } = &members[*at];
         let in_run = routes.first().map(|it| (it.run.as_str(), it.position));
         let in_file = place.as_ref().map(|(file, line)| (file.as_str(), *line));
         (std::cmp::Reverse(*evidence), in_run.or(in_file), &home.files, &home.name)
@@ -346,21 +356,24 @@ fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Ve
 
 /// Returns a number for each member. Members have the same if one run always deploys them to the same target and
 /// nodes, under different names. Such stacks share a swarm, so a thousand of them need not be compared in pairs.
-fn plain_runs(members: &[Member]) -> Vec<usize> {
+fn plain_runs(members: &[NeighborCandidate]) -> Vec<usize> {
     let mut firsts = FxHashMap::default();
     let mut names = FxHashSet::default();
     let numbers =
-        members.iter().enumerate().map(|(at, Member { home, routes, .. })| match &routes[..] {
-            [route] if route.branches.is_empty() && home.by.is_some() => {
-                let first = *firsts.entry((&route.run, &route.target, &home.nodes)).or_insert(at);
-                if names.insert((first, &home.name)) { first } else { at }
-            }
-            _ => at,
-        });
+        members.iter().enumerate().map(
+            |(at, NeighborCandidate { home, routes, .. })| match &routes[..] {
+                [route] if route.branches.is_empty() && home.by.is_some() => {
+                    let first =
+                        *firsts.entry((&route.run, &route.target, &home.nodes)).or_insert(at);
+                    if names.insert((first, &home.name)) { first } else { at }
+                }
+                _ => at,
+            },
+        );
     numbers.collect()
 }
 
-impl Member {
+impl NeighborCandidate {
     fn bonds(&self) -> BTreeSet<Bond<'_>> {
         let Home { nodes, by, is_named, .. } = &self.home;
         let bonds = [
@@ -374,8 +387,8 @@ impl Member {
         bonds.into_iter().flatten().chain(runs).chain(destinations.map(Bond::Destination)).collect()
     }
 
-    fn site(&self) -> Site<'_> {
-        Site {
+    fn site(&self) -> DeploySite<'_> {
+        DeploySite {
             nodes: self.home.nodes.as_deref(),
             routes: &self.routes,
             is_for_development: self.is_for_development,

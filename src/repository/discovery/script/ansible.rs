@@ -3,29 +3,35 @@
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::deployers::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
+use crate::deployers::{
+    DeployFlags, DeployMethod, InlineMapping, InlineMappings, ResolveImage, Tool,
+};
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::scope::expressions;
 use crate::repository::discovery::script::{calls, read_script};
 use crate::repository::discovery::script::{flag, scalar};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::{FileEdit, Output, Source, State};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::shell::{FileEdit, ProgramOutput, ScriptPath, ShellState};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The stack that one task deploys.
 pub(super) struct Task {
     pub(super) name: Option<String>,
-    pub(super) files: Vec<Wanted>,
-    pub(super) method: Method,
+    pub(super) files: Vec<WantedFile>,
+    pub(super) method: DeployMethod,
     /// Why only a part of the stack is known.
     pub(super) partial: Option<String>,
 }
 
 /// Returns the name of the stack that a task removes, and whether the task waits until it is gone.
-pub(super) fn removal(arguments: &Node, state: &State, budget: &Budget) -> Option<(String, bool)> {
+pub(super) fn removal(
+    arguments: &Node,
+    state: &ShellState,
+    budget: &ScriptBudget,
+) -> Option<(String, bool)> {
     let argument = |key: &str| arguments.get(key).and_then(scalar);
     if argument("state").as_deref() != Some("absent") {
         return None;
@@ -61,8 +67,8 @@ pub(super) fn task(
     arguments: &Node,
     playbook: &str,
     route: &[usize],
-    state: &State,
-    budget: &Budget,
+    state: &ShellState,
+    budget: &ScriptBudget,
 ) -> Option<Task> {
     let text = |node: &Node| scalar(node).map(|it| state.resolve(&expressions(&it), budget));
     let argument = |key: &str| arguments.get(key).and_then(text);
@@ -83,17 +89,17 @@ pub(super) fn task(
             let within = compose.as_list().is_some().then_some(position);
             let path = route.iter().copied().chain([index]).chain(within).collect();
             mappings.push(InlineMapping { position, path });
-            files.push(Wanted::Exact(playbook.to_owned()));
+            files.push(WantedFile::Exact(playbook.to_owned()));
         } else {
-            files.extend(text(item).map(|it| Wanted::File(state.source(&it))));
+            files.extend(text(item).map(|it| WantedFile::File(state.source(&it))));
         }
     }
 
     let inline = InlineMappings { playbook: path::name(playbook).to_owned(), mappings };
-    let method = Method {
+    let method = DeployMethod {
         flags: task_flags(argument),
         inline: Some(inline).filter(|it| !it.mappings.is_empty()),
-        ..Method::with_tool(Tool::Ansible)
+        ..DeployMethod::with_tool(Tool::Ansible)
     };
 
     let is_templated = items.iter().any(|it| it.as_map().is_some() && has_generated_part(it));
@@ -115,10 +121,10 @@ fn has_generated_part(node: &Node) -> bool {
 }
 
 /// Returns the deploy flags among the arguments of a task. A switch that is left out is off.
-fn task_flags(argument: impl Fn(&str) -> Option<String>) -> Flags {
+fn task_flags(argument: impl Fn(&str) -> Option<String>) -> DeployFlags {
     let switch = |key: &str| argument(key).map_or(Some(false), |it| flag(&it));
     let resolve_image = argument("resolve_image").filter(|it| placeholder::is_known(it));
-    Flags {
+    DeployFlags {
         prune: switch("prune"),
         resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
         with_registry_auth: switch("with_registry_auth"),
@@ -129,8 +135,8 @@ fn task_flags(argument: impl Fn(&str) -> Option<String>) -> Flags {
 pub(super) fn record_write(
     module: &str,
     written: &dyn Fn(&str) -> Option<String>,
-    place: &Place,
-    state: &State,
+    place: &ScriptSource,
+    state: &ShellState,
     facts: &mut ScriptFacts,
 ) {
     let argument = |key: &str| written(key).map(|it| state.resolve(&it, &facts.budget));
@@ -148,7 +154,7 @@ pub(super) fn record_write(
         return;
     }
 
-    let mut from = Output::default();
+    let mut from = ProgramOutput::default();
     if let Some(source) = argument("src") {
         let is_looped = |key: &str| {
             written(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
@@ -165,7 +171,7 @@ pub(super) fn record_write(
         // Ansible looks in these directories of the role or the playbook first.
         let preferred = if module == "template" { "templates" } else { "files" };
         let folders = state.folders.iter().flat_map(|it| [path::join(it, preferred), it.clone()]);
-        from.sources.push(Source { path: source, folders: folders.collect() });
+        from.sources.push(ScriptPath { path: source, folders: folders.collect() });
     }
 
     if module == "template" {
@@ -197,7 +203,11 @@ pub(super) fn group(hosts: &str) -> Option<String> {
 }
 
 /// Returns the group on which the playbooks run the role in a directory, if they agree on one.
-pub(super) fn group_of_role(world: &World, role: &str, budget: &Budget) -> Option<String> {
+pub(super) fn group_of_role(
+    world: &DiscoveryFiles,
+    role: &str,
+    budget: &ScriptBudget,
+) -> Option<String> {
     let top = path::folder(path::folder(role));
     let files = world
         .below(top, false)

@@ -33,7 +33,7 @@ pub(in crate::repository::discovery) const SEARCH: usize = 16 * COMMAND;
 
 /// The work that is left for the script that is being read.
 #[derive(Debug)]
-pub(in crate::repository::discovery) struct Budget {
+pub(in crate::repository::discovery) struct ScriptBudget {
     /// `None` once the budget is exceeded.
     left: Cell<Option<usize>>,
     spent_in_total: Cell<usize>,
@@ -41,13 +41,13 @@ pub(in crate::repository::discovery) struct Budget {
     spent_before: usize,
 }
 
-impl Default for Budget {
+impl Default for ScriptBudget {
     fn default() -> Self {
         Self::after(0)
     }
 }
 
-impl Budget {
+impl ScriptBudget {
     /// Returns the budget of a script, after the earlier ones have `spent` this many units.
     pub(in crate::repository::discovery) fn after(spent: usize) -> Self {
         Self {

@@ -7,18 +7,18 @@ use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::scope::expressions;
 use crate::repository::discovery::script_facts::ScriptFacts;
-use crate::repository::discovery::shell::State;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::shell::ShellState;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 #[derive(Clone, Copy)]
-pub(super) enum Action {
+pub(super) enum DockerBuildAction {
     /// `docker/build-push-action`.
     Build,
     /// `docker/metadata-action`, which computes the tags for a later build.
     Metadata,
 }
 
-impl Action {
+impl DockerBuildAction {
     /// Recognizes the value of `uses`.
     pub(super) fn named(uses: &str) -> Option<Self> {
         match uses.split('@').next()? {
@@ -32,19 +32,19 @@ impl Action {
     pub(super) fn record(
         self,
         inputs: &Node,
-        turns: &[State],
-        world: &World,
+        turns: &[ShellState],
+        world: &DiscoveryFiles,
         facts: &mut ScriptFacts,
     ) {
         // A checkout usually has the name of its repository.
         let name = world.tree.root.file_name().unwrap_or_default().to_string_lossy();
         let repository = [("github.repository".to_owned(), format!("*/{name}"))];
 
-        let input = |key: &str, state: &State| {
+        let input = |key: &str, state: &ShellState| {
             let text = expressions(&scalar(inputs.get(key)?)?);
             Some(placeholder::bind(&state.resolve(&text, &facts.budget), &repository))
         };
-        let images = |key: &str, state: &State| -> Vec<String> {
+        let images = |key: &str, state: &ShellState| -> Vec<String> {
             let list = placeholder::shown(&input(key, state).unwrap_or_default()).to_lowercase();
             list.split([',', '\n'])
                 .map(str::trim)
@@ -54,7 +54,7 @@ impl Action {
         };
 
         if let Self::Metadata = self {
-            let with_tags = |state: &State| -> Vec<String> {
+            let with_tags = |state: &ShellState| -> Vec<String> {
                 images("images", state).iter().map(|it| format!("{it}:*")).collect()
             };
             return facts.builds.tag(turns.iter().map(with_tags).collect());

@@ -1,17 +1,17 @@
 //! Finds deploy commands in the strings and lists of programs in other languages.
 
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::{Script, mentions_deploy, start};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts};
-use crate::repository::discovery::shell::{Runner, State, is_name};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::{ScriptFile, mentions_deploy, start};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_name};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
 const LINE: usize = 4000;
 
 /// Interprets each shell command that a program contains, with the constants of the program as variables.
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let lines: Vec<&str> = script.text.lines().collect();
     let state = constants(&script.path, &lines);
 
@@ -23,7 +23,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         if !code.is_empty() {
             let count = code.split('\n').count();
             let numbers = (1..=count).map(|line| index + line);
-            let place = Place {
+            let place = ScriptSource {
                 path: script.path.clone(),
                 is_document: false,
                 text: code,
@@ -31,14 +31,14 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             };
             // Nothing shows whether one execution reaches two commands.
             facts.begin_run(format!("{}:{}", script.path, index + 1));
-            Runner::new(world, &place, facts).script(state.clone(), &place.text);
+            ShellInterpreter::new(world, &place, facts).script(state.clone(), &place.text);
         }
         index += lines_used.max(1);
     }
 }
 
 /// Returns the initial state with a variable for each simple assignment such as `NAME = 'value'`.
-fn constants(path: &str, lines: &[&str]) -> State {
+fn constants(path: &str, lines: &[&str]) -> ShellState {
     let mut state = start(path);
     for line in lines.iter().filter(|it| it.len() < LINE) {
         let Some((name, value)) = line.split_once('=') else { continue };
@@ -57,7 +57,7 @@ fn constants(path: &str, lines: &[&str]) -> State {
 
 /// Reads a triple-quoted string or here-document that mentions a deploy. Returns its text and the
 /// number of lines that it spans.
-fn block(lines: &[&str], budget: &Budget) -> Option<(String, usize)> {
+fn block(lines: &[&str], budget: &ScriptBudget) -> Option<(String, usize)> {
     let first = lines[0];
     let quote = ["'''", "\"\"\""].into_iter().find(|it| first.matches(it).count() == 1);
     let end = quote.or_else(|| here_document_end(first))?;

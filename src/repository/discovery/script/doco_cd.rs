@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::deployers::loaded::Syntax;
-use crate::deployers::{Method, Tool};
+use crate::deployers::loaded::EnvFileSyntax;
+use crate::deployers::{DeployMethod, Tool};
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::budget::{Budget, COMMAND};
-use crate::repository::discovery::script::{Script, ToolReader, read_script, scalar};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::{Source, State};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
+use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, scalar};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::shell::{ScriptPath, ShellState};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// `.doco-cd.TARGET.yml` is the configuration for another machine.
 pub(super) const READER: ToolReader =
@@ -25,14 +25,18 @@ const DEFAULT_FILES: [&str; 4] =
 struct Deployment {
     name: Option<String>,
     files: Vec<String>,
-    state: State,
+    state: ShellState,
     prunes: bool,
     /// The directory in which relative paths start.
     directory: String,
 }
 
 /// Returns the deployments of all YAML documents of a file, each with the first line of its document.
-fn deployments_with_lines(world: &World, text: &str, budget: &Budget) -> Vec<(usize, Deployment)> {
+fn deployments_with_lines(
+    world: &DiscoveryFiles,
+    text: &str,
+    budget: &ScriptBudget,
+) -> Vec<(usize, Deployment)> {
     let mut found = Vec::new();
     let mut line = 1;
     for part in text.split("\n---") {
@@ -48,7 +52,7 @@ fn deployments_with_lines(world: &World, text: &str, budget: &Budget) -> Vec<(us
 }
 
 /// Records the deployments of a file, if one of them is for a swarm.
-fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let found = deployments_with_lines(world, &script.text, &facts.budget);
 
     // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
@@ -63,12 +67,13 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
         state.trail.host = target.map(|it| format!("doco-cd/{it}"));
-        let file = |path: String| Wanted::File(Source { path, folders: vec![String::new()] });
+        let file =
+            |path: String| WantedFile::File(ScriptPath { path, folders: vec![String::new()] });
         let files = files.into_iter().map(file).collect();
-        let mut method = Method::with_tool(Tool::DocoCd);
+        let mut method = DeployMethod::with_tool(Tool::DocoCd);
         method.flags.prune = Some(prunes);
         method.working_dir = Some(directory);
-        facts.deploy(&Place::line_of(&script.path, line), 0, &state, name, files, method);
+        facts.deploy(&ScriptSource::line_of(&script.path, line), 0, &state, name, files, method);
     }
 }
 
@@ -78,7 +83,7 @@ fn is_enabled(option: Option<&Node>) -> bool {
 }
 
 /// Returns the deployment of one YAML document, or those that it has doco-cd discover.
-fn deployments(world: &World, root: &Node, budget: &Budget) -> Vec<Deployment> {
+fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Vec<Deployment> {
     if is_enabled(root.get("destroy")) || root.get("repository_url").is_some() {
         return Vec::new();
     }
@@ -114,10 +119,10 @@ fn deployments(world: &World, root: &Node, budget: &Budget) -> Vec<Deployment> {
 
 /// Returns the deployment in a subdirectory. A configuration there overrides the one at the `root`.
 fn discovered_deployment(
-    world: &World,
+    world: &DiscoveryFiles,
     root: &Node,
     directory: &str,
-    budget: &Budget,
+    budget: &ScriptBudget,
 ) -> Option<Deployment> {
     let paths = [".doco-cd.yaml", ".doco-cd.yml"].map(|it| path::join(directory, it));
     let text =
@@ -133,11 +138,11 @@ fn discovered_deployment(
 
 /// Returns the deployment in a directory. Later `configs` override earlier ones.
 fn deployment(
-    world: &World,
+    world: &DiscoveryFiles,
     configs: &[&Node],
     directory: &str,
     name: Option<String>,
-    budget: &Budget,
+    budget: &ScriptBudget,
 ) -> Option<Deployment> {
     let get = |key: &str| configs.iter().rev().find_map(|it| it.get(key));
     let paths = |key: &str| -> Option<Vec<String>> {
@@ -151,10 +156,10 @@ fn deployment(
     });
     let files = files.filter(|it| it.iter().any(exists))?;
 
-    let mut state = State::default();
+    let mut state = ShellState::default();
     for file in paths("env_files").unwrap_or_else(|| vec![path::join(directory, ".env")]) {
         if world.has_file(&file) {
-            state.read_env_file(world, &file, Syntax::Dotenv, budget);
+            state.read_env_file(world, &file, EnvFileSyntax::Dotenv, budget);
         }
     }
 

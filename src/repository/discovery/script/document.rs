@@ -2,13 +2,13 @@
 
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::text::Dialect;
-use crate::repository::discovery::script::{Script, may_write, mentions_deploy, start, starts};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts};
-use crate::repository::discovery::shell::{Runner, State};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::{ScriptFile, may_write, mentions_deploy, start, starts};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Interprets the code blocks of a document in order. Each starts in the same directory.
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let mut state = start(&script.path);
     let folders = state.folders.clone();
     for (dialect, block) in blocks(&script.text) {
@@ -18,12 +18,16 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         }
 
         let lines = block.iter().map(|(number, _)| *number).collect();
-        let place =
-            Place { path: script.path.clone(), is_document: true, text: text.clone(), lines };
+        let place = ScriptSource {
+            path: script.path.clone(),
+            is_document: true,
+            text: text.clone(),
+            lines,
+        };
         state.folders.clone_from(&folders);
         facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
-        let after = Runner::new(world, &place, facts).script(state.clone(), &text);
-        if !facts.budget.spend(after.iter().map(State::size).sum::<usize>() / 4) {
+        let after = ShellInterpreter::new(world, &place, facts).script(state.clone(), &text);
+        if !facts.budget.spend(after.iter().map(ShellState::size).sum::<usize>() / 4) {
             return;
         }
 
@@ -37,7 +41,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 }
 
 /// Whether a code block deploys, or prepares the files or the variables of a deploy.
-fn matters_to_deploy(world: &World, code: &str) -> bool {
+fn matters_to_deploy(world: &DiscoveryFiles, code: &str) -> bool {
     mentions_deploy(code)
         || starts(world, code)
         || may_write(world, code)

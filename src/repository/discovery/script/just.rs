@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::deployers::loaded::Syntax;
+use crate::deployers::loaded::EnvFileSyntax;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::make::Rule;
-use crate::repository::discovery::script::{Script, start};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts};
-use crate::repository::discovery::shell::{Runner, State};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::make::MakeRule;
+use crate::repository::discovery::script::{ScriptFile, start};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of variables that refer to each other.
 const MAX_DEPTH: usize = 12;
@@ -38,7 +38,7 @@ struct Recipe<'t> {
 }
 
 /// Follows each recipe, with its dependencies, as a run of its own.
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let justfile = parse(&script.text);
     let budget = facts.budget.clone();
     let directory = path::folder(&script.path);
@@ -76,7 +76,7 @@ impl<'t> Justfile<'t> {
         recipe: &'j Recipe<'t>,
         seen: &mut Vec<&'t str>,
         order: &mut Vec<&'j Recipe<'t>>,
-        budget: &Budget,
+        budget: &ScriptBudget,
     ) {
         if seen.contains(&recipe.name) || seen.len() > MAX_DEPENDENCIES {
             return;
@@ -94,8 +94,8 @@ impl<'t> Justfile<'t> {
 }
 
 /// Returns the recipes of a justfile.
-pub(super) fn rules(text: &str) -> Vec<Rule> {
-    let rules = parse(text).recipes.into_iter().map(|it| Rule {
+pub(super) fn rules(text: &str) -> Vec<MakeRule> {
+    let rules = parse(text).recipes.into_iter().map(|it| MakeRule {
         targets: it.name.to_owned(),
         needs: it.dependencies.join(" "),
         commands: it.body.into_iter().map(|(line, text)| (line, text.to_owned())).collect(),
@@ -172,12 +172,12 @@ struct Scope<'s> {
     directory: &'s str,
     /// The parameters of the current recipe.
     parameters: BTreeMap<&'s str, String>,
-    budget: &'s Budget,
+    budget: &'s ScriptBudget,
 }
 
 impl<'s> Scope<'s> {
     /// Makes the parameters of a recipe the current ones, and exports those that its commands get.
-    fn bind_parameters(&mut self, recipe: &Recipe<'s>, state: &mut State) {
+    fn bind_parameters(&mut self, recipe: &Recipe<'s>, state: &mut ShellState) {
         let exports_all = self.justfile.settings.get("export") == Some(&"true");
         self.parameters.clear();
 
@@ -196,10 +196,10 @@ impl<'s> Scope<'s> {
     /// Follows the commands of a recipe. Each has its own shell, unless the body starts with `#!`.
     fn run_body(
         &self,
-        world: &World,
+        world: &DiscoveryFiles,
         path: &str,
         recipe: &Recipe,
-        state: &mut State,
+        state: &mut ShellState,
         facts: &mut ScriptFacts,
     ) {
         let is_script = recipe.body.first().is_some_and(|(_, line)| line.starts_with("#!"));
@@ -207,15 +207,16 @@ impl<'s> Scope<'s> {
             let text: Vec<String> = lines.iter().map(|(_, line)| self.interpolate(line)).collect();
             let text = text.join("\n").trim_start_matches(['@', '-']).to_owned();
             let lines = lines.iter().map(|(number, _)| *number).collect();
-            let place = Place { path: path.to_owned(), is_document: false, text, lines };
+            let place = ScriptSource { path: path.to_owned(), is_document: false, text, lines };
 
-            let after = Runner::new(world, &place, facts).script(state.clone(), &place.text);
+            let after =
+                ShellInterpreter::new(world, &place, facts).script(state.clone(), &place.text);
             state.resume(&after);
         }
     }
 
     /// Returns the state in which recipes start.
-    fn state(&self, world: &World, path: &str) -> State {
+    fn state(&self, world: &DiscoveryFiles, path: &str) -> ShellState {
         let settings = &self.justfile.settings;
         let is_on = |name: &str| settings.get(name) == Some(&"true");
         let text = |name: &str| {
@@ -232,7 +233,7 @@ impl<'s> Scope<'s> {
         if let Some(name) = name.or_else(|| is_loaded.then(|| ".env".to_owned())) {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &name));
             match candidates.find(|it| world.has_file(it)) {
-                Some(file) => state.read_env_file(world, &file, Syntax::Dotenv, self.budget),
+                Some(file) => state.read_env_file(world, &file, EnvFileSyntax::Dotenv, self.budget),
                 None => state.miss_env_file(&name),
             }
         }

@@ -4,14 +4,14 @@ use serde::Deserialize;
 use swarm_plan_core::source;
 use toml::Spanned;
 
-use crate::deployers::loaded::Syntax;
-use crate::deployers::{Flags, Method, Removal, Tool};
+use crate::deployers::loaded::EnvFileSyntax;
+use crate::deployers::{DeployFlags, DeployMethod, StackRemoval, Tool};
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::{Script, ToolReader};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::{Source, State, deploy_flags};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::{ScriptFile, ToolReader};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::shell::{ScriptPath, ShellState, deploy_flags};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {
@@ -91,32 +91,32 @@ impl List {
 
 impl Config {
     /// Returns the stack files, whose paths start in `directory`.
-    fn files(&self, directory: &str) -> Vec<Source> {
+    fn files(&self, directory: &str) -> Vec<ScriptPath> {
         let mut paths = self.file_paths.items();
         if paths.is_empty() {
             paths.push("compose.yaml");
         }
         let source =
-            |path: &str| Source { path: path.to_owned(), folders: vec![directory.to_owned()] };
+            |path: &str| ScriptPath { path: path.to_owned(), folders: vec![directory.to_owned()] };
         paths.into_iter().map(source).collect()
     }
 
     /// Returns a state with the target of the deploy, and the variables of its additional env files.
-    fn state(&self, world: &World, directory: &str, budget: &Budget) -> State {
-        let mut state = State::default();
+    fn state(&self, world: &DiscoveryFiles, directory: &str, budget: &ScriptBudget) -> ShellState {
+        let mut state = ShellState::default();
         state.trail.host = Some(format!("komodo/{}", self.swarm));
 
         for file in self.additional_env_files.items() {
             let file = path::join(directory, file);
             if world.has_file(&file) {
-                state.read_env_file(world, &file, Syntax::Dotenv, budget);
+                state.read_env_file(world, &file, EnvFileSyntax::Dotenv, budget);
             }
         }
         state
     }
 
     /// Exports the `environment`. Returns the path and the text of the env file that Komodo writes for it.
-    fn export_environment(&self, directory: &str, state: &mut State) -> (String, String) {
+    fn export_environment(&self, directory: &str, state: &mut ShellState) -> (String, String) {
         let mut text = String::new();
         for (name, value) in self.environment.lines().filter_map(variable) {
             // `[[NAME]]` is a variable or a secret of Komodo.
@@ -134,16 +134,16 @@ impl Config {
         (path::join(directory, file), text)
     }
 
-    fn flags(&self) -> Flags {
+    fn flags(&self) -> DeployFlags {
         let arguments = self.extra_args.items().join(" ");
         let arguments: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
         let with_registry_auth = (!self.registry_account.is_empty()).then_some(true);
-        Flags { with_registry_auth, ..Flags::default() }.or(deploy_flags(&arguments))
+        DeployFlags { with_registry_auth, ..DeployFlags::default() }.or(deploy_flags(&arguments))
     }
 }
 
 /// Records a deploy for each stack that names a swarm. One that names a server is started with Compose.
-fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let Ok(resources) = toml::from_str::<Resources>(&script.text) else {
         if script.text.contains("swarm") {
             facts.unreadable.push(script.path.clone());
@@ -168,17 +168,17 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         }
 
         let mut state = config.state(world, &directory, &facts.budget);
-        let mut method = Method::with_tool(Tool::Komodo);
+        let mut method = DeployMethod::with_tool(Tool::Komodo);
         method.generated_env_file = Some(config.export_environment(&directory, &mut state));
         method.flags = config.flags();
         if let Some(destroy) = config.destroy_before_deploy.filter(|it| *it.get_ref()) {
             let line = lines.line_of(destroy.span().start) + 1;
             // Komodo decides when the deploy starts.
-            method.removal = Some(Removal { path: script.path.clone(), line, waits: true });
+            method.removal = Some(StackRemoval { path: script.path.clone(), line, waits: true });
         }
 
-        let files = files.into_iter().map(Wanted::File).collect();
-        let place = Place::line_of(&script.path, lines.line_of(name.span().start) + 1);
+        let files = files.into_iter().map(WantedFile::File).collect();
+        let place = ScriptSource::line_of(&script.path, lines.line_of(name.span().start) + 1);
         let name =
             if config.project_name.is_empty() { name.into_inner() } else { config.project_name };
         facts.deploy(&place, 0, &state, Some(name), files, method);

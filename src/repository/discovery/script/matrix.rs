@@ -13,13 +13,13 @@ pub(super) type Values = BTreeMap<String, String>;
 
 /// One turn of a matrix or a loop.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Row {
+pub(super) struct MatrixRow {
     pub(super) values: Values,
     /// The names and values that tell it from the other rows of a matrix.
     pub(super) branches: Vec<(String, String)>,
 }
 
-impl Row {
+impl MatrixRow {
     /// Whether the row is known to have all these values.
     fn has_all(&self, values: &Values) -> bool {
         values.iter().all(|(name, value)| {
@@ -64,7 +64,7 @@ fn title(node: &Node) -> String {
 }
 
 /// Returns the rows of a matrix after its `exclude` and `include`. A key whose list is computed has no value.
-pub(super) fn rows(matrix: &Node) -> Vec<Row> {
+pub(super) fn rows(matrix: &Node) -> Vec<MatrixRow> {
     let mut rows = combinations(matrix);
 
     for excluded in items(matrix, "exclude").map(|it| flatten("matrix", it)) {
@@ -84,7 +84,7 @@ fn items<'n>(matrix: &'n Node, key: &str) -> impl Iterator<Item = &'n Node> + us
 }
 
 /// Returns a row for each combination of the values on the axes of a matrix.
-fn combinations(matrix: &Node) -> Vec<Row> {
+fn combinations(matrix: &Node) -> Vec<MatrixRow> {
     let axes = entries(Some(matrix))
         .iter()
         .filter(|it| !matches!(it.key.text.as_str(), "include" | "exclude"));
@@ -92,7 +92,7 @@ fn combinations(matrix: &Node) -> Vec<Row> {
         return Vec::new();
     }
 
-    let mut rows = vec![Row::default()];
+    let mut rows = vec![MatrixRow::default()];
     for axis in axes.filter(|it| it.node.as_list().is_some()).take(16) {
         let name = format!("matrix.{}", axis.key.text);
         let pairs =
@@ -109,7 +109,7 @@ fn combinations(matrix: &Node) -> Vec<Row> {
 }
 
 /// Applies `include`. An entry extends the rows whose original values it keeps, or else is a row of its own.
-fn include(matrix: &Node, rows: &mut Vec<Row>) {
+fn include(matrix: &Node, rows: &mut Vec<MatrixRow>) {
     let originals = rows.clone();
     for node in items(matrix, "include") {
         let values = flatten("matrix", node);
@@ -123,7 +123,7 @@ fn include(matrix: &Node, rows: &mut Vec<Row>) {
 
         if !is_used {
             let key = entries(Some(node)).first().map_or("", |it| it.key.text.as_str());
-            rows.push(Row { values, branches: vec![(format!("matrix.{key}"), title(node))] });
+            rows.push(MatrixRow { values, branches: vec![(format!("matrix.{key}"), title(node))] });
         }
     }
 }

@@ -30,18 +30,18 @@ pub(super) use text::read_script;
 
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::analysis::not_checked::GivenUp;
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::analysis::not_checked::UnreadFilePart;
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::path;
-use crate::repository::discovery::script_facts::{DeployCommand, Place, ScriptFacts};
-use crate::repository::discovery::shell::{Runner, State};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// A file that can contain deploys.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Script {
+pub(super) struct ScriptFile {
     pub(super) path: String,
-    pub(super) kind: Kind,
+    pub(super) kind: ScriptFormat,
     pub(super) text: String,
 }
 
@@ -49,7 +49,7 @@ pub(super) struct Script {
 struct ToolReader {
     /// Returns whether a file belongs to the tool, given its path and its text.
     recognizes: fn(&str, &str) -> bool,
-    find_deploys: fn(&World, &Script, &mut ScriptFacts),
+    find_deploys: fn(&DiscoveryFiles, &ScriptFile, &mut ScriptFacts),
 }
 
 const TOOL_READERS: [ToolReader; 4] =
@@ -82,13 +82,13 @@ pub(super) fn mentions_removal(text: &str) -> bool {
 }
 
 /// Returns the targets of a Makefile or a justfile, with their commands.
-pub(crate) fn recipes(kind: Kind, text: &str) -> Vec<make::Rule> {
-    if kind == Kind::Just { just::rules(text) } else { make::rules(text) }
+pub(crate) fn recipes(kind: ScriptFormat, text: &str) -> Vec<make::MakeRule> {
+    if kind == ScriptFormat::Just { just::rules(text) } else { make::rules(text) }
 }
 
 /// Returns the word with which a shell script or a Makefile is called.
 pub(super) fn command_name(path: &str) -> &str {
-    if kind(path) == Some(Kind::Make) { "make" } else { path::name(path) }
+    if kind(path) == Some(ScriptFormat::Make) { "make" } else { path::name(path) }
 }
 
 /// Returns whether `text` has `command` as a whole word.
@@ -103,34 +103,38 @@ pub(super) fn calls(text: &str, command: &str) -> bool {
 }
 
 /// Returns whether `text` names one of the repository's deploy scripts.
-pub(super) fn starts(world: &World, text: &str) -> bool {
+pub(super) fn starts(world: &DiscoveryFiles, text: &str) -> bool {
     world.has_call(text)
 }
 
 /// Returns whether `text` can have a command that writes a stack file or a file that a stack needs.
-pub(super) fn may_write(world: &World, text: &str) -> bool {
+pub(super) fn may_write(world: &DiscoveryFiles, text: &str) -> bool {
     text.contains("sed -i") || world.mentions_stack_file(text) || world.mentions_missing(text)
 }
 
 /// Returns whether a file can name stack files without a command, as those of tools and actions do.
-pub(super) fn lists(path: &str, kind: Kind, text: &str) -> bool {
+pub(super) fn lists(path: &str, kind: ScriptFormat, text: &str) -> bool {
     let has = |word: &&str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
     let has_action = || has(&"uses:") && yaml::ACTIONS.iter().any(has);
-    kind == Kind::Terraform && has(&terraform::STACK)
-        || kind == Kind::Yaml && (yaml::KEYS.iter().any(has) || has_action())
+    kind == ScriptFormat::Terraform && has(&terraform::STACK)
+        || kind == ScriptFormat::Yaml && (yaml::KEYS.iter().any(has) || has_action())
         || tool_reader(path, kind, text).is_some()
 }
 
-fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader> {
+fn tool_reader(path: &str, kind: ScriptFormat, text: &str) -> Option<&'static ToolReader> {
     let readers: &[ToolReader] =
-        if matches!(kind, Kind::Yaml | Kind::Data | Kind::Code) { &TOOL_READERS } else { &[] };
+        if matches!(kind, ScriptFormat::Yaml | ScriptFormat::Data | ScriptFormat::Code) {
+            &TOOL_READERS
+        } else {
+            &[]
+        };
     readers.iter().find(|it| (it.recognizes)(path, text))
 }
 
 /// Fills the empty `facts` with those of one file, within their budget.
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     facts.begin_run(script.path.clone());
-    facts.is_example = script.kind == Kind::Document;
+    facts.is_example = script.kind == ScriptFormat::Document;
 
     if script.text.len() > budget::MAX_SCRIPT {
         facts.budget.exceed();
@@ -138,20 +142,21 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         (reader.find_deploys)(world, script, facts);
     } else {
         match script.kind {
-            Kind::Yaml if gitlab::is_pipeline(&script.path) => {
+            ScriptFormat::Yaml if gitlab::is_pipeline(&script.path) => {
                 yaml::find_deploys_in_jobs(world, script, facts);
             }
-            Kind::Yaml => yaml::find_deploys(world, script, facts),
-            Kind::Make => make::find_deploys(world, script, facts),
-            Kind::Just => just::find_deploys(world, script, facts),
-            Kind::Document => document::find_deploys(world, script, facts),
-            Kind::Shell => {
-                let place = Place::whole(&script.path, &script.text);
-                Runner::new(world, &place, facts).script(start(&script.path), &script.text);
+            ScriptFormat::Yaml => yaml::find_deploys(world, script, facts),
+            ScriptFormat::Make => make::find_deploys(world, script, facts),
+            ScriptFormat::Just => just::find_deploys(world, script, facts),
+            ScriptFormat::Document => document::find_deploys(world, script, facts),
+            ScriptFormat::Shell => {
+                let place = ScriptSource::whole(&script.path, &script.text);
+                ShellInterpreter::new(world, &place, facts)
+                    .script(start(&script.path), &script.text);
             }
-            Kind::Terraform => terraform::find_deploys(world, script, facts),
-            Kind::Code => code::find_deploys(world, script, facts),
-            Kind::Data => {}
+            ScriptFormat::Terraform => terraform::find_deploys(world, script, facts),
+            ScriptFormat::Code => code::find_deploys(world, script, facts),
+            ScriptFormat::Data => {}
         }
     }
 
@@ -159,16 +164,16 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         facts.logins.clear();
         facts.deploys.iter_mut().for_each(|it| it.others = true);
         find_plain_deploys(world, script, facts);
-        if script.kind != Kind::Document && mentions_deploy(&script.text) {
+        if script.kind != ScriptFormat::Document && mentions_deploy(&script.text) {
             let reason = "it is too long to follow, so only plain deploy commands are read";
-            facts.given_up.push(GivenUp { path: script.path.clone(), line: None, reason });
+            facts.given_up.push(UnreadFilePart { path: script.path.clone(), line: None, reason });
         }
     }
 }
 
 /// Reads the lines of a script that is too long to follow one by one, and adds the deploys that they spell out.
 /// The rest of the script may export any variable.
-fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+fn find_plain_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     const MAX_LINE_LENGTH: usize = 4000;
     const MAX_COMMANDS: usize = 100;
 
@@ -183,12 +188,12 @@ fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let commands = lines.filter(|(line, _)| is_plain_deploy(line) || line.contains("sed -i"));
     for (line, number) in commands.take(MAX_COMMANDS) {
         facts.begin_run(format!("{}:{number}", script.path));
-        let place = Place {
+        let place = ScriptSource {
             text: line.to_owned(),
             is_document: facts.is_example,
-            ..Place::line_of(&script.path, number)
+            ..ScriptSource::line_of(&script.path, number)
         };
-        Runner::new(world, &place, facts).script(state.clone(), line);
+        ShellInterpreter::new(world, &place, facts).script(state.clone(), line);
     }
 
     // The first attempt knows more about the commands that it has reached.
@@ -201,8 +206,8 @@ fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
 }
 
 /// Returns the state in which a script starts: in its own directory, or in one above it.
-fn start(path: &str) -> State {
-    let mut state = State::default();
+fn start(path: &str) -> ShellState {
+    let mut state = ShellState::default();
     state.folders = path::ancestors(path::folder(path)).into();
     let own = path::rooted(path);
     for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {

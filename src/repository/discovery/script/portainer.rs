@@ -3,12 +3,12 @@
 use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::deployers::{Method, Tool};
+use crate::deployers::{DeployMethod, Tool};
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::{Script, ToolReader, scalar};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::State;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::{ScriptFile, ToolReader, scalar};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::shell::ShellState;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {
@@ -21,7 +21,7 @@ pub(super) const READER: ToolReader = ToolReader {
 const SWARM_STACK: &str = "2";
 
 /// Records a deploy for each template of a Swarm stack whose file is in this repository.
-fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let root = yaml::parse_json(SourceId::default(), &script.text).root;
     let lines = source::Source::new("", script.text.as_str());
 
@@ -39,14 +39,14 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
             continue;
         }
 
-        let mut state = State::default();
+        let mut state = ShellState::default();
         state.others = true;
         let name = template.get("name").and_then(Node::as_text).map(stack_name);
-        let place = Place::line_of(&script.path, lines.line_of(file.span().start()) + 1);
-        let method = Method::with_tool(Tool::Portainer);
+        let place = ScriptSource::line_of(&script.path, lines.line_of(file.span().start()) + 1);
+        let method = DeployMethod::with_tool(Tool::Portainer);
         // Templates are offered, not deployed together.
         facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
-        facts.deploy(&place, 0, &state, name, vec![Wanted::Exact(path)], method);
+        facts.deploy(&place, 0, &state, name, vec![WantedFile::Exact(path)], method);
     }
 }
 

@@ -3,11 +3,11 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::scope::{Scope, exact, expressions, turns};
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::scope::{CommandScope, exact, expressions, turns};
 use crate::repository::discovery::script::{entries, read_script, scalar};
-use crate::repository::discovery::shell::State;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::shell::ShellState;
+use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{path, placeholder};
 
 /// The maximum number of calls for which a reusable workflow is read.
@@ -27,12 +27,12 @@ pub(super) fn own_path(uses: &str) -> Option<&str> {
 /// Returns `start` with the inputs of each call of the workflow `root`, or with their defaults if nothing calls it.
 /// `chain` has the paths of the workflows that it calls in turn, followed by its own.
 pub(super) fn with_inputs(
-    world: &World,
+    world: &DiscoveryFiles,
     chain: &[&str],
     root: &Node,
-    start: &State,
-    budget: &Budget,
-) -> Vec<State> {
+    start: &ShellState,
+    budget: &ScriptBudget,
+) -> Vec<ShellState> {
     let call = root.get("on").and_then(|it| it.get("workflow_call"));
     let is_action = root.get("runs").is_some_and(|it| it.get("steps").is_some());
     // A workflow declares its inputs under `workflow_call`, and an action at its top level.
@@ -78,7 +78,7 @@ pub(super) fn with_inputs(
 }
 
 /// Returns `start` with a placeholder for each input that the `declaration` of a workflow or an action has.
-fn with_defaults(start: &State, declaration: &Node) -> State {
+fn with_defaults(start: &ShellState, declaration: &Node) -> ShellState {
     let mut state = start.clone();
     for input in entries(declaration.get("inputs")) {
         let name = format!("inputs.{}", input.key.text);
@@ -90,11 +90,11 @@ fn with_defaults(start: &State, declaration: &Node) -> State {
 
 /// Returns the path and the text of each workflow in `directory` that mentions the path `used`, and is not in the `chain`.
 fn possible_callers(
-    world: &World,
+    world: &DiscoveryFiles,
     directory: &str,
     used: &str,
     chain: &[&str],
-    budget: &Budget,
+    budget: &ScriptBudget,
 ) -> impl Iterator<Item = (String, String)> {
     let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
 
@@ -110,8 +110,13 @@ fn possible_callers(
 }
 
 /// Returns the states inside nested mappings, one for each row of their matrices.
-fn turns_within(levels: &[&Node], state: &State, world: &World, budget: &Budget) -> Vec<State> {
-    let mut scope = Scope { state: state.clone(), ..Scope::default() };
+fn turns_within(
+    levels: &[&Node],
+    state: &ShellState,
+    world: &DiscoveryFiles,
+    budget: &ScriptBudget,
+) -> Vec<ShellState> {
+    let mut scope = CommandScope { state: state.clone(), ..CommandScope::default() };
     for map in levels.iter().filter_map(|it| it.as_map()) {
         scope.enter(map, world, budget);
     }
@@ -122,9 +127,9 @@ fn turns_within(levels: &[&Node], state: &State, world: &World, budget: &Budget)
 fn pass_inputs(
     declaration: &Node,
     given: Option<&Node>,
-    caller: &State,
-    inner: &mut State,
-    budget: &Budget,
+    caller: &ShellState,
+    inner: &mut ShellState,
+    budget: &ScriptBudget,
 ) {
     let declared = entries(declaration.get("inputs")).iter();
     let defaults = declared.filter_map(|it| Some((&it.key.text, it.node.get("default")?)));
@@ -141,7 +146,7 @@ fn pass_inputs(
 }
 
 /// Returns the state of a manual run, if its defaults differ from the inputs of a `call`.
-fn by_hand(workflow: &Node, call: &State) -> Option<State> {
+fn by_hand(workflow: &Node, call: &ShellState) -> Option<ShellState> {
     let mut state = None;
     for input in entries(workflow.get("on")?.get("workflow_dispatch")?.get("inputs")) {
         let name = format!("inputs.{}", input.key.text);

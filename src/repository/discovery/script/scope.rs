@@ -4,20 +4,20 @@ use std::rc::Rc;
 
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
-use crate::deployers::loaded::Syntax;
+use crate::deployers::loaded::EnvFileSyntax;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::only_reads;
 use crate::repository::discovery::script::ansible;
-use crate::repository::discovery::script::budget::{Budget, SEARCH};
-use crate::repository::discovery::script::matrix::{self, Row};
+use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
+use crate::repository::discovery::script::matrix::{self, MatrixRow};
 use crate::repository::discovery::script::text::Dialect;
-use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{entries, scalar};
-use crate::repository::discovery::shell::Output;
-use crate::repository::discovery::shell::State;
-use crate::repository::discovery::world::Among;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::shell::ProgramOutput;
+use crate::repository::discovery::shell::ShellState;
+use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::world::SearchAmong;
 
 /// The maximum number of combinations of the values of matrices and loops.
 pub(super) const TURNS: usize = 300;
@@ -27,10 +27,10 @@ const MAX_DIRECTORIES: usize = 64;
 
 /// The context of a command.
 #[derive(Clone, Default)]
-pub(super) struct Scope {
-    pub(super) state: State,
+pub(super) struct CommandScope {
+    pub(super) state: ShellState,
     /// The rows of each matrix and loop.
-    pub(super) choices: Vec<Rc<[Row]>>,
+    pub(super) choices: Vec<Rc<[MatrixRow]>>,
     /// The language of the commands.
     pub(super) dialect: Dialect,
     /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. In a
@@ -38,9 +38,9 @@ pub(super) struct Scope {
     pub(super) has_final_values: bool,
 }
 
-impl Scope {
+impl CommandScope {
     /// Applies the entries of a mapping that affect the commands next to and below them.
-    pub(super) fn enter(&mut self, map: &Map, world: &World, budget: &Budget) {
+    pub(super) fn enter(&mut self, map: &Map, world: &DiscoveryFiles, budget: &ScriptBudget) {
         // `env` can use `vars`, and takes precedence over `dotenv`.
         let rank = |entry: &&Entry| match entry.key.text.as_str() {
             "vars" => 0,
@@ -101,13 +101,13 @@ impl Scope {
     }
 
     /// Reads the `dotenv` of Task. The first file takes precedence, and missing ones are skipped.
-    fn read_dotenv(&mut self, list: &Node, world: &World, budget: &Budget) {
+    fn read_dotenv(&mut self, list: &Node, world: &DiscoveryFiles, budget: &ScriptBudget) {
         for file in list.as_list().unwrap_or_default().iter().rev().filter_map(Node::as_text) {
             let file = self.state.resolve(&expressions(file), budget);
             let file = placeholder::settled(&file).unwrap_or_default();
             let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
             match candidates.find(|it| world.has_file(it)) {
-                Some(file) => self.state.read_env_file(world, &file, Syntax::Dotenv, budget),
+                Some(file) => self.state.read_env_file(world, &file, EnvFileSyntax::Dotenv, budget),
                 None => self.state.miss_env_file(&file),
             }
         }
@@ -125,10 +125,10 @@ impl Scope {
     /// Applies what a step has written to `$GITHUB_ENV`. It `is_certain` if no condition decides that.
     pub(super) fn receive(
         &mut self,
-        written: &Output,
+        written: &ProgramOutput,
         is_certain: bool,
-        world: &World,
-        budget: &Budget,
+        world: &DiscoveryFiles,
+        budget: &ScriptBudget,
     ) {
         unknown_variables(written).apply(&mut self.state);
 
@@ -142,7 +142,7 @@ impl Scope {
         }
 
         // A filter may remove the quotes, which GitHub would keep.
-        let syntax = if written.is_changed { Syntax::Dotenv } else { Syntax::Lines };
+        let syntax = if written.is_changed { EnvFileSyntax::Dotenv } else { EnvFileSyntax::Lines };
         let mut programs = written.processing.filters.iter().filter_map(|it| it.first());
         let is_certain = is_certain
             && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
@@ -153,13 +153,14 @@ impl Scope {
                 Some(file) if is_certain && placeholder::is_known(&source.path) => {
                     self.state.read_env_file(world, &file.path, syntax, budget);
                 }
-                _ => Written { is_open: true, ..Written::default() }.apply(&mut self.state),
+                _ => OverwrittenVariables { is_open: true, ..OverwrittenVariables::default() }
+                    .apply(&mut self.state),
             }
         }
     }
 
     /// Applies the mapping or the list under a key such as `env`.
-    fn set_variables(&mut self, node: &Node, are_references: bool, budget: &Budget) {
+    fn set_variables(&mut self, node: &Node, are_references: bool, budget: &ScriptBudget) {
         match &node.value {
             Value::Map(map) => {
                 for entry in &map.entries {
@@ -185,7 +186,7 @@ impl Scope {
     }
 
     /// Exports the variable of an entry. It `is_reference` if its value only names a secret.
-    fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &Budget) {
+    fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &ScriptBudget) {
         let name = &entry.key.text;
         if self.has_final_values {
             let value = scalar(&entry.node).unwrap_or_default();
@@ -211,7 +212,7 @@ impl Scope {
     }
 
     /// Adds a loop over the files of Ansible's `with_fileglob`.
-    fn choose_files(&mut self, patterns: &Node, world: &World, budget: &Budget) {
+    fn choose_files(&mut self, patterns: &Node, world: &DiscoveryFiles, budget: &ScriptBudget) {
         let patterns = patterns.as_list().unwrap_or(std::slice::from_ref(patterns)).iter();
         let folders: Vec<String> = self
             .state
@@ -224,22 +225,26 @@ impl Scope {
             .filter_map(Node::as_text)
             .take_while(|_| budget.spend(SEARCH + world.search_cost()));
         let files = patterns.flat_map(|pattern| {
-            world.find(&folders, &self.state.resolve(&expressions(pattern), budget), Among::Files)
+            world.find(
+                &folders,
+                &self.state.resolve(&expressions(pattern), budget),
+                SearchAmong::Files,
+            )
         });
 
-        let rows = files.take(TURNS).map(|it| Row {
+        let rows = files.take(TURNS).map(|it| MatrixRow {
             values: [("item".to_owned(), path::rooted(&it.path))].into(),
-            ..Row::default()
+            ..MatrixRow::default()
         });
         choose(rows.collect(), self);
     }
 }
 
 /// Returns the variables that some output for `$GITHUB_ENV` sets in another way than `NAME=value`.
-fn unknown_variables(written: &Output) -> Written {
+fn unknown_variables(written: &ProgramOutput) -> OverwrittenVariables {
     // The output of a program can set any variable.
     let is_open = written.text.is_none() && written.sources.is_empty();
-    let mut unknown = Written { is_open, ..Written::default() };
+    let mut unknown = OverwrittenVariables { is_open, ..OverwrittenVariables::default() };
 
     for line in written.text.iter().flat_map(|it| it.lines()).filter(|it| !it.contains('=')) {
         match line.split_once("<<") {
@@ -263,7 +268,7 @@ pub(super) fn exact(node: &Node) -> Option<String> {
 }
 
 /// Applies one entry that sets variables, the directory, the shell or a loop.
-fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
+fn surround(key: &str, node: &Node, scope: &mut CommandScope, budget: &ScriptBudget) {
     match key {
         "env" | "environment" | "variables" | "secrets" => {
             scope.set_variables(node, key == "secrets", budget);
@@ -293,8 +298,10 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
         "strategy" => choose(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope),
         "loop" | "with_items" | "with_list" => {
             let items = node.as_list().unwrap_or_default().iter().take(TURNS);
-            let rows =
-                items.map(|it| Row { values: matrix::flatten("item", it), ..Row::default() });
+            let rows = items.map(|it| MatrixRow {
+                values: matrix::flatten("item", it),
+                ..MatrixRow::default()
+            });
             choose(rows.collect(), scope);
         }
         _ => {}
@@ -302,7 +309,7 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
 }
 
 /// Sets the scalars of `vars`, without exporting them.
-fn set_template_variables(vars: &Node, state: &mut State) {
+fn set_template_variables(vars: &Node, state: &mut ShellState) {
     for Entry { key, node } in entries(Some(vars)) {
         if let Some(value) = scalar(node) {
             state.variables.insert(&key.text, &expressions(&value));
@@ -310,18 +317,18 @@ fn set_template_variables(vars: &Node, state: &mut State) {
     }
 }
 
-fn choose(rows: Vec<Row>, scope: &mut Scope) {
+fn choose(rows: Vec<MatrixRow>, scope: &mut CommandScope) {
     if !rows.is_empty() {
         scope.choices.push(rows.into());
     }
 }
 
 /// Returns a state for each combination of choices.
-pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
+pub(super) fn turns(scope: &CommandScope, budget: &ScriptBudget) -> Vec<ShellState> {
     let mut states = vec![scope.state.clone()];
     for rows in &scope.choices {
         let pairs = states.iter().flat_map(|state| rows.iter().map(move |row| (state, row)));
-        let size = |row: &Row| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
+        let size = |row: &MatrixRow| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
         let pairs =
             pairs.take(TURNS).take_while(|(state, row)| budget.spend(state.size() + size(row)));
         states = pairs.map(|(state, row)| with_row(state.clone(), row)).collect();
@@ -338,7 +345,7 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
 }
 
 /// Returns the state in one turn of a matrix or a loop.
-fn with_row(mut state: State, row: &Row) -> State {
+fn with_row(mut state: ShellState, row: &MatrixRow) -> ShellState {
     for (name, value) in &row.values {
         state.variables.insert(name, value);
         state.set_literal(name, placeholder::is_known(value).then_some(value.as_str()));

@@ -3,11 +3,11 @@
 use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Entry, Node};
 
-use crate::deployers::{Method, Tool, template};
+use crate::deployers::{DeployMethod, Tool, template};
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::{Script, ToolReader, read_script, start};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::world::{Among, World};
+use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, start};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
 
 pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };
 
@@ -25,7 +25,7 @@ fn stacks(root: &Node) -> impl Iterator<Item = &Entry> {
 }
 
 /// Records a deploy for each stack. With a `values_file`, its `compose_file` is a template.
-fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let root = yaml::parse(SourceId::default(), &script.text).root;
     let lines = source::Source::new("", script.text.as_str());
     let state = start(&script.path);
@@ -36,10 +36,10 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
             |key: &str| stack.node.get(key).and_then(Node::as_text).filter(|it| !it.is_empty());
         let Some(file) = text("compose_file") else { continue };
         let line = stack.node.get("compose_file").map_or(0, |it| lines.line_of(it.span().start()));
-        let locate = |file| world.find(&state.folders, file, Among::Files).into_iter().next();
+        let locate = |file| world.find(&state.folders, file, SearchAmong::Files).into_iter().next();
 
-        let mut method = Method { keeps_names, ..Method::with_tool(Tool::SwarmCd) };
-        let mut wanted = Wanted::File(state.source(file));
+        let mut method = DeployMethod { keeps_names, ..DeployMethod::with_tool(Tool::SwarmCd) };
+        let mut wanted = WantedFile::File(state.source(file));
         let mut partial = None;
         if let Some(values_file) = text("values_file")
             && let Some(file) = locate(file).map(|it| it.path)
@@ -57,11 +57,11 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
                 partial = (!rendered.is_complete)
                     .then(|| format!("`{file}` is a template that cannot be evaluated completely"));
                 method.values_file = Some(values_file);
-                wanted = Wanted::Exact(file);
+                wanted = WantedFile::Exact(file);
             }
         }
 
-        let place = Place::line_of(&script.path, line + 1);
+        let place = ScriptSource::line_of(&script.path, line + 1);
         let name = Some(stack.key.text.clone());
         if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![wanted], method) {
             deploy.partial = partial;
@@ -69,7 +69,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     }
 }
 
-fn text_or_empty(world: &World, file: &str) -> String {
+fn text_or_empty(world: &DiscoveryFiles, file: &str) -> String {
     if world.has_file(file) { world.tree.text(file).unwrap_or_default() } else { String::new() }
 }
 
@@ -79,7 +79,7 @@ fn is_valid_yaml(text: &str) -> bool {
 }
 
 /// Returns the setting `auto_rotate` from the configuration next to the list of stacks.
-fn rotates(world: &World, list: &str) -> bool {
+fn rotates(world: &DiscoveryFiles, list: &str) -> bool {
     let configs = ["config.yaml", "config.yml"].map(|it| path::join(path::folder(list), it));
     let texts =
         configs.iter().filter(|it| world.has_file(it)).filter_map(|it| read_script(world.tree, it));

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use crate::deployers::{Method, Tool};
+use crate::deployers::{DeployMethod, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::{Script, code, flag, portainer, read_script, start};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::Output;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::{ScriptFile, code, flag, portainer, read_script, start};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::shell::ProgramOutput;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The start of a stack in Portainer's provider.
 pub(super) const STACK: &str = "resource \"portainer_stack\"";
 
 /// Fills in the variables of a file's module, and then records its Portainer stacks and its deploy commands.
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
     let values = module_values(world, folder);
 
@@ -29,15 +29,15 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         if !facts.budget.spend(offset / 16 + 16 * block.len()) {
             return;
         }
-        let place = Place::line_of(&script.path, text[..offset].matches('\n').count() + 1);
+        let place = ScriptSource::line_of(&script.path, text[..offset].matches('\n').count() + 1);
         portainer_stack(block, &values, &place, facts);
     }
 
-    code::find_deploys(world, &Script { text, ..script.clone() }, facts);
+    code::find_deploys(world, &ScriptFile { text, ..script.clone() }, facts);
 }
 
 /// Returns the known variables of the module in a directory.
-fn module_values(world: &World, folder: &str) -> BTreeMap<String, String> {
+fn module_values(world: &DiscoveryFiles, folder: &str) -> BTreeMap<String, String> {
     let mut values = BTreeMap::new();
     for name in world.below(folder, false).filter(|it| !it.contains('/')) {
         if matches!(name.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
@@ -71,7 +71,11 @@ fn evaluate(expression: &str, values: &BTreeMap<String, String>) -> String {
 }
 
 /// Replaces `${var.NAME}` and `${local.NAME}` with their values.
-fn with_values(mut text: String, values: &BTreeMap<String, String>, budget: &Budget) -> String {
+fn with_values(
+    mut text: String,
+    values: &BTreeMap<String, String>,
+    budget: &ScriptBudget,
+) -> String {
     for (name, value) in values {
         for kind in ["var", "local"] {
             let reference = format!("${{{kind}.{name}}}");
@@ -87,7 +91,7 @@ fn with_values(mut text: String, values: &BTreeMap<String, String>, budget: &Bud
 fn portainer_stack(
     block: &str,
     values: &BTreeMap<String, String>,
-    place: &Place,
+    place: &ScriptSource,
     facts: &mut ScriptFacts,
 ) {
     let arguments = arguments(block);
@@ -104,7 +108,7 @@ fn portainer_stack(
 
     state.others = true;
     state.trail.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
-    let mut method = Method::with_tool(Tool::Portainer);
+    let mut method = DeployMethod::with_tool(Tool::Portainer);
     method.flags.prune = arguments.get("prune").and_then(|it| flag(it));
     let name = text("name")
         .map(|it| if placeholder::is_known(&it) { portainer::stack_name(&it) } else { it });
@@ -112,11 +116,12 @@ fn portainer_stack(
     let is_template =
         arguments.get("stack_file_content").is_some_and(|it| it.starts_with("templatefile"));
     let wanted = if is_template {
-        let mut output = Output { sources: vec![state.source(&file)], ..Output::default() };
+        let mut output =
+            ProgramOutput { sources: vec![state.source(&file)], ..ProgramOutput::default() };
         output.processing.filters.push(vec!["templatefile".to_owned()]);
-        Wanted::Printed(output)
+        WantedFile::Printed(output)
     } else {
-        Wanted::File(state.source(&file))
+        WantedFile::File(state.source(&file))
     };
 
     // Terraform applies all files of a module together.

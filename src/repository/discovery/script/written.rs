@@ -5,27 +5,27 @@ use std::collections::BTreeSet;
 use swarm_plan_core::yaml::Node;
 
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::script::reusable::own_path;
-use crate::repository::discovery::shell::{State, is_name};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::shell::{ShellState, is_name};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The most files of one step that are searched.
 const MAX_FILES: usize = 16;
 
 /// Variables that get values which are not known.
 #[derive(Debug, Default)]
-pub(super) struct Written {
+pub(super) struct OverwrittenVariables {
     pub(super) names: BTreeSet<String>,
     /// Whether any other variable may be among them.
     pub(super) is_open: bool,
 }
 
-impl Written {
+impl OverwrittenVariables {
     /// Returns what a step of a GitHub workflow may add to `$GITHUB_ENV` through its action, or through
     /// the files that it runs.
-    pub(super) fn by_step(step: &Node, world: &World, budget: &Budget) -> Self {
+    pub(super) fn by_step(step: &Node, world: &DiscoveryFiles, budget: &ScriptBudget) -> Self {
         let text = |key: &str| step.get(key).and_then(Node::as_text).unwrap_or_default();
         let mut files = possible_files(text("run"), text("working-directory"));
 
@@ -63,7 +63,7 @@ impl Written {
     }
 
     /// Makes the variables unknown in a state.
-    pub(super) fn apply(&self, state: &mut State) {
+    pub(super) fn apply(&self, state: &mut ShellState) {
         for name in &self.names {
             state.forget(name);
         }

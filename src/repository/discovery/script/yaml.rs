@@ -6,23 +6,25 @@ use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
-use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
+use crate::deployers::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::{mentions_renderer, only_reads};
-use crate::repository::discovery::script::gitlab::{self, Pipeline};
+use crate::repository::discovery::script::gitlab::{self, GitLabPipeline};
 use crate::repository::discovery::script::reusable::with_inputs;
-use crate::repository::discovery::script::scope::{Scope, expressions, turns};
-use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::script::scope::{CommandScope, expressions, turns};
+use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{
-    Script, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal, portainer,
-    scalar, start, starts,
+    ScriptFile, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal,
+    portainer, scalar, start, starts,
 };
-use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
-use crate::repository::discovery::shell::{FileEdit, Output, Runner, State, Trail};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::shell::{
+    FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
+};
 use crate::repository::discovery::words::words;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Parts of the names of actions that deploy a stack or build an image.
 pub(super) const ACTIONS: [&str; 9] = [
@@ -57,7 +59,7 @@ pub(super) const KEYS: [&str; 12] = [
 ];
 
 /// Reads a workflow, a playbook or a Taskfile, once for each set of inputs with which it is called.
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let mut sources = Sources::default();
     let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
 
@@ -80,18 +82,31 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     let mut reader = Reader::new(world, &script.path, &sources, facts);
     for (caller, mut state) in states.into_iter().enumerate() {
         state.trail.take("caller", caller);
-        reader.node(&document.root, &Scope { state, has_final_values, ..Scope::default() }, "");
+        reader.node(
+            &document.root,
+            &CommandScope { state, has_final_values, ..CommandScope::default() },
+            "",
+        );
     }
 }
 
 /// Like [`find_deploys`], for a pipeline of GitLab. Each job is a run.
-pub(super) fn find_deploys_in_jobs(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys_in_jobs(
+    world: &DiscoveryFiles,
+    script: &ScriptFile,
+    facts: &mut ScriptFacts,
+) {
     for pipeline in gitlab::build(world, script, &facts.budget) {
         read_jobs(world, script, &pipeline, facts);
     }
 }
 
-fn read_jobs(world: &World, script: &Script, pipeline: &Pipeline, facts: &mut ScriptFacts) {
+fn read_jobs(
+    world: &DiscoveryFiles,
+    script: &ScriptFile,
+    pipeline: &GitLabPipeline,
+    facts: &mut ScriptFacts,
+) {
     let mut reader = Reader::new(world, &script.path, &pipeline.sources, facts);
     for job in &pipeline.jobs {
         reader.facts.begin_run(format!("{} {}", script.path, job.name));
@@ -101,8 +116,8 @@ fn read_jobs(world: &World, script: &Script, pipeline: &Pipeline, facts: &mut Sc
             variables.apply(job.environment.as_deref(), &mut state, &reader.facts.budget);
             state.trail.take("variant", number);
 
-            reader.trail = Trail::default();
-            let scope = Scope { state, ..Scope::default() };
+            reader.trail = RunState::default();
+            let scope = CommandScope { state, ..CommandScope::default() };
             for lines in &job.scripts {
                 reader.script(&lines.iter().collect::<Vec<_>>(), &scope);
             }
@@ -115,14 +130,14 @@ fn is_workflow(path: &str) -> bool {
 }
 
 struct Reader<'r, 't> {
-    world: &'r World<'t>,
+    world: &'r DiscoveryFiles<'t>,
     path: &'r str,
     /// The file, followed by those that it includes.
     sources: &'r Sources,
     /// The indexes of the items and entries that lead to the current node.
     route: Vec<usize>,
     /// What the earlier steps of the run have done.
-    trail: Trail,
+    trail: RunState,
     /// The number of scripts and modules that were interpreted.
     steps: usize,
     /// Whether the file names a file that a stack needs and the repository lacks.
@@ -132,14 +147,14 @@ struct Reader<'r, 't> {
 
 impl<'r, 't> Reader<'r, 't> {
     fn new(
-        world: &'r World<'t>,
+        world: &'r DiscoveryFiles<'t>,
         path: &'r str,
         sources: &'r Sources,
         facts: &'r mut ScriptFacts,
     ) -> Self {
         let mentions_missing = sources.all().any(|(_, file)| world.mentions_missing(&file.text));
         let route = Vec::new();
-        let trail = Trail::default();
+        let trail = RunState::default();
         Self { world, path, sources, route, trail, steps: 0, mentions_missing, facts }
     }
 
@@ -149,14 +164,14 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the item or entry at `index` of the current node.
-    fn child(&mut self, index: usize, node: &Node, scope: &Scope, key: &str) {
+    fn child(&mut self, index: usize, node: &Node, scope: &CommandScope, key: &str) {
         self.route.push(index);
         self.node(node, scope, key);
         self.route.pop();
     }
 
     /// Returns a state for each combination of the scope's choices, after the earlier steps of the run.
-    fn turns(&self, scope: &Scope) -> Vec<State> {
+    fn turns(&self, scope: &CommandScope) -> Vec<ShellState> {
         let mut states = turns(scope, &self.facts.budget);
         for state in &mut states {
             state.trail.resume(&self.trail);
@@ -165,11 +180,12 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Interprets one step of the run.
-    fn run(&mut self, place: &Place, scope: &Scope) {
+    fn run(&mut self, place: &ScriptSource, scope: &CommandScope) {
         self.steps += 1;
         for (turn, state) in self.turns(scope).into_iter().enumerate() {
-            let after = Runner::new(self.world, place, self.facts).script(state, &place.text);
-            match State::common_trail(&after) {
+            let after =
+                ShellInterpreter::new(self.world, place, self.facts).script(state, &place.text);
+            match ShellState::common_trail(&after) {
                 Some(trail) if turn == 0 => self.trail.resume(&trail),
                 Some(trail) => self.trail.add_removals(&trail),
                 None => {}
@@ -178,7 +194,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the value of `key`, or an item of that value.
-    fn node(&mut self, node: &Node, scope: &Scope, key: &str) {
+    fn node(&mut self, node: &Node, scope: &CommandScope, key: &str) {
         if !self.facts.budget.spend(64 + node.as_text().map_or(0, str::len)) {
             return;
         }
@@ -204,7 +220,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads steps or tasks in order. Each can set variables for the later ones.
-    fn list_of_steps(&mut self, items: &[Node], outer: &Scope, key: &str) {
+    fn list_of_steps(&mut self, items: &[Node], outer: &CommandScope, key: &str) {
         let mut scope = outer.clone();
         for (index, item) in items.iter().enumerate() {
             let trail_before = self.trail.clone();
@@ -220,7 +236,8 @@ impl<'r, 't> Reader<'r, 't> {
             }
 
             if key == "steps" {
-                Written::by_step(item, self.world, &self.facts.budget).apply(&mut scope.state);
+                OverwrittenVariables::by_step(item, self.world, &self.facts.budget)
+                    .apply(&mut scope.state);
             }
             let is_certain = item.get("if").is_none() && self.facts.conditions == conditions_before;
             self.hand_on_variables(&mut scope, is_certain);
@@ -228,12 +245,12 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Gives the later steps the variables that the last one wrote to `$GITHUB_ENV`.
-    fn hand_on_variables(&mut self, scope: &mut Scope, is_certain: bool) {
+    fn hand_on_variables(&mut self, scope: &mut CommandScope, is_certain: bool) {
         let handed_on = std::mem::take(&mut self.facts.handed_on);
 
         // The rows of a matrix share the scope, but each can write its own values.
         let rows = scope.choices.iter().map(|it| it.len()).fold(1, usize::saturating_mul);
-        let is_in_all_rows = |written: &Output| {
+        let is_in_all_rows = |written: &ProgramOutput| {
             rows == 1 || handed_on.iter().filter(|it| *it == written).count() >= rows
         };
 
@@ -244,7 +261,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the mapping under the key `name`. It can be a task of Ansible, a step with an action, or a listed stack.
-    fn map(&mut self, map: &Map, outer: &Scope, name: &str) {
+    fn map(&mut self, map: &Map, outer: &CommandScope, name: &str) {
         let mut scope = outer.clone();
         scope.enter(map, self.world, &self.facts.budget);
 
@@ -264,7 +281,7 @@ impl<'r, 't> Reader<'r, 't> {
         if let Some(uses) = map.get("uses")
             && deploys_unnamed_file(&action, map.get("with"))
         {
-            self.entry(uses, &scope, None, "", &Method::default());
+            self.entry(uses, &scope, None, "", &DeployMethod::default());
         }
 
         self.record_step(map, &action, name, &scope);
@@ -275,7 +292,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Records the network, secret or config that an Ansible module creates.
-    fn record_module_object(&mut self, arguments: &Map, module: &str, scope: &Scope) {
+    fn record_module_object(&mut self, arguments: &Map, module: &str, scope: &CommandScope) {
         let Some((object, name)) = ansible::created_object(module, arguments) else { return };
         for state in self.turns(scope) {
             let name = state.resolve(&name, &self.facts.budget);
@@ -284,9 +301,9 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Records the files that the modules of Ansible write, if `map` is a task or the arguments of the module `name`.
-    fn record_module_writes(&mut self, map: &Map, name: &str, scope: &Scope) {
+    fn record_module_writes(&mut self, map: &Map, name: &str, scope: &CommandScope) {
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
-            let place = Place::line_of(self.path, 1);
+            let place = ScriptSource::line_of(self.path, 1);
             for state in self.turns(scope) {
                 ansible::record_write(module, argument, &place, &state, self.facts);
             }
@@ -305,7 +322,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the entries of the mapping under the key `name`. Each job starts a run.
-    fn children(&mut self, map: &Map, scope: &Scope, name: &str) {
+    fn children(&mut self, map: &Map, scope: &CommandScope, name: &str) {
         // CI systems run `before_script` and `script` in the same shell.
         let list = |key: &str| map.get(key).and_then(Node::as_list);
         let joined = list("before_script").zip(list("script"));
@@ -322,14 +339,14 @@ impl<'r, 't> Reader<'r, 't> {
             // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile.
             if self.route.is_empty() || self.route.len() == 1 && matches!(name, "jobs" | "tasks") {
                 self.facts.begin_run(format!("{} {key}", self.path));
-                self.trail = Trail::default();
+                self.trail = RunState::default();
             }
             self.child(index, &entry.node, scope, key);
         }
     }
 
     /// Interprets the strings in `nodes` as consecutive lines of one shell script.
-    fn script(&mut self, nodes: &[&Node], scope: &Scope) {
+    fn script(&mut self, nodes: &[&Node], scope: &CommandScope) {
         let mut strings: Vec<(&Node, &str)> = Vec::new();
         for node in nodes {
             flat(node, &mut strings);
@@ -356,7 +373,7 @@ impl<'r, 't> Reader<'r, 't> {
         }
 
         let text = scope.dialect.translate(text);
-        let place = Place { path, is_document: false, text, lines };
+        let place = ScriptSource { path, is_document: false, text, lines };
         self.run(&place, scope);
     }
 
@@ -380,7 +397,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Interprets a command that is written as a list of words.
-    fn argv(&mut self, items: &[Node], scope: &Scope) {
+    fn argv(&mut self, items: &[Node], scope: &CommandScope) {
         let words: Vec<String> = items
             .iter()
             .filter_map(Node::as_text)
@@ -396,14 +413,14 @@ impl<'r, 't> Reader<'r, 't> {
 
         let Some(first) = items.first() else { return };
         let lines = vec![self.line(first)];
-        let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
+        let place = ScriptSource { path: self.path.to_owned(), is_document: false, text, lines };
         self.run(&place, scope);
     }
 
     /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
-    fn module(&mut self, index: usize, arguments: &Node, scope: &Scope) {
+    fn module(&mut self, index: usize, arguments: &Node, scope: &CommandScope) {
         let route = [&self.route[..], &[index]].concat();
-        let place = Place::line_of(self.path, self.line(arguments));
+        let place = ScriptSource::line_of(self.path, self.line(arguments));
         self.steps += 1;
 
         for state in self.turns(scope) {
@@ -432,7 +449,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Records the files that an action or a module of Ansible gets, unless it is understood.
-    fn record_step(&mut self, map: &Map, action: &str, key: &str, scope: &Scope) {
+    fn record_step(&mut self, map: &Map, action: &str, key: &str, scope: &CommandScope) {
         let is_unread_module =
             || scope.has_final_values && map.get("path").is_some() && map.get("regexp").is_none();
         let (program, inputs) = match map.get("with").and_then(Node::as_map) {
@@ -456,12 +473,12 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Records the files that an action fills in, or that its inputs name as its output.
-    fn record_writes(&mut self, action: &str, inputs: &Node, state: &State) {
-        let place = Place::line_of(self.path, 1);
+    fn record_writes(&mut self, action: &str, inputs: &Node, state: &ShellState) {
+        let place = ScriptSource::line_of(self.path, 1);
         for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
             let value = expressions(input.node.as_text().unwrap_or_default());
             if input.key.text.contains("output") {
-                self.facts.made(&place, state.source(&value), Output::default());
+                self.facts.made(&place, state.source(&value), ProgramOutput::default());
             }
 
             let fills_in = |word: &&str| {
@@ -477,14 +494,14 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Records the images that an action builds or computes the tags of.
-    fn record_builds(&mut self, action: &str, inputs: &Node, scope: &Scope) {
-        if let Some(action) = build_action::Action::named(action) {
+    fn record_builds(&mut self, action: &str, inputs: &Node, scope: &CommandScope) {
+        if let Some(action) = build_action::DockerBuildAction::named(action) {
             action.record(inputs, &self.turns(scope), self.world, self.facts);
         }
     }
 
     /// Records the login to a registry that an action makes.
-    fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &Scope) {
+    fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &CommandScope) {
         let input = |name: &str| {
             let text = expressions(&scalar(inputs?.get(name)?)?);
             Some(scope.state.resolve(&text, &self.facts.budget))
@@ -492,15 +509,15 @@ impl<'r, 't> Reader<'r, 't> {
         let known = |text: String| placeholder::is_known(&text).then_some(text);
 
         let login = if action.starts_with("aws-actions/amazon-ecr-login") {
-            Login::of_cloud(Expiry::Ecr)
+            DockerLogin::of_cloud(Expiry::Ecr)
         } else if action.starts_with("docker/login-action") {
             let registry = input("registry").unwrap_or_else(|| "docker.io".to_owned());
             if registry.contains(".dkr.ecr.") {
                 // The action exchanges an access key for a password.
-                Login { registry: known(registry), ..Login::of_cloud(Expiry::Ecr) }
+                DockerLogin { registry: known(registry), ..DockerLogin::of_cloud(Expiry::Ecr) }
             } else {
                 let password = input("password").unwrap_or_default();
-                Login::new(known(registry), input("username").and_then(known), &password)
+                DockerLogin::new(known(registry), input("username").and_then(known), &password)
             }
         } else {
             return;
@@ -509,7 +526,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the inputs of an action. Returns whether the action deploys a stack.
-    fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
+    fn action(&mut self, action: &str, inputs: &Node, scope: &CommandScope) -> bool {
         self.record_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
 
@@ -527,7 +544,7 @@ impl<'r, 't> Reader<'r, 't> {
             return true;
         }
 
-        let mut method = Method { flags: action_flags(inputs), ..Method::default() };
+        let mut method = DeployMethod { flags: action_flags(inputs), ..DeployMethod::default() };
         let mut scope = action_scope(inputs, scope);
         let mut name = input(inputs, &NAMES);
         if is_portainer {
@@ -548,7 +565,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads an entry of a list of stacks, in a format that no known tool defines.
-    fn listed(&mut self, map: &Map, scope: &Scope, name: &str) {
+    fn listed(&mut self, map: &Map, scope: &CommandScope, name: &str) {
         let has = |it: &str| map.get(it).is_some();
         let is_swarm = ["repo", "branch", "stack_name", "stack-name", "stack"].into_iter().any(has);
 
@@ -571,7 +588,7 @@ impl<'r, 't> Reader<'r, 't> {
 
             let mut scope = scope.clone();
             scope.state.others |= map.entries.iter().any(|it| it.key.text.contains("env"));
-            self.entry(&entry.node, &scope, named.as_deref(), &file, &Method::default());
+            self.entry(&entry.node, &scope, named.as_deref(), &file, &DeployMethod::default());
         }
     }
 
@@ -579,16 +596,16 @@ impl<'r, 't> Reader<'r, 't> {
     fn entry(
         &mut self,
         node: &Node,
-        scope: &Scope,
+        scope: &CommandScope,
         name: Option<&str>,
         files: &str,
-        method: &Method,
+        method: &DeployMethod,
     ) {
-        let place = Place::line_of(self.path, self.line(node));
+        let place = ScriptSource::line_of(self.path, self.line(node));
         for state in self.turns(scope) {
             let files = state.resolve(files, &self.facts.budget);
             let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
-            let files = files.map(|it| Wanted::File(state.source(it))).collect();
+            let files = files.map(|it| WantedFile::File(state.source(it))).collect();
             let name = name.map(|it| state.resolve(it, &self.facts.budget));
             self.facts.deploy(&place, 0, &state, name, files, method.clone());
         }
@@ -613,8 +630,8 @@ fn switch(inputs: &Node, names: &[&str]) -> Option<bool> {
 }
 
 /// Returns the flags of the deploy that the inputs of an action ask for.
-fn action_flags(inputs: &Node) -> Flags {
-    Flags {
+fn action_flags(inputs: &Node) -> DeployFlags {
+    DeployFlags {
         prune: switch(inputs, &["prune", "prune-stack", "prune_stack"]),
         resolve_image: input(inputs, &["resolve_image"])
             .as_deref()
@@ -624,7 +641,7 @@ fn action_flags(inputs: &Node) -> Flags {
 }
 
 /// Returns the scope in which an action deploys: on the host that its inputs name, and with their variables.
-fn action_scope(inputs: &Node, outer: &Scope) -> Scope {
+fn action_scope(inputs: &Node, outer: &CommandScope) -> CommandScope {
     let mut scope = outer.clone();
     if let Some(host) =
         input(inputs, &["host", "remote_host", "url", "portainer-host", "portainer_url"])

@@ -4,8 +4,8 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::only_reads;
 use crate::repository::discovery::shell::environment::MAX_PATH;
-use crate::repository::discovery::shell::run::{NESTING, Runner};
-use crate::repository::discovery::shell::state::{Flow, Output, State};
+use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellFlow, ShellState};
 use crate::repository::discovery::world::has_glob;
 
 const NAMES: [&str; 24] = [
@@ -14,15 +14,15 @@ const NAMES: [&str; 24] = [
     "find", "true", "mktemp",
 ];
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Interprets a builtin and returns the resulting states, or `None` if the command is not a
     /// supported builtin.
     pub(super) fn builtin(
         &mut self,
-        state: &State,
+        state: &ShellState,
         name: &str,
         words: &[String],
-    ) -> Option<Vec<State>> {
+    ) -> Option<Vec<ShellState>> {
         if !NAMES.contains(&name) {
             return None;
         }
@@ -33,9 +33,9 @@ impl Runner<'_, '_> {
             "cd" | "pushd" => self.enter(&mut state, first),
             "set" => set(&mut state, words),
             "source" | "." => return Some(self.source(state, first)),
-            "exit" => state.flow = Flow::Ended,
-            "return" => state.flow = Flow::Returned,
-            "continue" | "break" => state.flow = Flow::Next,
+            "exit" => state.flow = ShellFlow::Ended,
+            "return" => state.flow = ShellFlow::Returned,
+            "continue" | "break" => state.flow = ShellFlow::Next,
             "shift" => shift(&mut state),
             "unset" if first != "-f" => unset(&mut state, words),
             "xargs" => return self.xargs(&state, words),
@@ -56,7 +56,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the output of a command that only prints, or `None` if it is not one of those.
-    fn known_output(&self, state: &State, name: &str, words: &[String]) -> Option<String> {
+    fn known_output(&self, state: &ShellState, name: &str, words: &[String]) -> Option<String> {
         let first = words.first().map_or("", String::as_str);
         Some(match name {
             "echo" | "printf" => echo(words),
@@ -74,7 +74,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `xargs` if its input is known, and its command runs Docker or might edit a YAML file.
-    fn xargs(&mut self, state: &State, words: &[String]) -> Option<Vec<State>> {
+    fn xargs(&mut self, state: &ShellState, words: &[String]) -> Option<Vec<ShellState>> {
         let text = state.input.text.as_ref()?;
         let (mark, command) = xargs_arguments(words)?;
 
@@ -88,7 +88,7 @@ impl Runner<'_, '_> {
         Some(self.for_each(state, &items, command, mark))
     }
 
-    fn enter(&mut self, state: &mut State, wanted: &str) {
+    fn enter(&mut self, state: &mut ShellState, wanted: &str) {
         if wanted.is_empty() || wanted == "-" || wanted.len() > MAX_PATH {
             return;
         }
@@ -105,7 +105,7 @@ impl Runner<'_, '_> {
             if there.is_empty() { vec![path::join(first, wanted)] } else { there }.into();
     }
 
-    fn listed(&self, state: &State, words: &[String]) -> Vec<String> {
+    fn listed(&self, state: &ShellState, words: &[String]) -> Vec<String> {
         let mut found = Vec::new();
         let paths: Vec<&String> = words.iter().filter(|it| !it.starts_with('-')).collect();
         let here = "*".to_owned();
@@ -126,11 +126,11 @@ impl Runner<'_, '_> {
     /// `find -exec` and `xargs -I` do.
     pub(super) fn for_each(
         &mut self,
-        state: &State,
+        state: &ShellState,
         found: &[String],
         words: &[String],
         mark: &str,
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         let mut states = vec![state.clone()];
         self.nesting += 1;
         for item in found.iter().take(300) {
@@ -197,7 +197,7 @@ fn basename(file: &str, ending: &str) -> String {
 }
 
 /// Interprets `unset`. An unknown name can be that of any variable.
-fn unset(state: &mut State, names: &[String]) {
+fn unset(state: &mut ShellState, names: &[String]) {
     for name in names {
         state.unset(name);
     }
@@ -206,12 +206,12 @@ fn unset(state: &mut State, names: &[String]) {
     }
 }
 
-fn print(state: &mut State, text: String) {
-    state.output.add(Output { text: Some(text), ..Output::default() });
+fn print(state: &mut ShellState, text: String) {
+    state.output.add(ProgramOutput { text: Some(text), ..ProgramOutput::default() });
 }
 
 /// Interprets `set -a` and `set -o allexport`, and their `+` forms, which turn the option off.
-fn set(state: &mut State, words: &[String]) {
+fn set(state: &mut ShellState, words: &[String]) {
     for (at, it) in words.iter().enumerate() {
         let is_option = |sign: char| it.starts_with(sign);
         let names = words.get(at + 1).is_some_and(|it| it == "allexport");
@@ -225,7 +225,7 @@ fn set(state: &mut State, words: &[String]) {
 }
 
 /// Interprets `shift`, which drops the first positional argument.
-fn shift(state: &mut State) {
+fn shift(state: &mut ShellState) {
     let mut at = 1;
     let before = state.variables.clone();
     while let Some(next) = before.get(&(at + 1).to_string()) {

@@ -1,28 +1,28 @@
 //! Follows the calls of other scripts and of Makefiles in the repository.
 
-use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_name};
+use swarm_plan_core::shell::{UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_name};
 
 use crate::repository::discovery::debug_log;
-use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{Action, mentions_renderer};
+use crate::repository::discovery::programs::{ProgramAction, mentions_renderer};
 use crate::repository::discovery::script::{make, mentions_deploy};
-use crate::repository::discovery::script_facts::Place;
+use crate::repository::discovery::script_facts::ScriptSource;
 use crate::repository::discovery::shell::docker::{options, positionals};
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
 
 /// The maximum depth of scripts and targets that call each other.
 const MAX_CALL_DEPTH: usize = 8;
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Returns whether the command calls a script or a Makefile that deploys, and follows it if so.
     pub(super) fn follow_call(
         &mut self,
-        state: &mut State,
+        state: &mut ShellState,
         words: &[String],
-        command: &Unwrapped,
+        command: &UnwrappedCommand,
     ) -> bool {
         let (wrappers, unwrapped) = words.split_at(command.start);
         let Some((program, arguments)) = unwrapped.split_first() else { return false };
@@ -37,8 +37,9 @@ impl Runner<'_, '_> {
             self.makefile(state, arguments)
         } else {
             let found = self.find(state, program).into_iter().next().map(|it| it.path);
-            let is_path = command.target == Target::ScriptFile || program.contains(['/', '.']);
-            found.filter(|it| is_path && kind(it) == Some(Kind::Shell))
+            let is_path =
+                command.target == WrapperTarget::ScriptFile || program.contains(['/', '.']);
+            found.filter(|it| is_path && kind(it) == Some(ScriptFormat::Shell))
         };
 
         let log_skipped = |reason| {
@@ -92,11 +93,11 @@ impl Runner<'_, '_> {
 
     fn run_make(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         path: &str,
         text: &str,
         arguments: &[String],
-    ) -> State {
+    ) -> ShellState {
         // Without `-f`, Make runs in the directory of the Makefile.
         let folder = path::folder(path);
         if options(arguments, &["-f", "--file"]).is_empty() {
@@ -105,17 +106,17 @@ impl Runner<'_, '_> {
         state.folders.extend(path::ancestors(folder));
 
         let words = positionals(arguments, &["-C", "--directory", "-f", "--file"]);
-        let call = make::Call { words, nesting: self.nesting };
+        let call = make::MakeCall { words, nesting: self.nesting };
         make::call(self.world, path, text, state, &call, self.facts)
     }
 
     fn run_script(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         path: &str,
         text: &str,
         arguments: &[String],
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         state.folders.extend(path::ancestors(path::folder(path)));
         for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
             state.variables.insert(name, &path::rooted(path));
@@ -128,18 +129,19 @@ impl Runner<'_, '_> {
             state.variables.insert("@", &arguments.join(" "));
         }
 
-        let place = Place::whole(path, text);
-        let mut runner = Runner::new(self.world, &place, self.facts);
+        let place = ScriptSource::whole(path, text);
+        let mut runner = ShellInterpreter::new(self.world, &place, self.facts);
         runner.nesting = self.nesting;
         runner.script(state, text)
     }
 
     /// Returns the path of the file that `make` reads.
-    fn makefile(&self, state: &State, arguments: &[String]) -> Option<String> {
+    fn makefile(&self, state: &ShellState, arguments: &[String]) -> Option<String> {
         let directory = options(arguments, &["-C", "--directory"]).pop().unwrap_or_default();
         let mut names = options(arguments, &["-f", "--file"]);
         if names.is_empty() {
-            names = Action::of("make").command_files().iter().map(ToString::to_string).collect();
+            names =
+                ProgramAction::of("make").command_files().iter().map(ToString::to_string).collect();
         }
         let folders = state.folders.iter().map(|it| path::join(it, &directory));
         let mut files = folders.flat_map(|it| names.iter().map(move |name| path::join(&it, name)));
@@ -148,15 +150,19 @@ impl Runner<'_, '_> {
 }
 
 /// Returns the state in which a script starts behind the words of its `wrappers`.
-fn state_of_callee(caller: &State, wrappers: &[String], variables: Variables) -> State {
-    let mut state = State { output: Output::default(), ..caller.clone() };
+fn state_of_callee(
+    caller: &ShellState,
+    wrappers: &[String],
+    variables: WrapperEnvironment,
+) -> ShellState {
+    let mut state = ShellState { output: ProgramOutput::default(), ..caller.clone() };
     state.start_process();
     state.variables.retain(|it, _| caller.given.contains(it));
     for (name, value) in caller.known_values() {
         state.variables.insert(&name, &value);
     }
 
-    if variables == Variables::Unknown {
+    if variables == WrapperEnvironment::Unknown {
         state.forget_literals();
     }
     for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {

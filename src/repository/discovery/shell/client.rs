@@ -1,15 +1,15 @@
 //! Reads which swarm a Docker command of a script reaches.
 
-use crate::deployers::Login;
+use crate::deployers::DockerLogin;
 use crate::deployers::command::SwarmSelection;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
-use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::trail::host_name;
 use crate::repository::discovery::{path, placeholder};
 
 /// One call of the Docker client. Its strings can have unknown parts.
-pub(super) struct Client<'a> {
-    state: &'a State,
+pub(super) struct DockerCall<'a> {
+    state: &'a ShellState,
     /// The words from `docker` up to the arguments of its command.
     words: &'a [String],
     /// The destination of the `ssh` that runs the client.
@@ -18,9 +18,9 @@ pub(super) struct Client<'a> {
     context: Option<String>,
 }
 
-impl<'a> Client<'a> {
+impl<'a> DockerCall<'a> {
     /// Reads the words of a command that precede its arguments.
-    pub(super) fn read(state: &'a State, words: &'a [String]) -> Self {
+    pub(super) fn read(state: &'a ShellState, words: &'a [String]) -> Self {
         let (wrappers, words) = words.split_at(program_index(words).unwrap_or_default());
         let remote = ssh_destination(wrappers);
 
@@ -51,7 +51,7 @@ impl<'a> Client<'a> {
     }
 
     /// Returns the state with the target of the command.
-    pub(super) fn aimed(self) -> State {
+    pub(super) fn aimed(self) -> ShellState {
         let mut state = self.state.clone();
         if let Some(host) = self.host.filter(|it| !it.starts_with("unix:")).or(self.remote) {
             state.trail.host = Some(host);
@@ -90,8 +90,8 @@ impl<'a> Client<'a> {
 
 /// Adapts the `logins` before a deploy to the `machine` of its client, which can only forward its own credentials.
 /// A login on another machine still shows that the registry is private.
-pub(super) fn limit_logins(logins: &mut [Login], machine: Option<&str>) {
-    let is_forwarded = |login: &Login| match (login.machine.as_deref(), machine) {
+pub(super) fn limit_logins(logins: &mut [DockerLogin], machine: Option<&str>) {
+    let is_forwarded = |login: &DockerLogin| match (login.machine.as_deref(), machine) {
         (Some(one), Some(other)) => {
             one == other || !placeholder::is_known(one) || !placeholder::is_known(other)
         }

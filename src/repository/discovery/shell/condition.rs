@@ -1,14 +1,14 @@
 //! Evaluates the conditions of `if` statements as far as their values are known.
 
-use swarm_plan_core::shell::command::{Command, Simple};
+use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
-use crate::repository::discovery::placeholder::{self, Part};
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::placeholder::{self, StringPart};
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::ShellState;
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Evaluates a condition, or returns `None` if its result cannot be determined.
-    pub(super) fn holds(&mut self, state: &mut State, head: &[Command]) -> Option<bool> {
+    pub(super) fn holds(&mut self, state: &mut ShellState, head: &[ShellCommand]) -> Option<bool> {
         let words = self.test(state, head)?;
         let is_negated = words.first().is_some_and(|it| it == "!");
         let words: Vec<&str> =
@@ -36,13 +36,13 @@ impl Runner<'_, '_> {
     /// `[ "$1" = production ]`.
     pub(super) fn condition(
         &mut self,
-        state: &mut State,
-        head: &[Command],
+        state: &mut ShellState,
+        head: &[ShellCommand],
     ) -> Vec<(String, String)> {
         let Some(words) = self.test(state, head) else { return Vec::new() };
         let [variable, sign, value] = words.as_slice() else { return Vec::new() };
         match placeholder::parts(variable).as_slice() {
-            [Part::Variable(name, _)]
+            [StringPart::Variable(name, _)]
                 if matches!(sign.as_str(), "=" | "==") && placeholder::is_known(value) =>
             {
                 vec![((*name).to_owned(), value.clone())]
@@ -52,8 +52,8 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the expanded arguments if the condition is a single `[`, `[[` or `test` command.
-    fn test(&mut self, state: &mut State, head: &[Command]) -> Option<Vec<String>> {
-        let [Command::Simple(Simple { words, .. })] = head else { return None };
+    fn test(&mut self, state: &mut ShellState, head: &[ShellCommand]) -> Option<Vec<String>> {
+        let [ShellCommand::Simple(SimpleCommand { words, .. })] = head else { return None };
         let (first, rest) = words.split_first()?;
         if !matches!(first.as_str(), "[" | "[[" | "test") {
             return None;
@@ -64,15 +64,17 @@ impl Runner<'_, '_> {
 }
 
 /// Returns whether a condition asks Docker if a stack exists, as `docker stack ls | grep -q shop` does.
-pub(super) fn asks_for_stack(head: &[Command]) -> bool {
+pub(super) fn asks_for_stack(head: &[ShellCommand]) -> bool {
     head.iter().any(|command| match command {
-        Command::Simple(it) => {
+        ShellCommand::Simple(it) => {
             let text = it.words.join(" ");
             ["stack ls", "stack list", "stack ps", "stack services"]
                 .iter()
                 .any(|it| text.contains(it))
         }
-        Command::Pipe(inner) | Command::Group { body: inner, .. } => asks_for_stack(inner),
+        ShellCommand::Pipe(inner) | ShellCommand::Group { body: inner, .. } => {
+            asks_for_stack(inner)
+        }
         _ => false,
     })
 }

@@ -5,19 +5,19 @@ use std::sync::Arc;
 use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::shell::{is_name, without_wrappers};
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::stack::loader::{Loss, LostVariable};
+use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, Pipeline};
-use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
+use crate::deployers::compose::{ComposePipeline, DEFAULT_FILES, OVERRIDE_FILES};
+use crate::deployers::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
 use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder::{self, Part};
-use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::placeholder::{self, StringPart};
+use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::script::budget::SEARCH;
-use crate::repository::discovery::script_facts::Wanted;
-use crate::repository::discovery::shell::client::{Client, limit_logins};
+use crate::repository::discovery::script_facts::WantedFile;
+use crate::repository::discovery::shell::client::{DockerCall, limit_logins};
 use crate::repository::discovery::shell::exported::Renderer;
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::{Output, Source, State};
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::{ProgramOutput, ScriptPath, ShellState};
 use crate::repository::discovery::shell::sudo::may_pass_variables;
 
 /// The commands of Compose that end its global options.
@@ -26,10 +26,14 @@ const COMPOSE_COMMANDS: [&str; 12] = [
     "ps",
 ];
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
     /// programs.
-    pub(super) fn docker(&mut self, state: &State, words: &[String]) -> Option<Vec<State>> {
+    pub(super) fn docker(
+        &mut self,
+        state: &ShellState,
+        words: &[String],
+    ) -> Option<Vec<ShellState>> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
             return Some(vec![self.deploy(state, words, at)]);
         }
@@ -48,8 +52,8 @@ impl Runner<'_, '_> {
             return Some(vec![self.stack_config(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {
-            let machine = Client::read(state, &words[..at]).machine();
-            self.facts.logins.push(Login { machine, ..login(&words[at..], &state.input) });
+            let machine = DockerCall::read(state, &words[..at]).machine();
+            self.facts.logins.push(DockerLogin { machine, ..login(&words[at..], &state.input) });
             return Some(vec![state.clone()]);
         }
 
@@ -64,8 +68,8 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `docker stack rm`, whose arguments start at the index `at`.
-    fn stack_rm(&mut self, state: &State, words: &[String], at: usize) -> State {
-        let target = Client::read(state, &words[..at]).aimed().trail.target();
+    fn stack_rm(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
+        let target = DockerCall::read(state, &words[..at]).aimed().trail.target();
         self.facts.budget.spend(SEARCH + self.at / 16);
         self.facts.builds.update(&self.facts.run, "*");
 
@@ -78,12 +82,13 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `docker stack config`, whose arguments start at the index `at`.
-    fn stack_config(&self, state: &State, words: &[String], at: usize) -> State {
+    fn stack_config(&self, state: &ShellState, words: &[String], at: usize) -> ShellState {
         let mut state = state.clone();
-        state.output = Output::default();
+        state.output = ProgramOutput::default();
         for file in &options(&words[at..], &["-c", "--compose-file"]) {
-            let read = Output { sources: vec![state.source(file)], ..Output::default() };
-            state.output.add(if file == "-" { Output::clone(&state.input) } else { read });
+            let read =
+                ProgramOutput { sources: vec![state.source(file)], ..ProgramOutput::default() };
+            state.output.add(if file == "-" { ProgramOutput::clone(&state.input) } else { read });
         }
 
         let interpolates = !words.iter().any(|it| it.starts_with("--skip-interpolation"));
@@ -96,7 +101,7 @@ impl Runner<'_, '_> {
     }
 
     /// Records a login with a temporary password of AWS or Azure.
-    fn record_cloud_login(&mut self, state: &State, words: &[String]) {
+    fn record_cloud_login(&mut self, state: &ShellState, words: &[String]) {
         let expiry = if subcommand(words, &["ecr"], &["get-login"]).is_some() {
             Expiry::Ecr
         } else if let Some(at) = subcommand(words, &["acr"], &["login"])
@@ -107,12 +112,12 @@ impl Runner<'_, '_> {
             return;
         };
 
-        let machine = Client::read(state, words).machine();
-        self.facts.logins.push(Login { machine, ..Login::of_cloud(expiry) });
+        let machine = DockerCall::read(state, words).machine();
+        self.facts.logins.push(DockerLogin { machine, ..DockerLogin::of_cloud(expiry) });
     }
 
     /// Records the network that a command creates for the whole swarm.
-    fn record_network(&mut self, state: &State, words: &[String]) {
+    fn record_network(&mut self, state: &ShellState, words: &[String]) {
         const WITH_VALUE: [&str; 9] = [
             "-d",
             "--driver",
@@ -135,7 +140,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `docker stack deploy`, whose arguments start at the index `at`.
-    fn deploy(&mut self, state: &State, words: &[String], at: usize) -> State {
+    fn deploy(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
         let (before, arguments) = words.split_at(at);
         let paths = options(arguments, &["-c", "--compose-file"]);
         if paths.is_empty() {
@@ -148,21 +153,21 @@ impl Runner<'_, '_> {
             .map(|it| self.deployed_file(state, it))
             .collect();
         let name = stack_name(arguments);
-        let mut method = Method {
+        let mut method = DeployMethod {
             flags: deploy_flags(arguments),
             waits_for_tasks: waits_for_tasks(arguments),
             lost_variables: self.lost_variables(state, before),
-            ..Method::default()
+            ..DeployMethod::default()
         };
 
         // An unknown word that is neither a file nor the name can contain any flag.
         let has_hidden_flags = count_unknown(arguments) > count_unknown(paths.iter().chain(&name));
         if !has_hidden_flags {
-            method.flags = method.flags.or(Flags::DOCKER);
+            method.flags = method.flags.or(DeployFlags::DOCKER);
         }
 
         // The addresses in a document are examples, and a tool might do the real deploy.
-        let client = Client::read(state, before);
+        let client = DockerCall::read(state, before);
         if !self.place.is_document {
             method.tool = Some(Tool::Docker);
             method.swarm = client.selection().map(Arc::new);
@@ -177,20 +182,20 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets one value of `--compose-file`: the standard input, a `<(…)`, or a path.
-    fn deployed_file(&self, state: &State, word: &str) -> Wanted {
+    fn deployed_file(&self, state: &ShellState, word: &str) -> WantedFile {
         if matches!(word, "-" | "/dev/stdin") {
-            return Wanted::Printed(Output::clone(&state.input));
+            return WantedFile::Printed(ProgramOutput::clone(&state.input));
         }
         match placeholder::parts(word).as_slice() {
-            [Part::Stream(number)] => {
-                Wanted::Printed(self.streams.get(*number).cloned().unwrap_or_default())
+            [StringPart::Stream(number)] => {
+                WantedFile::Printed(self.streams.get(*number).cloned().unwrap_or_default())
             }
-            _ => Wanted::File(state.source(word)),
+            _ => WantedFile::File(state.source(word)),
         }
     }
 
     /// Returns the variables that are set but do not reach a Docker command, which starts with `words`.
-    fn lost_variables(&self, state: &State, words: &[String]) -> Vec<LostVariable> {
+    fn lost_variables(&self, state: &ShellState, words: &[String]) -> Vec<LostVariable> {
         // An unknown word, as in `env $SETTINGS docker …`, might pass any variable.
         let has_unknown_word = words.iter().any(|it| may_pass_variables(it));
         let count = state.unexported.len() + state.dropped_by_sudo.len();
@@ -203,12 +208,12 @@ impl Runner<'_, '_> {
 
         let mut lost = Vec::new();
         if !state.is_opaque {
-            lost.extend(state.unexported.iter().map(|it| (it, Loss::NotExported)));
+            lost.extend(state.unexported.iter().map(|it| (it, VariableLoss::NotExported)));
         }
         // A script behind `sudo` can export the variables again, or load an env file that we can't see.
         if !state.others {
             let dropped = state.dropped_by_sudo.iter().filter(|it| !state.given.contains(it));
-            lost.extend(dropped.map(|it| (it, Loss::Sudo)));
+            lost.extend(dropped.map(|it| (it, VariableLoss::Sudo)));
         }
 
         let assignments = words.iter().filter_map(|it| it.split_once('='));
@@ -228,7 +233,7 @@ impl Runner<'_, '_> {
 
     /// Interprets a Compose command. `config` prints a stack, while `up`, `run` and `start` run one
     /// without a swarm.
-    fn compose(&mut self, state: &State, words: &[String], is_standalone: bool) -> State {
+    fn compose(&mut self, state: &ShellState, words: &[String], is_standalone: bool) -> ShellState {
         let mut state = state.clone();
         let Some(at) = words.iter().position(|it| COMPOSE_COMMANDS.contains(&it.as_str())) else {
             return state;
@@ -240,7 +245,7 @@ impl Runner<'_, '_> {
         if files.is_empty() {
             files = self.defaults(&state);
         }
-        let sources: Vec<Source> = files.iter().map(|it| state.source(it)).collect();
+        let sources: Vec<ScriptPath> = files.iter().map(|it| state.source(it)).collect();
 
         if !matches!(command, "config" | "convert") {
             state.wait();
@@ -252,7 +257,7 @@ impl Runner<'_, '_> {
             return state;
         }
 
-        let mut printed = Output { sources, ..Output::default() };
+        let mut printed = ProgramOutput { sources, ..ProgramOutput::default() };
         let mut pipeline = self.pipeline(&state, words, is_standalone);
         self.add_compose_env_files(&state, global, &mut printed, &mut pipeline);
         if !words.iter().any(|it| it == "--no-interpolate") {
@@ -271,10 +276,10 @@ impl Runner<'_, '_> {
     /// Adds the env files that the `global` options of Compose name, or else the `.env` of its project directory.
     fn add_compose_env_files(
         &self,
-        state: &State,
+        state: &ShellState,
         global: &[String],
-        printed: &mut Output,
-        pipeline: &mut Pipeline,
+        printed: &mut ProgramOutput,
+        pipeline: &mut ComposePipeline,
     ) {
         let mut wanted = options(global, &["--env-file"]);
         let is_named = !wanted.is_empty();
@@ -299,7 +304,12 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the options of `docker compose config` that affect its output.
-    fn pipeline(&self, state: &State, words: &[String], is_standalone: bool) -> Pipeline {
+    fn pipeline(
+        &self,
+        state: &ShellState,
+        words: &[String],
+        is_standalone: bool,
+    ) -> ComposePipeline {
         let has = |option: &str| words.iter().any(|it| it.starts_with(option));
         let settled = |value: String| placeholder::settled(&value).unwrap_or_default().into_owned();
         let directory = options(words, &["--project-directory"]).pop().map(settled);
@@ -313,7 +323,7 @@ impl Runner<'_, '_> {
         let is_hidden = state.given.contains(variable) && state.known_value(variable).is_none();
         let from_variable = is_hidden.then(|| state.value(variable));
 
-        let mut pipeline = Pipeline::default();
+        let mut pipeline = ComposePipeline::default();
         pipeline.project_name =
             options(words, &["-p", "--project-name"]).pop().or(from_variable).map(settled);
         pipeline.project_directory = directory;
@@ -330,7 +340,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the files that Compose uses if there is no `-f` option.
-    fn defaults(&self, state: &State) -> Vec<String> {
+    fn defaults(&self, state: &ShellState) -> Vec<String> {
         if let Some(files) = state.variables.get("COMPOSE_FILE") {
             return files.split(':').map(str::to_owned).collect();
         }
@@ -346,7 +356,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns whether an example file, such as `.env.example`, exists for a missing env file.
-    fn has_example(&self, state: &State, path: &str) -> bool {
+    fn has_example(&self, state: &ShellState, path: &str) -> bool {
         ["example", "sample", "template", "dist"].iter().any(|ending| {
             let name = format!("{path}.{ending}");
             state.folders.iter().any(|it| self.world.has_file(&path::join(it, &name)))
@@ -368,9 +378,10 @@ fn waits_for_tasks(words: &[String]) -> bool {
 }
 
 /// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
-fn behind_wrappers(mut state: State, words: &[String]) -> State {
+fn behind_wrappers(mut state: ShellState, words: &[String]) -> ShellState {
     let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
-    state.is_opaque |= !matches!(Action::of(program), Action::Docker | Action::RunsRemotely);
+    state.is_opaque |=
+        !matches!(ProgramAction::of(program), ProgramAction::Docker | ProgramAction::RunsRemotely);
 
     if ssh_destination(words).is_some() {
         for name in state.given.clone().iter() {
@@ -435,7 +446,7 @@ pub(in crate::repository::discovery) fn options(words: &[String], names: &[&str]
 }
 
 /// Returns the flags among the arguments of `docker stack deploy`. Those that are absent are `None`.
-pub(in crate::repository::discovery) fn deploy_flags(words: &[String]) -> Flags {
+pub(in crate::repository::discovery) fn deploy_flags(words: &[String]) -> DeployFlags {
     let words: Vec<String> = words
         .iter()
         .map(|it| placeholder::settled(it).map_or_else(|| it.clone(), Into::into))
@@ -449,21 +460,21 @@ pub(in crate::repository::discovery) fn deploy_flags(words: &[String]) -> Flags 
     };
 
     let resolve_image = options(&words, &["--resolve-image"]).pop();
-    Flags {
+    DeployFlags {
         prune: switch("--prune"),
         resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
         with_registry_auth: switch("--with-registry-auth"),
     }
 }
 
-fn login(words: &[String], input: &Output) -> Login {
+fn login(words: &[String], input: &ProgramOutput) -> DockerLogin {
     let known = |word: &String| placeholder::settled(word).map(Into::into);
     let registry = positionals(words, &["-u", "--username", "-p", "--password"]).pop();
     let registry = registry.map_or_else(|| Some("docker.io".to_owned()), known);
     let user = options(words, &["-u", "--username"]).last().and_then(known);
     let password = options(words, &["-p", "--password"]).pop().or_else(|| input.text.clone());
 
-    Login::new(registry, user, &password.unwrap_or_default())
+    DockerLogin::new(registry, user, &password.unwrap_or_default())
 }
 
 /// Returns the name of the stack. Other words without an option can be variables that hold flags.

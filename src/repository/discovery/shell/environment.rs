@@ -3,14 +3,14 @@
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::{is_name, quote};
 
-use crate::deployers::shell_file::Formula;
-use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::deployers::shell_file::UnexpandedValue;
+use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
-use crate::repository::discovery::shell::load::Usage;
+use crate::repository::discovery::shell::load::LoadedTextUse;
 use crate::repository::discovery::shell::relevant::used;
-use crate::repository::discovery::shell::run::{Runner, distinct};
-use crate::repository::discovery::shell::state::{Output, State};
-use crate::repository::discovery::world::{Among, Match};
+use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
+use crate::repository::discovery::world::{PathMatch, SearchAmong};
 use crate::repository::discovery::{path, placeholder};
 
 /// The longest path that is looked up, in bytes.
@@ -38,7 +38,7 @@ impl<'w> Assignment<'w> {
     }
 
     /// Returns the exact new value of the variable, as far as the state has the variables in it.
-    fn formula(self, state: &State, budget: &Budget) -> Option<Formula> {
+    fn formula(self, state: &ShellState, budget: &ScriptBudget) -> Option<UnexpandedValue> {
         let Self { name, key, appends, right } = self;
         if key.is_some() {
             return None;
@@ -49,20 +49,20 @@ impl<'w> Assignment<'w> {
         } else {
             exact(state, right)
         };
-        formula.filter(|Formula(text)| budget.spend(text.len()))
+        formula.filter(|UnexpandedValue(text)| budget.spend(text.len()))
     }
 }
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
-    pub(super) fn assign(&mut self, state: &mut State, word: &str) -> Option<String> {
+    pub(super) fn assign(&mut self, state: &mut ShellState, word: &str) -> Option<String> {
         let assignment = Assignment::parse(word)?;
         self.run_assignment(state, assignment);
         Some(assignment.name.to_owned())
     }
 
     /// Interprets `NAME=value` or `NAME[key]=value`, in a script or in an env file that it sources.
-    fn run_assignment(&mut self, state: &mut State, assignment: Assignment) {
+    fn run_assignment(&mut self, state: &mut ShellState, assignment: Assignment) {
         let Assignment { name, key, right, .. } = assignment;
 
         // `NAME=${NAME:-value}` expects the variable to be exported already.
@@ -72,7 +72,7 @@ impl Runner<'_, '_> {
         }
 
         let formula = assignment.formula(state, &self.facts.budget);
-        let literal = formula.as_ref().and_then(Formula::value);
+        let literal = formula.as_ref().and_then(UnexpandedValue::value);
         let literal = literal.as_deref();
         if state.exports_all {
             state.give(name);
@@ -111,7 +111,7 @@ impl Runner<'_, '_> {
     /// Returns the new value of a variable, with placeholders. `literal` is the exact one, if that is known.
     fn assigned_value(
         &mut self,
-        state: &mut State,
+        state: &mut ShellState,
         assignment: Assignment,
         literal: Option<&str>,
     ) -> String {
@@ -133,7 +133,7 @@ impl Runner<'_, '_> {
 
     /// Returns the value of a variable. If the script never sets it, it is recorded as an input and
     /// a placeholder is returned.
-    pub(super) fn read(&mut self, state: &State, name: &str) -> String {
+    pub(super) fn read(&mut self, state: &ShellState, name: &str) -> String {
         if let Some(value) = state.variables.get(name) {
             let fits = self.facts.budget.spend(4 * value.len());
             return if fits { value.to_owned() } else { placeholder::unknown() };
@@ -157,7 +157,7 @@ impl Runner<'_, '_> {
 
     /// Returns the elements of an array joined by spaces. Elements with a key are also stored as
     /// separate variables.
-    fn array(&mut self, state: &mut State, name: &str, list: &str) -> String {
+    fn array(&mut self, state: &mut ShellState, name: &str, list: &str) -> String {
         let mut elements = Vec::new();
         let mut rest = list;
         loop {
@@ -182,7 +182,7 @@ impl Runner<'_, '_> {
     /// Adds the elements that one word of the array `name` expands to. The word can be `[key]=value`.
     fn add_array_word(
         &mut self,
-        state: &mut State,
+        state: &mut ShellState,
         name: &str,
         word: &str,
         elements: &mut Vec<String>,
@@ -200,7 +200,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `export`, which makes variables visible to programs.
-    pub(super) fn export(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+    pub(super) fn export(&mut self, mut state: ShellState, words: &[String]) -> Vec<ShellState> {
         // `export -n` stops exporting its arguments.
         if words.first().is_some_and(|it| it == "-n") {
             for name in words {
@@ -230,7 +230,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets one unexpanded argument of `export` or `env`.
-    fn export_word(&mut self, mut state: State, word: &str) -> Vec<State> {
+    fn export_word(&mut self, mut state: ShellState, word: &str) -> Vec<ShellState> {
         if let Some(name) = self.assign(&mut state, word) {
             state.give(&name);
             return vec![state];
@@ -240,7 +240,7 @@ impl Runner<'_, '_> {
             if let Some(output) = self.output_in(&state, &field) {
                 // In quotes, the output of `$(cat .env)` is not split into assignments.
                 return if word.starts_with('"') {
-                    self.load(state, &output, Usage::Unknown)
+                    self.load(state, &output, LoadedTextUse::Unknown)
                 } else {
                     self.export_output(state, &output)
                 };
@@ -252,8 +252,8 @@ impl Runner<'_, '_> {
                 _ if placeholder::is_known(&field) => {}
                 // A loop exports the lines of its input.
                 _ if !state.input.sources.is_empty() => {
-                    let input = Output::clone(&std::mem::take(&mut state.input));
-                    return self.load(state, &input, Usage::Unknown);
+                    let input = ProgramOutput::clone(&std::mem::take(&mut state.input));
+                    return self.load(state, &input, LoadedTextUse::Unknown);
                 }
                 _ => {
                     // `export $(command)` can set any variable.
@@ -266,7 +266,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the files of the tree that a path can refer to.
-    pub(super) fn find(&self, state: &State, path: &str) -> Vec<Match> {
+    pub(super) fn find(&self, state: &ShellState, path: &str) -> Vec<PathMatch> {
         let cost = if placeholder::is_known(path) { SEARCH / 8 } else { SEARCH };
         if path.len() > MAX_PATH || !self.facts.budget.spend(cost + 64 * path.len()) {
             return Vec::new();
@@ -282,16 +282,16 @@ impl Runner<'_, '_> {
                 .any(|it| path::name(&it.path) == name)
         };
         if self.place.is_document || self.world.is_command(name) || is_copy() {
-            return self.world.find(&state.folders, path, Among::Files);
+            return self.world.find(&state.folders, path, SearchAmong::Files);
         }
         self.world.find_without_namesakes(&state.folders, path)
     }
 }
 
 /// Returns the exact value of the word after `NAME=`, as far as the state has its variables.
-fn exact(state: &State, word: &str) -> Option<Formula> {
+fn exact(state: &ShellState, word: &str) -> Option<UnexpandedValue> {
     /// A function assigns the same words in each call.
-    static FORMULAS: Memo<Option<Formula>> = Memo::new();
+    static FORMULAS: Memo<Option<UnexpandedValue>> = Memo::new();
 
     // A pipeline fills in its expressions before the shell reads the word.
     let is_of_pipeline = |name: &str| name.starts_with("matrix.") || name.starts_with("inputs.");
@@ -304,13 +304,13 @@ fn exact(state: &State, word: &str) -> Option<Formula> {
     let formula = FORMULAS.of(word.as_bytes(), || {
         // The absolute path of the repository is not known.
         let is_known = placeholder::is_known(&word) && !word.contains(path::ROOTED);
-        if is_known { Formula::of_word(&word) } else { None }
+        if is_known { UnexpandedValue::of_word(&word) } else { None }
     });
     state.evaluate(&formula?)
 }
 
 /// Sets an element of an associative array, which is stored as a variable of its own.
-fn entry(state: &mut State, name: &str, key: &str, value: &str, budget: &Budget) {
+fn entry(state: &mut ShellState, name: &str, key: &str, value: &str, budget: &ScriptBudget) {
     let list = format!("!{name}");
     let keys = state.variables.get(&list).unwrap_or_default();
     if !budget.allocate(keys.len() + key.len() + value.len()) {

@@ -5,10 +5,10 @@ use std::borrow::Cow;
 use swarm_plan_core::shell::quote;
 
 use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::script::budget::MAX_VALUE;
-use crate::repository::discovery::shell::run::{NESTING, Runner};
-use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
 use crate::repository::discovery::world::is_specific;
 
 /// The longest word in which braces are expanded, in bytes.
@@ -32,7 +32,8 @@ impl Fields {
     /// Appends an unquoted value, splitting it into fields at whitespace.
     fn split(&mut self, value: &str) {
         // A placeholder cannot be split, so the words of its default take its place.
-        let is_list = |it: &Part| matches!(it, Part::Variable(_, Some(it)) if it.contains(' '));
+        let is_list =
+            |it: &StringPart| matches!(it, StringPart::Variable(_, Some(it)) if it.contains(' '));
         if !placeholder::is_known(value)
             && placeholder::parts(value).iter().any(is_list)
             && let Some(words) = placeholder::settled(value)
@@ -58,9 +59,9 @@ impl Fields {
     }
 }
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Expands a word into fields.
-    pub(super) fn fields(&mut self, state: &mut State, word: &str) -> Vec<String> {
+    pub(super) fn fields(&mut self, state: &mut ShellState, word: &str) -> Vec<String> {
         let mut fields = Fields::default();
         let word = self.resolved(state, word);
         for it in braces(&word) {
@@ -71,7 +72,7 @@ impl Runner<'_, '_> {
     }
 
     /// Like [`Self::fields`], but without splitting, as in an assignment.
-    pub(super) fn string(&mut self, state: &mut State, word: &str) -> String {
+    pub(super) fn string(&mut self, state: &mut ShellState, word: &str) -> String {
         let mut fields = Fields::default();
         let word = self.resolved(state, word);
         self.expand(state, &word, true, &mut fields);
@@ -79,7 +80,7 @@ impl Runner<'_, '_> {
     }
 
     /// Fills in the placeholders that a word has from the file around the script.
-    fn resolved<'a>(&self, state: &State, word: &'a str) -> Cow<'a, str> {
+    fn resolved<'a>(&self, state: &ShellState, word: &'a str) -> Cow<'a, str> {
         if placeholder::is_known(word) {
             word.into()
         } else {
@@ -88,7 +89,7 @@ impl Runner<'_, '_> {
     }
 
     /// Expands the quotes, escapes and substitutions of a word, and appends the result to `out`.
-    fn expand(&mut self, state: &mut State, word: &str, is_quoted: bool, out: &mut Fields) {
+    fn expand(&mut self, state: &mut ShellState, word: &str, is_quoted: bool, out: &mut Fields) {
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
         }
@@ -129,7 +130,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `<(script)`, and returns the placeholder for its output.
-    fn process_substitution(&mut self, state: &State, script: &str) -> String {
+    fn process_substitution(&mut self, state: &ShellState, script: &str) -> String {
         let printed = self.printed(state, script);
         self.facts.budget.spend(printed.size());
         self.streams.push(printed);
@@ -137,7 +138,7 @@ impl Runner<'_, '_> {
     }
 
     /// Expands the text between double quotes, in which single quotes have no special meaning.
-    fn inside(&mut self, state: &mut State, text: &str, is_quoted: bool, out: &mut Fields) {
+    fn inside(&mut self, state: &mut ShellState, text: &str, is_quoted: bool, out: &mut Fields) {
         let mut rest = text;
         while let Some(at) = rest.find(['$', '`', '\\']) {
             out.push(&rest[..at]);
@@ -165,7 +166,7 @@ impl Runner<'_, '_> {
     /// `after` that it consumed.
     fn dollar(
         &mut self,
-        state: &mut State,
+        state: &mut ShellState,
         piece: &str,
         after: &str,
         is_quoted: bool,
@@ -211,7 +212,7 @@ impl Runner<'_, '_> {
     }
 
     /// Expands the inside of `${…}`, including operators such as `:-` and `%`.
-    fn parameter(&mut self, state: &mut State, text: &str) -> String {
+    fn parameter(&mut self, state: &mut ShellState, text: &str) -> String {
         if self.facts.budget.is_exceeded() {
             return placeholder::unknown();
         }
@@ -258,7 +259,7 @@ impl Runner<'_, '_> {
     }
 
     /// Splits the inside of `${…}` into the name under which its value is stored, and the rest.
-    fn parameter_name<'a>(&mut self, state: &mut State, text: &'a str) -> (String, &'a str) {
+    fn parameter_name<'a>(&mut self, state: &mut ShellState, text: &'a str) -> (String, &'a str) {
         let end = if text.starts_with(['@', '*']) { 1 } else { name_length(text) };
         let (name, rest) = text.split_at(end);
         let Some((key, rest)) = rest.strip_prefix('[').and_then(|it| it.split_once(']')) else {
@@ -272,7 +273,7 @@ impl Runner<'_, '_> {
     }
 
     /// Applies an `operation` such as `%.yml`, `//a/b` or `,,` to a known value. It must not be empty.
-    fn edited_value(&mut self, state: &mut State, value: String, operation: &str) -> String {
+    fn edited_value(&mut self, state: &mut ShellState, value: String, operation: &str) -> String {
         let operator = operation.as_bytes()[0];
         let is_doubled = operation.as_bytes().get(1) == Some(&operator);
         let word = operation.get(1 + usize::from(is_doubled)..).unwrap_or_default();
@@ -302,7 +303,7 @@ impl Runner<'_, '_> {
 
     fn or_default(
         &mut self,
-        state: &mut State,
+        state: &mut ShellState,
         name: &str,
         set: Option<String>,
         word: &str,
@@ -315,7 +316,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the result of the command substitution `$(script)`.
-    fn substituted(&mut self, state: &mut State, script: &str) -> String {
+    fn substituted(&mut self, state: &mut ShellState, script: &str) -> String {
         let printed = self.printed(state, script);
         if let Some(text) = printed.text {
             return text.trim_end_matches('\n').to_owned();
@@ -336,13 +337,13 @@ impl Runner<'_, '_> {
     /// Interprets a script in a subshell and returns its output.
     pub(in crate::repository::discovery) fn printed(
         &mut self,
-        state: &State,
+        state: &ShellState,
         script: &str,
-    ) -> Output {
+    ) -> ProgramOutput {
         if !self.facts.budget.spend(state.copied_size(state.addresses())) {
-            return Output::default();
+            return ProgramOutput::default();
         }
-        let inner = State { output: Output::default(), ..state.clone() };
+        let inner = ShellState { output: ProgramOutput::default(), ..state.clone() };
         self.captures += 1;
         let states = self.nested(vec![inner], script);
         self.captures -= 1;
@@ -369,7 +370,7 @@ fn name_length(text: &str) -> usize {
 /// placeholders.
 fn trimmed_hole(value: &str, operator: &str) -> String {
     match placeholder::parts(value).as_slice() {
-        [Part::Variable(name, _)] if operator.starts_with(['%', '#']) => {
+        [StringPart::Variable(name, _)] if operator.starts_with(['%', '#']) => {
             placeholder::variable(&format!("{name}{operator}"), None)
         }
         _ => placeholder::unknown(),

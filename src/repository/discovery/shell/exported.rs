@@ -4,17 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::deployers::loaded::Loaded;
-use crate::deployers::shell_file::Formula;
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::{State, used};
+use crate::deployers::loaded::LoadedEnvFiles;
+use crate::deployers::shell_file::UnexpandedValue;
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::{ShellState, used};
 
 /// The environment of one command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct Exported {
+pub(in crate::repository::discovery) struct ExportedEnvironment {
     /// The exact values that scripts set.
     pub(in crate::repository::discovery) values: BTreeMap<String, String>,
-    pub(in crate::repository::discovery) loaded: Arc<Loaded>,
+    pub(in crate::repository::discovery) loaded: Arc<LoadedEnvFiles>,
     /// The names of all variables that are known to be set.
     pub(in crate::repository::discovery) given: BTreeSet<String>,
     /// Whether there may be more.
@@ -25,12 +25,12 @@ pub(in crate::repository::discovery) struct Exported {
 
 /// A command that replaces the variables of a stack file before the deploy reads it.
 #[derive(Debug, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct Rendering {
-    pub(in crate::repository::discovery) exported: Exported,
+pub(in crate::repository::discovery) struct RenderCommand {
+    pub(in crate::repository::discovery) exported: ExportedEnvironment,
     renderer: Renderer,
 }
 
-/// The program of a [`Rendering`].
+/// The program of a [`RenderCommand`].
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(super) enum Renderer {
     /// `docker stack config`, which prints a `$` in a value as it is.
@@ -40,15 +40,18 @@ pub(super) enum Renderer {
     Envsubst(Option<BTreeSet<String>>),
 }
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Returns the rendering by a program that runs in `state`.
-    pub(super) fn rendering(&self, state: &State, renderer: Renderer) -> Rc<Rendering> {
+    pub(super) fn rendering(&self, state: &ShellState, renderer: Renderer) -> Rc<RenderCommand> {
         self.facts.budget.spend(state.size() / 2);
-        Rc::new(Rendering { exported: Exported::of(state, self.place.is_document), renderer })
+        Rc::new(RenderCommand {
+            exported: ExportedEnvironment::of(state, self.place.is_document),
+            renderer,
+        })
     }
 }
 
-impl Rendering {
+impl RenderCommand {
     fn replaces(&self, name: &str, has_operator: bool) -> bool {
         match &self.renderer {
             Renderer::Envsubst(names) => {
@@ -59,7 +62,7 @@ impl Rendering {
     }
 
     /// Returns the environment that supplies a variable, or `None` if its value changes on the way to Docker.
-    fn source_of(&self, name: &str) -> Option<&Exported> {
+    fn source_of(&self, name: &str) -> Option<&ExportedEnvironment> {
         let value = self.exported.formula(name).and_then(|it| it.value());
         value.is_none_or(|it| self.keeps(&it)).then_some(&self.exported)
     }
@@ -79,11 +82,12 @@ impl Rendering {
     }
 }
 
-impl Exported {
+impl ExportedEnvironment {
     /// Returns what a program gets in `state`. The values in a document are only examples.
-    pub(in crate::repository::discovery) fn of(state: &State, is_document: bool) -> Self {
+    pub(in crate::repository::discovery) fn of(state: &ShellState, is_document: bool) -> Self {
         let mut values = if is_document { BTreeMap::new() } else { state.known_values() };
-        let mut loaded = Loaded { files: state.loaded_files.to_vec(), ..Loaded::default() };
+        let mut loaded =
+            LoadedEnvFiles { files: state.loaded_files.to_vec(), ..LoadedEnvFiles::default() };
         let mut env_files = state.env_files.to_vec();
 
         // A value from an env file is kept with the path of that file, and not among the script's own values.
@@ -91,7 +95,9 @@ impl Exported {
         {
             let Some((path, formula)) = entry.split_once('\0') else { continue };
             values.remove(name);
-            loaded.values.insert(name.to_owned(), (path.to_owned(), Formula(formula.to_owned())));
+            loaded
+                .values
+                .insert(name.to_owned(), (path.to_owned(), UnexpandedValue(formula.to_owned())));
             if env_files.iter().all(|it| it != path) {
                 env_files.push(path.to_owned());
             }
@@ -107,8 +113,8 @@ impl Exported {
         }
     }
 
-    fn formula(&self, name: &str) -> Option<Formula> {
-        let own = self.values.get(name).map(|it| Formula::literal(it));
+    fn formula(&self, name: &str) -> Option<UnexpandedValue> {
+        let own = self.values.get(name).map(|it| UnexpandedValue::literal(it));
         own.or_else(|| self.loaded.values.get(name).map(|(_, formula)| formula.clone()))
     }
 
@@ -131,7 +137,7 @@ impl Exported {
     /// file, and its renderings in order. A variable whose uses get different values is unknown.
     pub(in crate::repository::discovery) fn after(
         &self,
-        files: &[(Arc<str>, Vec<&Rendering>)],
+        files: &[(Arc<str>, Vec<&RenderCommand>)],
     ) -> Self {
         let mut combined = self.clone();
         for rendering in files.iter().flat_map(|(_, renderings)| renderings).rev() {
@@ -146,7 +152,7 @@ impl Exported {
     /// Returns the environment that supplies each variable of the `files`, or `None` if its uses get different values.
     fn suppliers<'a>(
         &'a self,
-        files: &'a [(Arc<str>, Vec<&Rendering>)],
+        files: &'a [(Arc<str>, Vec<&RenderCommand>)],
     ) -> BTreeMap<String, Option<&'a Self>> {
         // The first program that replaces a use of a variable supplies its value.
         let mut sources: BTreeMap<String, Option<&Self>> = BTreeMap::new();
@@ -167,7 +173,7 @@ impl Exported {
     }
 
     /// Adds the names and the env files of a program that renders the stack.
-    fn add_rendering(&mut self, Rendering { exported, renderer }: &Rendering) {
+    fn add_rendering(&mut self, RenderCommand { exported, renderer }: &RenderCommand) {
         self.given.extend(exported.given.iter().cloned());
         self.others |= exported.others;
         self.env_files.extend_from_slice(&exported.env_files);

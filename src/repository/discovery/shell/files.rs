@@ -2,22 +2,24 @@
 
 use crate::repository::discovery::path::{self, is_yaml};
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{Action, asks_to_write, is_own_program, only_reads};
+use crate::repository::discovery::programs::{
+    ProgramAction, asks_to_write, is_own_program, only_reads,
+};
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::shell::FileEdit;
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::filter::filtered;
 use crate::repository::discovery::shell::relevant::used;
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
 use crate::repository::discovery::steps::is_understood;
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Interprets a program as one that copies files, or transforms its input into its output.
-    pub(super) fn filter(&mut self, state: &mut State, program: &str, words: &[String]) {
-        let action = Action::of(program);
-        if let Action::Copies(with_value) = action {
+    pub(super) fn filter(&mut self, state: &mut ShellState, program: &str, words: &[String]) {
+        let action = ProgramAction::of(program);
+        if let ProgramAction::Copies(with_value) = action {
             return self.copy(state, &positionals(words, with_value));
         }
 
@@ -28,17 +30,18 @@ impl Runner<'_, '_> {
         if let Some(text) = self.filtered_text(program, words, &printed)
             && program != "tee"
         {
-            state.output = Output { text: Some(text), ..printed };
+            state.output = ProgramOutput { text: Some(text), ..printed };
             return;
         }
 
         let drops_lines = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
-        let keeps_content = drops_lines || matches!(action, Action::Passes | Action::SplitsWords);
+        let keeps_content =
+            drops_lines || matches!(action, ProgramAction::Passes | ProgramAction::SplitsWords);
         if !keeps_content {
             printed.text = None;
             printed.is_changed = true;
         }
-        if action == Action::Renders {
+        if action == ProgramAction::Renders {
             // `envsubst '$A $B'` replaces only the variables that it names.
             let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
             let names = format.map(|it| used(it).collect());
@@ -62,7 +65,12 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the text that a filter prints for an input, if both are known.
-    fn filtered_text(&self, program: &str, words: &[String], input: &Output) -> Option<String> {
+    fn filtered_text(
+        &self,
+        program: &str,
+        words: &[String],
+        input: &ProgramOutput,
+    ) -> Option<String> {
         let text = input.text.as_ref()?;
         if matches!(program, "sed" | "grep" | "egrep") {
             self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
@@ -94,7 +102,7 @@ impl Runner<'_, '_> {
     }
 
     /// Records the copies of all `paths` but the last, which is the target.
-    fn copy(&mut self, state: &State, paths: &[&String]) {
+    fn copy(&mut self, state: &ShellState, paths: &[&String]) {
         let Some((target, sources)) = paths.split_last() else { return };
         // Strip the `host:` prefix of a remote target.
         let is_local = !target.contains(':');
@@ -108,7 +116,8 @@ impl Runner<'_, '_> {
             || is_local && is_here();
 
         for source in sources {
-            let from = Output { sources: vec![state.source(source)], ..Output::default() };
+            let from =
+                ProgramOutput { sources: vec![state.source(source)], ..ProgramOutput::default() };
             let name = path::name(source.rsplit(':').next().unwrap_or_default());
             let copy = if !is_folder {
                 target.to_owned()
@@ -122,7 +131,7 @@ impl Runner<'_, '_> {
     }
 
     /// Records the files and the directory that a program of unknown effect gets.
-    fn record_unread_step(&mut self, state: &State, program: &str, words: &[String]) {
+    fn record_unread_step(&mut self, state: &ShellState, program: &str, words: &[String]) {
         // The step `python render.py` is named after its script.
         let is_interpreter = is_own_program(program) && !program.contains('.');
         let is_script = |it: &str| it.contains('.') && !it.contains([' ', '=']) && !is_yaml(it);
@@ -132,7 +141,7 @@ impl Runner<'_, '_> {
         };
 
         // The last word can be a directory, unless it is a target. Most tools that get `.` only read it.
-        let has_targets = matches!(Action::of(program), Action::RunsTargets(_));
+        let has_targets = matches!(ProgramAction::of(program), ProgramAction::RunsTargets(_));
         let is_here = |word: &str| matches!(word, "." | "./");
         let directory = match words.last() {
             Some(last) if is_here(last) && asks_to_write(words) => Some("./".to_owned()),
@@ -147,18 +156,19 @@ impl Runner<'_, '_> {
             // It may also create a file that a stack needs.
             let file = word.rsplit('=').next().unwrap_or(word);
             if is_in_deploy && file.contains('.') && self.world.mentions_missing(path::name(file)) {
-                self.facts.made(self.place, state.source(file), Output::default());
+                self.facts.made(self.place, state.source(file), ProgramOutput::default());
             }
         }
     }
 
     /// Records a command that can edit the YAML files among its arguments.
-    fn record_edits(&mut self, state: &State, program: &str, words: &[String]) {
+    fn record_edits(&mut self, state: &ShellState, program: &str, words: &[String]) {
         let has_option = || words.iter().any(|it| is_in_place_option(it));
         let is_in_place = matches!(program, "sed" | "yq" | "perl") && has_option();
-        let only_prints =
-            matches!(Action::of(program), Action::Edits | Action::Queries | Action::Renders)
-                && !has_option();
+        let only_prints = matches!(
+            ProgramAction::of(program),
+            ProgramAction::Edits | ProgramAction::Queries | ProgramAction::Renders
+        ) && !has_option();
         if !is_in_place && !only_prints && !only_reads(program, words) {
             self.record_unread_step(state, program, words);
         }

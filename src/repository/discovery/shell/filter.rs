@@ -5,7 +5,7 @@ use std::sync::Arc;
 use regex::Regex;
 
 use crate::repository::discovery::pattern::compiled;
-use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::script::budget::MAX_VALUE;
 
 /// The maximum number of commands in one `sed` script.
@@ -221,7 +221,7 @@ fn substitute<'s>(
 }
 
 /// An `s` command of `sed` or Perl.
-pub(in crate::repository::discovery) struct Substitution {
+pub(in crate::repository::discovery) struct SedSubstitution {
     /// The lines to which it applies, or `None` for all.
     pub(in crate::repository::discovery) address: Option<Arc<Regex>>,
     /// An unknown part of the pattern matches any word.
@@ -232,7 +232,7 @@ pub(in crate::repository::discovery) struct Substitution {
 pub(in crate::repository::discovery) fn substitutions(
     program: &str,
     words: &[String],
-) -> Option<Vec<Substitution>> {
+) -> Option<Vec<SedSubstitution>> {
     if !matches!(program, "sed" | "perl") {
         return None;
     }
@@ -249,7 +249,11 @@ pub(in crate::repository::discovery) fn substitutions(
 }
 
 /// Adds the substitutions in one line of a script. Returns `None` if a pattern is unknown or invalid.
-fn add_substitutions(line: &str, is_extended: bool, found: &mut Vec<Substitution>) -> Option<()> {
+fn add_substitutions(
+    line: &str,
+    is_extended: bool,
+    found: &mut Vec<SedSubstitution>,
+) -> Option<()> {
     let mut rest = line;
     while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
         rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));
@@ -274,12 +278,13 @@ fn add_substitutions(line: &str, is_extended: bool, found: &mut Vec<Substitution
                 let Some((_, after)) = split_at_delimiter(after, delimiter) else { break };
                 let from =
                     if delimiter == '|' { from.replace("\\|", "[|]") } else { from.to_owned() };
-                found.push(Substitution { address, pattern: partial_regex(&from, is_extended)? });
+                found
+                    .push(SedSubstitution { address, pattern: partial_regex(&from, is_extended)? });
                 rest = next_command(after);
             }
             // `/address/c text` replaces the whole line.
             (Some('c'), _) if address.is_some() => {
-                found.push(Substitution { address, pattern: regex(".+", true)? });
+                found.push(SedSubstitution { address, pattern: regex(".+", true)? });
                 break;
             }
             _ => rest = next_command(rest),
@@ -300,13 +305,13 @@ fn next_command(script: &str) -> &str {
 /// Compiles a pattern whose unknown parts match any word. Returns `None` if no part is known.
 fn partial_regex(pattern: &str, is_extended: bool) -> Option<Arc<Regex>> {
     let parts = placeholder::parts(pattern);
-    if !parts.iter().any(|it| matches!(it, Part::Known(_))) {
+    if !parts.iter().any(|it| matches!(it, StringPart::Known(_))) {
         return None;
     }
 
     let pieces = parts.into_iter().map(|part| match part {
-        Part::Known(text) if is_extended => text.to_owned(),
-        Part::Known(text) => extended(text),
+        StringPart::Known(text) if is_extended => text.to_owned(),
+        StringPart::Known(text) => extended(text),
         _ => r"[[:word:]]+".to_owned(),
     });
     regex(&pieces.collect::<String>(), true)

@@ -4,13 +4,13 @@ use regex::Regex;
 
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::SEARCH;
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::ShellState;
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Returns the paths that `find` prints. Each starts with the directory as the command spells
     /// it.
-    pub(super) fn searched(&self, state: &State, words: &[String]) -> Vec<String> {
+    pub(super) fn searched(&self, state: &ShellState, words: &[String]) -> Vec<String> {
         let folder = words.first().filter(|it| !it.starts_with('-')).map_or(".", |it| it);
         let folder = folder.trim_end_matches('/');
         let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");

@@ -5,10 +5,10 @@ use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::repository::discovery::builds::BuildCommand;
-use crate::repository::discovery::shell::client::Client;
+use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
-use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::{path, placeholder, script};
 
 /// The options of `docker build` that take no value.
@@ -26,11 +26,11 @@ const SWITCHES: &[&str] = &[
     "-q",
 ];
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Records the images that `docker compose build` leaves on this machine. `words` are its arguments.
     pub(super) fn record_compose_build(
         &mut self,
-        state: &State,
+        state: &ShellState,
         files: &[String],
         words: &[String],
     ) {
@@ -58,14 +58,14 @@ impl Runner<'_, '_> {
     }
 
     /// Records a command that builds or pushes an image, updates a service, or creates a secret or a config.
-    pub(super) fn record_images(&mut self, state: &State, words: &[String]) {
+    pub(super) fn record_images(&mut self, state: &ShellState, words: &[String]) {
         let facts = &mut *self.facts;
         for object in [Object::Config, Object::Secret] {
             let Some(at) = subcommand(words, &[object.word()], &["create"]) else { continue };
             let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
             if let Some(name) = positionals(&words[at..], &with_value).first() {
                 facts.builds.create(object.word(), name);
-                facts.create(&Client::read(state, &words[..at]).aimed(), object, name);
+                facts.create(&DockerCall::read(state, &words[..at]).aimed(), object, name);
             }
         }
 

@@ -1,29 +1,29 @@
 //! The ways in which a deploy loads variables from files: `source`, `eval`, `export $(…)` and tools for env files.
 
-use swarm_plan_core::shell::command::Command;
+use swarm_plan_core::shell::command::ShellCommand;
 use swarm_plan_core::shell::is_name;
 use swarm_plan_core::stack::loader::Misreading;
 
 use crate::deployers::env_file;
-use crate::deployers::loaded::{LoadedFile, Syntax};
-use crate::deployers::shell_file::{self, Formula};
+use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deployers::shell_file::{self, UnexpandedValue};
 use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder::{self, Part};
-use crate::repository::discovery::programs::Action;
-use crate::repository::discovery::script::budget::{Budget, COMMAND};
+use crate::repository::discovery::placeholder::{self, StringPart};
+use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::filter::{filtered, xargs};
-use crate::repository::discovery::shell::run::{DEPTH, Runner, distinct};
-use crate::repository::discovery::shell::state::{Flow, Output, State};
-use crate::repository::discovery::world::{Match, World, has_glob};
+use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter, distinct};
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellFlow, ShellState};
+use crate::repository::discovery::world::{DiscoveryFiles, PathMatch, has_glob};
 
 /// The most files that one path stands for, and the most absent files that a state remembers.
 const MAX_FILES: usize = 16;
 
 /// What a script does with the text that it has read from files.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Usage {
+pub(super) enum LoadedTextUse {
     /// It runs it, as `eval "$(cat FILE)"` does.
     Run,
     /// It runs its words as one line, as `eval $(cat FILE)` does.
@@ -34,15 +34,15 @@ pub(super) enum Usage {
     Unknown,
 }
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Calls `load` with each file that a path can refer to, and returns all resulting states.
     fn with_each_file(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         path: &str,
         exports: bool,
-        load: &dyn Fn(&mut Self, State, &Match) -> Vec<State>,
-    ) -> Vec<State> {
+        load: &dyn Fn(&mut Self, ShellState, &PathMatch) -> Vec<ShellState>,
+    ) -> Vec<ShellState> {
         // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
         let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
         let found = if has_blank { Vec::new() } else { self.find(&state, path) };
@@ -62,24 +62,30 @@ impl Runner<'_, '_> {
     }
 
     /// Exports the variables of a file as a tool such as `dotenv` does.
-    pub(super) fn env_file(&mut self, state: State, path: &str) -> Vec<State> {
+    pub(super) fn env_file(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
         self.with_each_file(state, path, true, &|runner, mut state, file| {
-            state.read_env_file(runner.world, &file.path, Syntax::Dotenv, &runner.facts.budget);
+            state.read_env_file(
+                runner.world,
+                &file.path,
+                EnvFileSyntax::Dotenv,
+                &runner.facts.budget,
+            );
             vec![state]
         })
     }
 
     /// Interprets `source FILE`.
-    pub(super) fn source(&mut self, state: State, path: &str) -> Vec<State> {
-        if let [Part::Stream(number)] = placeholder::parts(path)[..] {
+    pub(super) fn source(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
+        if let [StringPart::Stream(number)] = placeholder::parts(path)[..] {
             let output = self.streams.get(number).cloned().unwrap_or_default();
-            return self.load(state, &output, Usage::Run);
+            return self.load(state, &output, LoadedTextUse::Run);
         }
 
         let exports = state.exports_all;
         self.with_each_file(state, path, exports, &|runner, state, found| {
             let text = read_script(runner.world.tree, &found.path).unwrap_or_default();
-            let file = LoadedFile { keeps_cr: true, ..LoadedFile::new(&found.path, Syntax::Shell) };
+            let file =
+                LoadedFile { keeps_cr: true, ..LoadedFile::new(&found.path, EnvFileSyntax::Shell) };
             let is_env_file = !found.values.is_empty() || !is_library(&found.path);
             runner.run_file(state, file, &text, is_env_file)
         })
@@ -88,11 +94,11 @@ impl Runner<'_, '_> {
     /// Runs the text of a file in the current shell. Reports list it among the env files if it `is_env_file`.
     fn run_file(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         mut file: LoadedFile,
         text: &str,
         is_env_file: bool,
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
@@ -120,7 +126,7 @@ impl Runner<'_, '_> {
 
         // Return to the script that sourced the file.
         for state in &mut states {
-            state.flow = Flow::On;
+            state.flow = ShellFlow::On;
             state.is_opaque |= was_opaque;
             state.variables.insert("BASH_SOURCE", &outer_source);
 
@@ -137,7 +143,11 @@ impl Runner<'_, '_> {
     }
 
     /// Runs the commands of a sourced file. Also returns the offset of the first after which any variable may be set.
-    fn run_sourced(&mut self, state: State, commands: &[Command]) -> (Vec<State>, Option<usize>) {
+    fn run_sourced(
+        &mut self,
+        state: ShellState,
+        commands: &[ShellCommand],
+    ) -> (Vec<ShellState>, Option<usize>) {
         self.depth += 1;
         self.inner += 1;
 
@@ -145,7 +155,7 @@ impl Runner<'_, '_> {
         let mut unread_at = None;
         for command in commands {
             states = self.list(states, std::slice::from_ref(command));
-            if let Command::Simple(simple) = command
+            if let ShellCommand::Simple(simple) = command
                 && states.iter().any(|it| it.is_opaque)
             {
                 unread_at.get_or_insert(simple.at);
@@ -158,11 +168,14 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the output that a word stands for, if it is a command substitution that reads files.
-    pub(super) fn output_in(&self, state: &State, word: &str) -> Option<Output> {
+    pub(super) fn output_in(&self, state: &ShellState, word: &str) -> Option<ProgramOutput> {
         let parts = if placeholder::is_known(word) { Vec::new() } else { placeholder::parts(word) };
-        let [Part::Content(path) | Part::Excerpt(path), ..] = parts[..] else { return None };
+        let [StringPart::Content(path) | StringPart::Excerpt(path), ..] = parts[..] else {
+            return None;
+        };
         Some(self.substitutions.get(word).cloned().unwrap_or_else(|| {
-            let mut output = Output { sources: vec![state.source(path)], ..Output::default() };
+            let mut output =
+                ProgramOutput { sources: vec![state.source(path)], ..ProgramOutput::default() };
             // Another script has read the file, with filters that are not known here.
             output.processing.filters.push(Vec::new());
             output
@@ -170,8 +183,13 @@ impl Runner<'_, '_> {
     }
 
     /// Sets the variables in the output of a command that reads files.
-    pub(super) fn load(&mut self, mut state: State, output: &Output, usage: Usage) -> Vec<State> {
-        let exports = usage == Usage::Export || state.exports_all;
+    pub(super) fn load(
+        &mut self,
+        mut state: ShellState,
+        output: &ProgramOutput,
+        usage: LoadedTextUse,
+    ) -> Vec<ShellState> {
+        let exports = usage == LoadedTextUse::Export || state.exports_all;
 
         // The pattern of a filter can look like a path.
         let paths = output.sources.iter().map(|it| &it.path);
@@ -183,7 +201,7 @@ impl Runner<'_, '_> {
             state.forget_literals();
         }
 
-        let load = |runner: &mut Self, state: State, found: &Match| {
+        let load = |runner: &mut Self, state: ShellState, found: &PathMatch| {
             runner.load_file(state, &found.path, &output.processing.filters, &paths, usage)
         };
         let mut states = vec![state];
@@ -199,7 +217,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the files that a glob matches, or else the path itself. A glob stands for all its files, and not for one of them.
-    fn expanded_glob(&self, states: &[State], path: &str) -> Vec<String> {
+    fn expanded_glob(&self, states: &[ShellState], path: &str) -> Vec<String> {
         let files = match states.first() {
             Some(state) if has_glob(path) && placeholder::is_known(path) => self.glob(state, path),
             _ => Vec::new(),
@@ -210,15 +228,15 @@ impl Runner<'_, '_> {
     /// Sets the variables that `filters` print for one file. Their arguments can include the `paths` that they read.
     fn load_file(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         path: &str,
         filters: &[Vec<String>],
         paths: &[&String],
-        usage: Usage,
-    ) -> Vec<State> {
+        usage: LoadedTextUse,
+    ) -> Vec<ShellState> {
         let whole = read_script(self.world.tree, path).unwrap_or_default();
         let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * whole.len())
-            && usage != Usage::Unknown
+            && usage != LoadedTextUse::Unknown
             && !is_encrypted(&whole);
         let text = if is_followed { apply(filters, paths, &whole) } else { None };
         let Some(text) = text else {
@@ -229,12 +247,12 @@ impl Runner<'_, '_> {
 
         let file = filtered_file(path, filters, usage);
         match usage {
-            Usage::Run => self.run_file(state, file, &text, true),
-            Usage::RunWords => {
+            LoadedTextUse::Run => self.run_file(state, file, &text, true),
+            LoadedTextUse::RunWords => {
                 let line = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
                 self.run_file(state, file, &line, true)
             }
-            Usage::Export | Usage::Unknown => {
+            LoadedTextUse::Export | LoadedTextUse::Unknown => {
                 state.export_words(file, &text);
                 vec![state]
             }
@@ -242,13 +260,17 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `eval` with its unexpanded arguments.
-    pub(super) fn eval(&mut self, mut state: State, arguments: &[String]) -> Vec<State> {
+    pub(super) fn eval(&mut self, mut state: ShellState, arguments: &[String]) -> Vec<ShellState> {
         let words: Vec<String> =
             arguments.iter().flat_map(|it| self.fields(&mut state, it)).collect();
         if let ([argument], [word]) = (arguments, &words[..])
             && let Some(output) = self.output_in(&state, word)
         {
-            let usage = if argument.starts_with('"') { Usage::Run } else { Usage::RunWords };
+            let usage = if argument.starts_with('"') {
+                LoadedTextUse::Run
+            } else {
+                LoadedTextUse::RunWords
+            };
             return self.load(state, &output, usage);
         }
 
@@ -263,21 +285,29 @@ impl Runner<'_, '_> {
 
     /// Exports the words in the output of a command. Within `eval`, they are parsed once more, so only a file
     /// without special characters is followed.
-    pub(super) fn export_output(&mut self, state: State, output: &Output) -> Vec<State> {
+    pub(super) fn export_output(
+        &mut self,
+        state: ShellState,
+        output: &ProgramOutput,
+    ) -> Vec<ShellState> {
         let mut texts = output.sources.iter().filter_map(|it| self.text(&state, &it.path));
         let is_parsed =
             self.evals > 0 && texts.any(|it| it.contains(|it| "\"'\\$`&;|<>()".contains(it)));
-        self.load(state, output, if is_parsed { Usage::Unknown } else { Usage::Export })
+        self.load(
+            state,
+            output,
+            if is_parsed { LoadedTextUse::Unknown } else { LoadedTextUse::Export },
+        )
     }
 }
 
 /// One line of an env file, as Compose or as a shell reads it.
 struct Reading<'a> {
-    assignment: &'a env_file::Assignment,
+    assignment: &'a env_file::EnvAssignment,
     is_of_compose: bool,
 }
 
-impl State {
+impl ShellState {
     /// Returns the path from the root for an env file that the tree lacks, if the path is known.
     pub(super) fn absent_env_file(&self, file: &str) -> Option<String> {
         let folder = self.folders.first().map_or("", |it| it);
@@ -316,14 +346,14 @@ impl State {
         }
     }
 
-    /// Exports the variables of an env file of the tree that a tool reads. For any `syntax` but [`Syntax::Lines`],
+    /// Exports the variables of an env file of the tree that a tool reads. For any `syntax` but [`EnvFileSyntax::Lines`],
     /// a value on which Compose and a shell disagree is unknown, because such tools differ there too.
     pub(in crate::repository::discovery) fn read_env_file(
         &mut self,
-        world: &World,
+        world: &DiscoveryFiles,
         path: &str,
-        syntax: Syntax,
-        budget: &Budget,
+        syntax: EnvFileSyntax,
+        budget: &ScriptBudget,
     ) {
         let text = read_script(world.tree, path).unwrap_or_default();
         if !budget.spend(8 * text.len()) || text.is_empty() {
@@ -333,9 +363,9 @@ impl State {
             return self.doubt_assignments(&text, true);
         }
 
-        if syntax == Syntax::Lines {
+        if syntax == EnvFileSyntax::Lines {
             for (name, value) in text.lines().filter_map(|it| it.split_once('=')) {
-                self.export_from_file(name, path, Some(&Formula::literal(value)));
+                self.export_from_file(name, path, Some(&UnexpandedValue::literal(value)));
             }
         } else {
             self.export_agreed_values(path, &text, budget);
@@ -344,7 +374,7 @@ impl State {
     }
 
     /// Exports the assignments of an env file. A value is known only if Compose reads it, and a shell does not disagree.
-    fn export_agreed_values(&mut self, path: &str, text: &str, budget: &Budget) {
+    fn export_agreed_values(&mut self, path: &str, text: &str, budget: &ScriptBudget) {
         let of_compose = env_file::parse(text).assignments;
         let of_shell = shell_file::as_meant(text).assignments;
         let mut readings: Vec<_> = of_compose
@@ -363,13 +393,13 @@ impl State {
     }
 
     /// Returns the value that Compose reads in a line, if the other readings have it too.
-    fn agreed_value(&self, readings: &[Reading], budget: &Budget) -> Option<Formula> {
+    fn agreed_value(&self, readings: &[Reading], budget: &ScriptBudget) -> Option<UnexpandedValue> {
         let value_of =
-            |reading: &Reading| self.evaluate(&Formula(reading.assignment.text.clone()?));
+            |reading: &Reading| self.evaluate(&UnexpandedValue(reading.assignment.text.clone()?));
         let (first, others) = readings.split_first()?;
         let value = value_of(first)?;
 
-        let Formula(text) = &value;
+        let UnexpandedValue(text) = &value;
         let is_agreed = first.is_of_compose
             && budget.spend(text.len())
             && !text.contains("$(")
@@ -382,10 +412,10 @@ impl State {
         &mut self,
         name: &str,
         path: &str,
-        formula: Option<&Formula>,
+        formula: Option<&UnexpandedValue>,
     ) {
         if is_name(name) {
-            let value = formula.and_then(Formula::value);
+            let value = formula.and_then(UnexpandedValue::value);
             self.variables
                 .insert(name, &value.unwrap_or_else(|| placeholder::variable(name, None)));
             self.give(name);
@@ -401,7 +431,7 @@ impl State {
                     self.export_from_file(name.trim_end_matches('+'), &file.path, None);
                 }
                 Some((name, value)) => {
-                    self.export_from_file(name, &file.path, Some(&Formula::literal(value)));
+                    self.export_from_file(name, &file.path, Some(&UnexpandedValue::literal(value)));
                 }
                 None if self.variables.get(word).is_some() => self.give(word),
                 None => {}
@@ -433,14 +463,14 @@ impl State {
 }
 
 /// Describes how a file is read if it passes through `filters`.
-fn filtered_file(path: &str, filters: &[Vec<String>], usage: Usage) -> LoadedFile {
+fn filtered_file(path: &str, filters: &[Vec<String>], usage: LoadedTextUse) -> LoadedFile {
     let has = |program: &str| filters.iter().flatten().any(|it| it == program);
-    let syntax = if usage != Usage::Run || has("xargs") {
-        Syntax::Words
+    let syntax = if usage != LoadedTextUse::Run || has("xargs") {
+        EnvFileSyntax::Words
     } else if has("sed") {
-        Syntax::Dotenv
+        EnvFileSyntax::Dotenv
     } else {
-        Syntax::Shell
+        EnvFileSyntax::Shell
     };
 
     let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
@@ -465,7 +495,9 @@ fn apply_filter(words: &[String], paths: &[&String], text: String) -> Option<Str
         "xargs" => xargs(&arguments, &text),
         "dos2unix" => Some(text),
         "tr" if arguments == ["-d", "\\r"] => Some(text),
-        _ if Action::of(program) == Action::Renders => (!text.contains('$')).then_some(text),
+        _ if ProgramAction::of(program) == ProgramAction::Renders => {
+            (!text.contains('$')).then_some(text)
+        }
         // This is the idiom that prints the lines with an assignment.
         "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
             let lines = text.lines().filter(|it| it.contains('='));

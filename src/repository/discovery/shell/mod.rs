@@ -27,12 +27,12 @@ mod turns;
 
 pub(super) use client::bind_selection;
 pub(super) use docker::{deploy_flags, options, positionals};
-pub(super) use exported::{Exported, Rendering};
-pub(super) use filter::{Substitution, substitutions};
+pub(super) use exported::{ExportedEnvironment, RenderCommand};
+pub(super) use filter::{SedSubstitution, substitutions};
 pub(super) use parsed::ParsedScripts;
-pub(super) use processing::{FileEdit, Processing};
+pub(super) use processing::{FileEdit, OutputProcessing};
 pub(super) use relevant::used;
-pub(super) use run::Runner;
-pub(super) use state::{Output, Source, State};
+pub(super) use run::ShellInterpreter;
+pub(super) use state::{ProgramOutput, ScriptPath, ShellState};
 pub(super) use swarm_plan_core::shell::is_name;
-pub(super) use trail::Trail;
+pub(super) use trail::RunState;

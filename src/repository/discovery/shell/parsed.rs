@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
-use swarm_plan_core::shell::command::Command;
-use swarm_plan_core::shell::{Script, parse};
+use swarm_plan_core::shell::command::ShellCommand;
+use swarm_plan_core::shell::{ParsedScript, parse};
 
-use crate::repository::discovery::shell::relevant::Mentions;
+use crate::repository::discovery::shell::relevant::VariableMentions;
 
 /// The total size in bytes of the texts after which all are forgotten.
 const MAX_KEPT: usize = 2 << 20;
@@ -15,8 +15,8 @@ const MAX_KEPT: usize = 2 << 20;
 /// A script, ready to be run.
 #[derive(Debug)]
 pub(super) struct Parsed {
-    pub(super) commands: Vec<Command>,
-    pub(super) mentions: Mentions,
+    pub(super) commands: Vec<ShellCommand>,
+    pub(super) mentions: VariableMentions,
     /// The offset of the first word that is not valid here, such as `then` without `if`.
     pub(super) skipped: Option<usize>,
 }
@@ -37,8 +37,8 @@ impl ParsedScripts {
             *self = Self::default();
         }
 
-        let Script { commands, skipped, .. } = parse(text);
-        let parsed = Rc::new(Parsed { commands, skipped, mentions: Mentions::of(text) });
+        let ParsedScript { commands, skipped, .. } = parse(text);
+        let parsed = Rc::new(Parsed { commands, skipped, mentions: VariableMentions::of(text) });
         self.by_text.insert(text.to_owned(), Rc::clone(&parsed));
         self.bytes += text.len();
         parsed

@@ -1,17 +1,17 @@
 //! The programs that a stack passes through on its way to Docker.
 
-use crate::deployers::compose::Pipeline;
-use crate::deployers::{Method, Tool};
+use crate::deployers::compose::ComposePipeline;
+use crate::deployers::{DeployMethod, Tool};
 use crate::repository::discovery::path;
-use crate::repository::discovery::programs::Action;
-use crate::repository::discovery::shell::Source;
+use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::shell::ScriptPath;
 use crate::repository::discovery::shell::filter::filtered;
 
 /// How an output was produced from its sources.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct Processing {
+pub(in crate::repository::discovery) struct OutputProcessing {
     /// The Compose command that printed it.
-    pub(in crate::repository::discovery) compose: Option<Box<Pipeline>>,
+    pub(in crate::repository::discovery) compose: Option<Box<ComposePipeline>>,
     /// Whether `docker stack config` printed it, with its variables replaced.
     pub(super) is_interpolated: bool,
     /// The programs that it was piped through, each followed by its arguments.
@@ -25,14 +25,14 @@ pub(in crate::repository::discovery) struct Processing {
 pub(in crate::repository::discovery) struct FileEdit {
     /// The run that has the command.
     pub(in crate::repository::discovery) run: String,
-    pub(in crate::repository::discovery) file: Source,
+    pub(in crate::repository::discovery) file: ScriptPath,
     /// Whether the command certainly writes the file. A program that only gets its name may just read it.
     pub(in crate::repository::discovery) is_in_place: bool,
     /// The command as it would be written in a pipeline, without the file to edit.
     pub(in crate::repository::discovery) words: Vec<String>,
 }
 
-impl Processing {
+impl OutputProcessing {
     /// Appends the steps that follow.
     pub(in crate::repository::discovery) fn then(&mut self, later: &Self) {
         self.compose = later.compose.clone().or(self.compose.take());
@@ -44,9 +44,9 @@ impl Processing {
     /// Returns `method` with the Compose pipeline, if the output comes from Compose.
     pub(in crate::repository::discovery) fn apply(
         &self,
-        method: &Method,
+        method: &DeployMethod,
         edits: &[FileEdit],
-    ) -> Method {
+    ) -> DeployMethod {
         let Some(mut pipeline) = self.compose.as_deref().cloned() else {
             // A filter may double the dollar signs again.
             let is_escaped = self
@@ -55,7 +55,7 @@ impl Processing {
                 .chain(edits.iter().map(|it| &it.words))
                 .flatten()
                 .any(|it| it.contains('$'));
-            return Method {
+            return DeployMethod {
                 interpolates_twice: self.is_interpolated && !is_escaped,
                 ..method.clone()
             };
@@ -68,12 +68,14 @@ impl Processing {
             .filter(|it| self.saved_as.iter().any(|name| name == path::name(&it.file.path)));
         for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
             pipeline.add_filter(words, |sample| match words.split_first()? {
-                (program, _) if Action::of(program) == Action::Renders => Some(sample.to_owned()),
+                (program, _) if ProgramAction::of(program) == ProgramAction::Renders => {
+                    Some(sample.to_owned())
+                }
                 (program, arguments) => filtered(program, arguments, sample),
             });
         }
 
         let tool = method.tool.filter(|it| *it != Tool::Docker).or(Some(Tool::ComposeConfig));
-        Method { tool, pipeline: Some(pipeline), ..method.clone() }
+        DeployMethod { tool, pipeline: Some(pipeline), ..method.clone() }
     }
 }

@@ -1,21 +1,27 @@
 //! Interprets a simple command: optional assignments, then a program and its arguments.
 
-use swarm_plan_core::shell::command::Simple;
-use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_assignment, without_wrappers};
+use swarm_plan_core::shell::command::SimpleCommand;
+use swarm_plan_core::shell::{
+    UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_assignment, without_wrappers,
+};
 
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{Action, is_instant, mentions_renderer};
+use crate::repository::discovery::programs::{ProgramAction, is_instant, mentions_renderer};
 use crate::repository::discovery::script::budget::COMMAND;
 use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::docker::ssh_destination;
-use crate::repository::discovery::shell::run::{Runner, distinct};
-use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
+use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
 use crate::repository::discovery::shell::sudo::state_behind_sudo;
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     /// Interprets a command such as `TAG=1 docker stack deploy … < file`, and returns the states after it.
-    pub(super) fn simple(&mut self, mut state: State, command: &Simple) -> Vec<State> {
+    pub(super) fn simple(
+        &mut self,
+        mut state: ShellState,
+        command: &SimpleCommand,
+    ) -> Vec<ShellState> {
         if self.is_quiet_program(command) {
             // The program has no effect, but the expansions in its arguments can have one.
             for word in command.words.iter().filter(|it| it.contains(['$', '`', '('])) {
@@ -36,7 +42,7 @@ impl Runner<'_, '_> {
                 }
                 // `$(< FILE)` is the content of the file.
                 if assignments.is_empty() && output_file.is_none() {
-                    let content = Output::clone(&state.input);
+                    let content = ProgramOutput::clone(&state.input);
                     self.deliver(&mut state, content, None);
                 }
                 vec![state]
@@ -56,7 +62,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets a command such as `export` or `local`, whose arguments are assignments.
-    fn declare(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+    fn declare(&mut self, mut state: ShellState, words: &[String]) -> Vec<ShellState> {
         let mut options = words.iter().filter(|it| it.starts_with('-'));
         // The value of a local variable ends with its function, and options such as `-i` change it.
         let is_exact = words[0] != "local"
@@ -86,11 +92,11 @@ impl Runner<'_, '_> {
     /// of `env`, are for this command alone.
     fn invoke(
         &mut self,
-        state: &State,
+        state: &ShellState,
         assignments: &[String],
         words: &[String],
         made: Option<&str>,
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         let mut inner = state.clone();
         let outer_output = std::mem::take(&mut inner.output);
         for word in assignments {
@@ -125,7 +131,7 @@ impl Runner<'_, '_> {
     }
 
     /// Expands the words of a command and runs it, in each of the `states`.
-    fn expand_and_run(&mut self, states: Vec<State>, command: &[String]) -> Vec<State> {
+    fn expand_and_run(&mut self, states: Vec<ShellState>, command: &[String]) -> Vec<ShellState> {
         let mut after = Vec::new();
         for mut state in states {
             if let [first, arguments @ ..] = command
@@ -142,7 +148,11 @@ impl Runner<'_, '_> {
     }
 
     /// Applies the arguments of a leading `env`. Returns the states in which its command runs, and that command.
-    fn env<'c>(&mut self, mut state: State, words: &'c [String]) -> (Vec<State>, &'c [String]) {
+    fn env<'c>(
+        &mut self,
+        mut state: ShellState,
+        words: &'c [String],
+    ) -> (Vec<ShellState>, &'c [String]) {
         let mut rest = match words {
             [program, rest @ ..] if path::name(program) == "env" => rest,
             _ => return (vec![state], words),
@@ -173,7 +183,7 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets a program, and stores what it prints in the `output` of the returned states.
-    pub(super) fn program(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+    pub(super) fn program(&mut self, mut state: ShellState, words: &[String]) -> Vec<ShellState> {
         let Some(first) = words.first() else { return vec![state] };
         let size: usize = words.iter().map(String::len).sum();
         if !self.facts.budget.spend(COMMAND + size) {
@@ -192,7 +202,7 @@ impl Runner<'_, '_> {
         }
 
         let command = without_wrappers(words);
-        if command.target == Target::Nothing {
+        if command.target == WrapperTarget::Nothing {
             return vec![state];
         }
         if let Some(states) = self.with_loaded_variables(&mut state, words, &command) {
@@ -213,13 +223,13 @@ impl Runner<'_, '_> {
     /// Interprets a command that is neither a function nor a builtin. It has at least one word.
     fn external_program(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         words: &[String],
-        command: &Unwrapped,
-    ) -> Vec<State> {
+        command: &UnwrappedCommand,
+    ) -> Vec<ShellState> {
         let (program, arguments) = match &words[command.start..] {
             [program, arguments @ ..]
-                if matches!(command.target, Target::Program | Target::ScriptFile) =>
+                if matches!(command.target, WrapperTarget::Program | WrapperTarget::ScriptFile) =>
             {
                 (path::name(program), arguments)
             }
@@ -250,14 +260,15 @@ impl Runner<'_, '_> {
     /// Interprets a command whose first words load env files for the rest. Returns `None` for any other.
     fn with_loaded_variables(
         &mut self,
-        state: &mut State,
+        state: &mut ShellState,
         words: &[String],
-        command: &Unwrapped,
-    ) -> Option<Vec<State>> {
+        command: &UnwrappedCommand,
+    ) -> Option<Vec<ShellState>> {
         /// The number of words at the start of a command that are searched for `$(…)` and its receiver.
         const MAX_LEADING_WORDS: usize = 64;
 
-        let is_loader = |it: &String| Action::of(path::name(it)) == Action::LoadsEnvFiles;
+        let is_loader =
+            |it: &String| ProgramAction::of(path::name(it)) == ProgramAction::LoadsEnvFiles;
         let has_loader = words[command.start..].iter().take(2).any(is_loader);
         let mut first_words = words.iter().take(MAX_LEADING_WORDS).enumerate();
         let output = first_words.find_map(|(at, it)| Some((at, self.output_in(state, it)?)));
@@ -276,7 +287,7 @@ impl Runner<'_, '_> {
             words.remove(at);
             // `sudo` passes the variables that are its arguments.
             if let Some(sudo) =
-                command.wrappers.iter().find(|it| it.variables == Variables::Dropped)
+                command.wrappers.iter().find(|it| it.variables == WrapperEnvironment::Dropped)
             {
                 words.insert(
                     sudo.words.start + 1,
@@ -297,17 +308,18 @@ impl Runner<'_, '_> {
     /// Returns the script that a command gets as its input or as an argument, with the words before it.
     fn inner_script<'c>(
         &self,
-        state: &State,
+        state: &ShellState,
         program: &str,
         words: &'c [String],
-        command: &Unwrapped,
+        command: &UnwrappedCommand,
     ) -> Option<(&'c [String], String)> {
-        let is_remote = Action::of(program) == Action::RunsRemotely;
-        let runs = is_remote || matches!(command.target, Target::Script | Target::Input);
+        let is_remote = ProgramAction::of(program) == ProgramAction::RunsRemotely;
+        let runs =
+            is_remote || matches!(command.target, WrapperTarget::Script | WrapperTarget::Input);
         if runs && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it)) {
             return Some((words, text.clone()));
         }
-        if command.target == Target::Script && self.world.has_call(&words[command.start]) {
+        if command.target == WrapperTarget::Script && self.world.has_call(&words[command.start]) {
             return Some((&words[..command.start], words[command.start].clone()));
         }
 
@@ -321,10 +333,10 @@ impl Runner<'_, '_> {
     /// Interprets a `command` that runs with the env files that the words of a `loader` name.
     fn with_env_files(
         &mut self,
-        state: &State,
+        state: &ShellState,
         loader: &[String],
         command: &[String],
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         let mut files = options(loader, &["-e", "-f", "--env-file", "--file"]);
         if files.is_empty() {
             files.push(".env".to_owned());
@@ -349,17 +361,19 @@ impl Runner<'_, '_> {
     /// Whether a word names a program whose variables can reach a stack.
     fn takes_variables(&self, word: &str) -> bool {
         let name = path::name(word);
-        matches!(Action::of(name), Action::Docker | Action::Renders) || self.world.is_command(name)
+        matches!(ProgramAction::of(name), ProgramAction::Docker | ProgramAction::Renders)
+            || self.world.is_command(name)
     }
 
     /// Interprets a command in each of `ways`, and then continues with the variables of `state`.
     fn with_own_variables(
         &mut self,
-        mut state: State,
-        ways: Vec<State>,
+        mut state: ShellState,
+        ways: Vec<ShellState>,
         command: &[String],
-    ) -> Vec<State> {
-        let after: Vec<State> = ways.into_iter().flat_map(|it| self.program(it, command)).collect();
+    ) -> Vec<ShellState> {
+        let after: Vec<ShellState> =
+            ways.into_iter().flat_map(|it| self.program(it, command)).collect();
         state.resume(&after);
         state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
         vec![state]
@@ -367,7 +381,7 @@ impl Runner<'_, '_> {
 
     /// Interprets a script that is passed as an argument, as in `ssh host '…'`, `bash -c '…'` or
     /// `sops exec-env FILE '…'`. `words` are those before it.
-    fn within(&mut self, mut state: State, words: &[String], script: &str) -> Vec<State> {
+    fn within(&mut self, mut state: ShellState, words: &[String], script: &str) -> Vec<ShellState> {
         let mut ways = vec![state.clone()];
         ways[0].start_process();
 
@@ -380,7 +394,7 @@ impl Runner<'_, '_> {
             && path::name(program) == "sops"
             && command == "exec-env"
         {
-            ways = self.env_file(State { others: false, ..state.clone() }, file);
+            ways = self.env_file(ShellState { others: false, ..state.clone() }, file);
         }
 
         let after = self.nested(ways, script);
@@ -391,9 +405,14 @@ impl Runner<'_, '_> {
 }
 
 /// Makes the variables unknown that a command can set, or change on their way to Docker.
-fn doubt_variables(state: &mut State, program: &str, words: &[String], command: &Unwrapped) {
-    let action = Action::of(program);
-    state.others |= action == Action::ProvidesVariables;
+fn doubt_variables(
+    state: &mut ShellState,
+    program: &str,
+    words: &[String],
+    command: &UnwrappedCommand,
+) {
+    let action = ProgramAction::of(program);
+    state.others |= action == ProgramAction::ProvidesVariables;
 
     if matches!(program, "read" | "getopts" | "mapfile") {
         for name in words {
@@ -401,7 +420,8 @@ fn doubt_variables(state: &mut State, program: &str, words: &[String], command: 
         }
     }
 
-    let is_direct = action == Action::Docker && command.variables() != Variables::Unknown;
+    let is_direct =
+        action == ProgramAction::Docker && command.variables() != WrapperEnvironment::Unknown;
     if !is_direct
         && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
     {
@@ -410,7 +430,7 @@ fn doubt_variables(state: &mut State, program: &str, words: &[String], command: 
         state.forget_literals();
         state.is_opaque = is_opaque;
         // Unlike an unknown wrapper, the shell in `sudo sh -c '…'` doesn't bring the variables back.
-        if command.target == Target::Script {
+        if command.target == WrapperTarget::Script {
             state.dropped_by_sudo = dropped;
         }
     }

@@ -20,14 +20,14 @@ const MAX_PER_LINE: usize = 16;
 
 /// The uses of variables in one script.
 #[derive(Debug, Default)]
-pub(super) struct Mentions {
+pub(super) struct VariableMentions {
     /// The variables in marked lines.
     marked: BTreeSet<String>,
     /// The assigned variables, each with those in the rest of its line.
     assignments: Vec<(String, Vec<String>)>,
 }
 
-impl Mentions {
+impl VariableMentions {
     pub(super) fn of(text: &str) -> Self {
         static MARK: LazyLock<Option<AhoCorasick>> =
             LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());

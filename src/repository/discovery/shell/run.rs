@@ -6,16 +6,18 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashSet;
 
-use swarm_plan_core::shell::command::{Command, Redirect};
+use swarm_plan_core::shell::command::{Redirect, ShellCommand};
 
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts};
-use crate::repository::discovery::shell::Trail;
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
-use crate::repository::discovery::shell::state::{Flow, Output, Shared, State};
-use crate::repository::discovery::shell::table::Table;
+use crate::repository::discovery::shell::state::{
+    CopyOnWrite, ProgramOutput, ShellFlow, ShellState,
+};
+use crate::repository::discovery::shell::table::VariableTable;
 use crate::repository::discovery::steps::is_understood;
-use crate::repository::discovery::world::{World, has_glob};
+use crate::repository::discovery::world::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::{path, placeholder};
 
 /// The maximum number of paths through a script that are followed.
@@ -27,14 +29,14 @@ pub(super) const DEPTH: usize = 24;
 /// The maximum depth of the compound commands and expansions that are running, including those of callers.
 pub(super) const NESTING: usize = 120;
 
-pub(in crate::repository::discovery) struct Runner<'w, 't> {
-    pub(super) world: &'w World<'t>,
-    pub(super) place: &'w Place,
+pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
+    pub(super) world: &'w DiscoveryFiles<'t>,
+    pub(super) place: &'w ScriptSource,
     pub(super) facts: &'w mut ScriptFacts,
-    pub(super) functions: BTreeMap<String, Rc<Vec<Command>>>,
+    pub(super) functions: BTreeMap<String, Rc<Vec<ShellCommand>>>,
     called: BTreeSet<String>,
     /// The outputs of process substitutions, `<(…)`, indexed by the number in their placeholder.
-    pub(super) streams: Vec<Output>,
+    pub(super) streams: Vec<ProgramOutput>,
     /// The byte offset of the current command in the outermost script.
     pub(super) at: usize,
     /// The current depth of embedded scripts, such as those of `$(…)` and `bash -c`.
@@ -47,7 +49,7 @@ pub(in crate::repository::discovery) struct Runner<'w, 't> {
     /// The path of the env file whose commands are running.
     pub(super) env_file: Option<String>,
     /// The last output of each `$(…)` that reads files, by the placeholder that stands for it.
-    pub(super) substitutions: BTreeMap<String, Output>,
+    pub(super) substitutions: BTreeMap<String, ProgramOutput>,
     /// The number of pipes, redirections and substitutions that receive the current output.
     pub(super) captures: usize,
     /// The variables that can affect a deploy.
@@ -58,10 +60,10 @@ pub(in crate::repository::discovery) struct Runner<'w, 't> {
     pub(super) has_more: bool,
 }
 
-impl<'w, 't> Runner<'w, 't> {
+impl<'w, 't> ShellInterpreter<'w, 't> {
     pub(in crate::repository::discovery) fn new(
-        world: &'w World<'t>,
-        place: &'w Place,
+        world: &'w DiscoveryFiles<'t>,
+        place: &'w ScriptSource,
         facts: &'w mut ScriptFacts,
     ) -> Self {
         Self {
@@ -89,9 +91,9 @@ impl<'w, 't> Runner<'w, 't> {
     /// calls is a run of its own.
     pub(in crate::repository::discovery) fn script(
         &mut self,
-        state: State,
+        state: ShellState,
         text: &str,
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
@@ -115,7 +117,7 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Runs each function that was never called, with the variables of the final `states` and the initial `trail`.
-    fn run_uncalled_functions(&mut self, states: &[State], trail: &Shared<Trail>) {
+    fn run_uncalled_functions(&mut self, states: &[ShellState], trail: &CopyOnWrite<RunState>) {
         let uncalled = self.functions.iter().filter(|(name, _)| !self.called.contains(*name));
         let uncalled: Vec<_> =
             uncalled.map(|(name, body)| (name.clone(), Rc::clone(body))).collect();
@@ -128,7 +130,7 @@ impl<'w, 't> Runner<'w, 't> {
 
             let mut ways: Vec<_> = states.iter().take(2).cloned().collect();
             for way in &mut ways {
-                way.flow = Flow::On;
+                way.flow = ShellFlow::On;
                 way.trail.clone_from(trail);
             }
 
@@ -140,7 +142,7 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Interprets an embedded script, such as the argument of `eval` or `bash -c`.
-    pub(super) fn nested(&mut self, states: Vec<State>, text: &str) -> Vec<State> {
+    pub(super) fn nested(&mut self, states: Vec<ShellState>, text: &str) -> Vec<ShellState> {
         if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return states;
         }
@@ -156,7 +158,11 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Runs commands one after the other, each in all states that the previous one leaves.
-    pub(super) fn list(&mut self, mut states: Vec<State>, commands: &[Command]) -> Vec<State> {
+    pub(super) fn list(
+        &mut self,
+        mut states: Vec<ShellState>,
+        commands: &[ShellCommand],
+    ) -> Vec<ShellState> {
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
         }
@@ -176,7 +182,7 @@ impl<'w, 't> Runner<'w, 't> {
 
     /// Returns the states in which the next command runs. A long script that leads to no deploy is still read for the
     /// files that each branch writes, builds or starts, but not with every combination of values.
-    fn continued(&self, states: Vec<State>) -> Vec<State> {
+    fn continued(&self, states: Vec<ShellState>) -> Vec<ShellState> {
         let ScriptFacts { is_auxiliary, deploys, budget, .. } = &*self.facts;
         if !is_auxiliary || !deploys.is_empty() || budget.spent() <= FOR_ALL_PATHS {
             return distinct(states);
@@ -189,14 +195,14 @@ impl<'w, 't> Runner<'w, 't> {
 
     /// Runs one command in each state. A state that skips commands, as after `exit`, is passed on unchanged, and so is
     /// every state once the budget is spent.
-    fn run_in_each(&mut self, states: Vec<State>, command: &Command) -> Vec<State> {
+    fn run_in_each(&mut self, states: Vec<ShellState>, command: &ShellCommand) -> Vec<ShellState> {
         let other_states = states.len().saturating_sub(1);
         let mut next = Vec::with_capacity(states.len());
         for state in states {
             // Charge for `distinct`, which compares each state with the others.
             let entries = state.variables.len() + state.given.len() + state.literals.len();
             let has_budget = self.facts.budget.spend(other_states * entries);
-            if !has_budget || state.flow != Flow::On {
+            if !has_budget || state.flow != ShellFlow::On {
                 next.push(state);
                 continue;
             }
@@ -213,48 +219,50 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Makes a command the current position. An embedded script keeps the position of the command that contains it.
-    fn move_to(&mut self, command: &Command) {
+    fn move_to(&mut self, command: &ShellCommand) {
         if self.inner == 0
-            && let Command::Simple(simple) = command
+            && let ShellCommand::Simple(simple) = command
         {
             self.at = simple.at;
         }
     }
 
     /// Runs one command in one state, and returns a state for each path through it.
-    fn command(&mut self, mut state: State, command: &Command) -> Vec<State> {
+    fn command(&mut self, mut state: ShellState, command: &ShellCommand) -> Vec<ShellState> {
         match command {
-            Command::Simple(it) => self.simple(state, it),
-            Command::Pipe(stages) => self.pipe(&state, stages),
-            Command::If { arms, otherwise } => self.branches(state, arms, otherwise),
-            Command::For { name, words, body } => self.each(state, name, words, body),
-            Command::While { head, body } => {
+            ShellCommand::Simple(it) => self.simple(state, it),
+            ShellCommand::Pipe(stages) => self.pipe(&state, stages),
+            ShellCommand::If { arms, otherwise } => self.branches(state, arms, otherwise),
+            ShellCommand::For { name, words, body } => self.each(state, name, words, body),
+            ShellCommand::While { head, body } => {
                 state.wait();
                 self.repeat(state, head, body)
             }
-            Command::Case { word, arms } => self.case(state, word, arms),
-            Command::Function { name, body } => {
+            ShellCommand::Case { word, arms } => self.case(state, word, arms),
+            ShellCommand::Function { name, body } => {
                 self.functions.insert(name.clone(), body.clone());
                 vec![state]
             }
-            Command::Group { body, is_subshell: false } => self.list(vec![state], body),
-            Command::Group { body, is_subshell: true } => {
+            ShellCommand::Group { body, is_subshell: false } => self.list(vec![state], body),
+            ShellCommand::Group { body, is_subshell: true } => {
                 let after = self.list(vec![state.clone()], body);
                 state.resume(&after);
                 let output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
-                vec![State { output, ..state }]
+                vec![ShellState { output, ..state }]
             }
-            Command::Redirected(inner, redirects) => self.run_redirected(state, inner, redirects),
+            ShellCommand::Redirected(inner, redirects) => {
+                self.run_redirected(state, inner, redirects)
+            }
         }
     }
 
     /// Runs a compound command with its own input or output.
     fn run_redirected(
         &mut self,
-        state: State,
-        command: &Command,
+        state: ShellState,
+        command: &ShellCommand,
         redirects: &[Redirect],
-    ) -> Vec<State> {
+    ) -> Vec<ShellState> {
         let outer_input = state.input.clone();
         let (mut state, made) = self.redirected(state, redirects);
         let outer_output = std::mem::take(&mut state.output);
@@ -275,9 +283,9 @@ impl<'w, 't> Runner<'w, 't> {
     /// any.
     pub(super) fn redirected(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         redirects: &[Redirect],
-    ) -> (State, Option<String>) {
+    ) -> (ShellState, Option<String>) {
         let mut made = None;
         for redirect in redirects {
             match redirect {
@@ -287,7 +295,9 @@ impl<'w, 't> Runner<'w, 't> {
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
                     self.facts.budget.spend(text.len());
-                    state.input = Output { text: Some(text.clone()), ..Output::default() }.into();
+                    state.input =
+                        ProgramOutput { text: Some(text.clone()), ..ProgramOutput::default() }
+                            .into();
                 }
             }
         }
@@ -295,16 +305,16 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Returns the input that `< word` gives a command.
-    fn input_from(&mut self, state: &mut State, word: &str) -> Output {
+    fn input_from(&mut self, state: &mut ShellState, word: &str) -> ProgramOutput {
         let path = self.string(state, word);
-        if let [placeholder::Part::Stream(number)] = placeholder::parts(&path).as_slice() {
+        if let [placeholder::StringPart::Stream(number)] = placeholder::parts(&path).as_slice() {
             return self.streams.get(*number).cloned().unwrap_or_default();
         }
-        Output { sources: vec![state.source(&path)], ..Output::default() }
+        ProgramOutput { sources: vec![state.source(&path)], ..ProgramOutput::default() }
     }
 
     /// Returns the file that `>> word` generates.
-    fn append_target(&mut self, state: &mut State, word: &str) -> String {
+    fn append_target(&mut self, state: &mut ShellState, word: &str) -> String {
         let file = self.string(state, word);
         let mut paths = state.folders.iter().map(|it| path::join(it, &file));
         if !paths.any(|it| self.world.stack_files.contains_key(&it)) {
@@ -317,7 +327,12 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Records a command's output as the file `made`, or else appends it to the state's output.
-    pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
+    pub(super) fn deliver(
+        &mut self,
+        state: &mut ShellState,
+        printed: ProgramOutput,
+        made: Option<&str>,
+    ) {
         match made {
             Some(path) => {
                 let filter = printed.processing.filters.last();
@@ -338,8 +353,8 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Runs a pipeline. Returns a state for each different output that it can have.
-    fn pipe(&mut self, state: &State, stages: &[Command]) -> Vec<State> {
-        let mut ways = vec![State { output: Output::default(), ..state.clone() }];
+    fn pipe(&mut self, state: &ShellState, stages: &[ShellCommand]) -> Vec<ShellState> {
+        let mut ways = vec![ShellState { output: ProgramOutput::default(), ..state.clone() }];
         for (index, stage) in stages.iter().enumerate() {
             // A stage reads what the previous one printed.
             if index > 0 {
@@ -369,10 +384,10 @@ impl<'w, 't> Runner<'w, 't> {
     /// Runs an `if`. Each of its `arms` has a condition and a body.
     fn branches(
         &mut self,
-        state: State,
-        arms: &[(Vec<Command>, Vec<Command>)],
-        otherwise: &[Command],
-    ) -> Vec<State> {
+        state: ShellState,
+        arms: &[(Vec<ShellCommand>, Vec<ShellCommand>)],
+        otherwise: &[ShellCommand],
+    ) -> Vec<ShellState> {
         let mut ways = vec![state];
         let mut ends = Vec::new();
         for (head, body) in arms {
@@ -398,9 +413,9 @@ impl<'w, 't> Runner<'w, 't> {
     /// Returns the states in which a condition holds, and those in which it does not. An undecided one is in both.
     fn split_by_condition(
         &mut self,
-        states: Vec<State>,
-        head: &[Command],
-    ) -> (Vec<State>, Vec<State>) {
+        states: Vec<ShellState>,
+        head: &[ShellCommand],
+    ) -> (Vec<ShellState>, Vec<ShellState>) {
         let mut taken = Vec::new();
         let mut passed = Vec::new();
 
@@ -425,10 +440,10 @@ impl<'w, 't> Runner<'w, 't> {
     /// Runs each arm of a `case` that can match, up to the first that certainly does.
     fn case(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         word: &str,
-        arms: &[(Vec<String>, Vec<Command>)],
-    ) -> Vec<State> {
+        arms: &[(Vec<String>, Vec<ShellCommand>)],
+    ) -> Vec<ShellState> {
         let word = self.string(&mut state, word);
         let mut done = Vec::new();
         let mut has_matched = false;
@@ -469,7 +484,12 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Runs a function of the script.
-    pub(super) fn call(&mut self, state: State, name: &str, arguments: &[String]) -> Vec<State> {
+    pub(super) fn call(
+        &mut self,
+        state: ShellState,
+        name: &str,
+        arguments: &[String],
+    ) -> Vec<ShellState> {
         if self.depth >= DEPTH {
             return vec![state];
         }
@@ -488,9 +508,9 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Returns the state within an arm of a `case`. If `word` is an unknown variable, it has the value of the pattern.
-    fn assuming_match(&self, state: &State, word: &str, pattern: &str) -> State {
+    fn assuming_match(&self, state: &ShellState, word: &str, pattern: &str) -> ShellState {
         match placeholder::parts(word).as_slice() {
-            [placeholder::Part::Variable(name, _)] if !has_glob(pattern) => {
+            [placeholder::StringPart::Variable(name, _)] if !has_glob(pattern) => {
                 state.bound(&[((*name).to_owned(), pattern.to_owned())], &self.facts.budget)
             }
             _ => state.clone(),
@@ -498,7 +518,12 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     /// Runs the body of a function with `arguments` as `$1`, `$2`, … and `$@`, and then restores those of the caller.
-    fn run_function(&mut self, state: State, body: &[Command], arguments: &[String]) -> Vec<State> {
+    fn run_function(
+        &mut self,
+        state: ShellState,
+        body: &[ShellCommand],
+        arguments: &[String],
+    ) -> Vec<ShellState> {
         self.depth += 1;
         let call_position = self.at;
         let outer = state.variables.clone();
@@ -514,8 +539,8 @@ impl<'w, 't> Runner<'w, 't> {
         let outer = self::arguments(&outer);
         for state in &mut states {
             set_arguments(&mut state.variables, &outer);
-            if state.flow == Flow::Returned {
-                state.flow = Flow::On;
+            if state.flow == ShellFlow::Returned {
+                state.flow = ShellFlow::On;
             }
         }
         self.depth -= 1;
@@ -536,7 +561,7 @@ fn matches_pattern(word: &str, pattern: &str) -> Option<bool> {
 }
 
 /// Returns the different outputs of the states, in order.
-fn distinct_outputs(states: Vec<State>) -> Vec<Output> {
+fn distinct_outputs(states: Vec<ShellState>) -> Vec<ProgramOutput> {
     let mut outputs = Vec::new();
     for state in states {
         if !outputs.contains(&state.output) {
@@ -547,9 +572,9 @@ fn distinct_outputs(states: Vec<State>) -> Vec<Output> {
 }
 
 /// Gives the final states of all branches the removals of each branch that continues.
-fn share_removals(ends: &mut [Vec<State>]) {
-    let continuing = ends.iter().filter(|states| states.iter().any(|it| it.flow == Flow::On));
-    let trails: Vec<_> = continuing.filter_map(|states| State::common_trail(states)).collect();
+fn share_removals(ends: &mut [Vec<ShellState>]) {
+    let continuing = ends.iter().filter(|states| states.iter().any(|it| it.flow == ShellFlow::On));
+    let trails: Vec<_> = continuing.filter_map(|states| ShellState::common_trail(states)).collect();
 
     for state in ends.iter_mut().flatten() {
         for trail in trails.iter().filter(|it| it.has_removals()) {
@@ -559,14 +584,14 @@ fn share_removals(ends: &mut [Vec<State>]) {
 }
 
 /// Returns the variables that are arguments of a script or a function.
-fn arguments(variables: &Table) -> BTreeMap<&str, &str> {
+fn arguments(variables: &VariableTable) -> BTreeMap<&str, &str> {
     let is_position = |name: &str| name.bytes().all(|it| it.is_ascii_digit()) && name != "0";
     let numbered = variables.numbered().filter(|(name, _)| is_position(name));
     numbered.chain(variables.get("@").map(|it| ("@", it))).collect()
 }
 
 /// Replaces all such variables.
-fn set_arguments(variables: &mut Table, new: &BTreeMap<&str, &str>) {
+fn set_arguments(variables: &mut VariableTable, new: &BTreeMap<&str, &str>) {
     let stale = arguments(variables).into_keys().filter(|it| !new.contains_key(it));
     for name in stale.map(str::to_owned).collect::<Vec<_>>() {
         variables.remove(&name);
@@ -577,17 +602,20 @@ fn set_arguments(variables: &mut Table, new: &BTreeMap<&str, &str>) {
 }
 
 /// Merges equivalent states, and drops those beyond the limit.
-pub(super) fn distinct(states: Vec<State>) -> Vec<State> {
-    merged(states, State::is_equivalent)
+pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
+    merged(states, ShellState::is_equivalent)
 }
 
 /// Merges each state into the first for which `is_same` holds, and drops those beyond the limit.
-fn merged(states: Vec<State>, is_same: fn(&State, &State) -> bool) -> Vec<State> {
+fn merged(
+    states: Vec<ShellState>,
+    is_same: fn(&ShellState, &ShellState) -> bool,
+) -> Vec<ShellState> {
     if states.len() < 2 {
         return states;
     }
 
-    let mut kept: Vec<State> = Vec::with_capacity(states.len());
+    let mut kept: Vec<ShellState> = Vec::with_capacity(states.len());
     for state in states {
         if let Some(same) = kept.iter_mut().find(|it| is_same(it, &state)) {
             same.intersect(&state);

@@ -5,12 +5,12 @@ use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use crate::deployers::loaded::LoadedFile;
-use crate::deployers::shell_file::Formula;
+use crate::deployers::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::shell::table::{ENTRY, Names, Table};
-use crate::repository::discovery::shell::{Processing, Rendering, Trail};
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::shell::table::{ENTRY, VariableNameSet, VariableTable};
+use crate::repository::discovery::shell::{OutputProcessing, RenderCommand, RunState};
 
 /// The longest value that is recorded as known, in bytes.
 const MAX_LITERAL: usize = 4096;
@@ -23,56 +23,56 @@ const MAX_UNEXPORTED: usize = 100;
 
 /// One path through a script. If a condition cannot be decided, there is a state for each branch.
 #[derive(Clone, Debug, Default)]
-pub(in crate::repository::discovery) struct State {
+pub(in crate::repository::discovery) struct ShellState {
     /// The variables that can affect a deploy command. Their values can contain placeholders.
-    pub(in crate::repository::discovery) variables: Table,
+    pub(in crate::repository::discovery) variables: VariableTable,
     /// The variables that programs see, because they are exported or come from outside.
-    pub(in crate::repository::discovery) given: Names,
+    pub(in crate::repository::discovery) given: VariableNameSet,
     /// The variables that the shell has assigned. Those that are not in `given` reach no program.
-    pub(super) unexported: Names,
+    pub(super) unexported: VariableNameSet,
     /// The variables that were exported until `sudo` reset the environment.
-    pub(super) dropped_by_sudo: Names,
+    pub(super) dropped_by_sudo: VariableNameSet,
     /// The variables whose exact values are written in the script.
-    pub(super) literals: Table,
+    pub(super) literals: VariableTable,
     /// Whether the environment may have variables other than those in `given`.
     pub(in crate::repository::discovery) others: bool,
     /// Files that were read into the environment.
-    pub(in crate::repository::discovery) env_files: Shared<Vec<String>>,
+    pub(in crate::repository::discovery) env_files: CopyOnWrite<Vec<String>>,
     /// All files that were read for their variables, even if these are not exported.
-    pub(super) loaded_files: Shared<Vec<LoadedFile>>,
-    /// The variables that env files have set. Each has the path of its file, a NUL, and its [`Formula`].
-    pub(super) from_files: Table,
+    pub(super) loaded_files: CopyOnWrite<Vec<LoadedFile>>,
+    /// The variables that env files have set. Each has the path of its file, a NUL, and its [`UnexpandedValue`].
+    pub(super) from_files: VariableTable,
     /// Whether a command that was not understood may have set or exported variables.
     pub(in crate::repository::discovery) is_opaque: bool,
     /// The env files that were to be read into the environment, but that the repository lacks.
-    pub(in crate::repository::discovery) absent_env_files: Shared<Vec<String>>,
+    pub(in crate::repository::discovery) absent_env_files: CopyOnWrite<Vec<String>>,
     /// The possible working directories, the most likely first.
-    pub(in crate::repository::discovery) folders: Shared<Vec<String>>,
+    pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
     /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
-    pub(super) input: Shared<Output>,
-    pub(super) output: Output,
-    pub(super) flow: Flow,
-    pub(in crate::repository::discovery) trail: Shared<Trail>,
+    pub(super) input: CopyOnWrite<ProgramOutput>,
+    pub(super) output: ProgramOutput,
+    pub(super) flow: ShellFlow,
+    pub(in crate::repository::discovery) trail: CopyOnWrite<RunState>,
 }
 
 /// A value that states share until one of them changes it.
 #[derive(Clone, Debug, Default)]
-pub(in crate::repository::discovery) struct Shared<T>(Rc<T>);
+pub(in crate::repository::discovery) struct CopyOnWrite<T>(Rc<T>);
 
-impl<T: PartialEq> PartialEq for Shared<T> {
+impl<T: PartialEq> PartialEq for CopyOnWrite<T> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0) || self.0 == other.0
     }
 }
 
-impl<T> From<T> for Shared<T> {
+impl<T> From<T> for CopyOnWrite<T> {
     fn from(value: T) -> Self {
         Self(Rc::new(value))
     }
 }
 
-impl<T> Deref for Shared<T> {
+impl<T> Deref for CopyOnWrite<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
@@ -80,7 +80,7 @@ impl<T> Deref for Shared<T> {
     }
 }
 
-impl<T: Clone> DerefMut for Shared<T> {
+impl<T: Clone> DerefMut for CopyOnWrite<T> {
     fn deref_mut(&mut self) -> &mut T {
         Rc::make_mut(&mut self.0)
     }
@@ -88,7 +88,7 @@ impl<T: Clone> DerefMut for Shared<T> {
 
 /// The control flow of a state, which determines whether the next command runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Flow {
+pub(super) enum ShellFlow {
     #[default]
     On,
     /// After `continue` or `break`: commands are skipped until the next iteration.
@@ -101,38 +101,42 @@ pub(super) enum Flow {
 
 /// The output of a program.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct Output {
+pub(in crate::repository::discovery) struct ProgramOutput {
     /// The text, if it is known.
     pub(in crate::repository::discovery) text: Option<String>,
     /// Whether a program has filtered or changed the content of the sources.
     pub(in crate::repository::discovery) is_changed: bool,
     /// The files from which the output was produced.
-    pub(in crate::repository::discovery) sources: Vec<Source>,
+    pub(in crate::repository::discovery) sources: Vec<ScriptPath>,
     /// The env files whose values were interpolated.
     pub(in crate::repository::discovery) env_files: Vec<String>,
     /// Whether values may come from an env file that is not in the repository.
     pub(in crate::repository::discovery) others: bool,
     /// The commands that replaced its variables, in order.
-    pub(in crate::repository::discovery) renderings: Vec<Rc<Rendering>>,
+    pub(in crate::repository::discovery) renderings: Vec<Rc<RenderCommand>>,
     /// The programs that produced it from its sources.
-    pub(in crate::repository::discovery) processing: Processing,
+    pub(in crate::repository::discovery) processing: OutputProcessing,
 }
 
 /// A path as a script writes it, with the working directories that it may be relative to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct Source {
+pub(in crate::repository::discovery) struct ScriptPath {
     pub(in crate::repository::discovery) path: String,
     pub(in crate::repository::discovery) folders: Vec<String>,
 }
 
-impl State {
+impl ShellState {
     /// Returns the value of a variable, or a placeholder if it is not set.
     pub(super) fn value(&self, name: &str) -> String {
         self.variables.get(name).map_or_else(|| placeholder::variable(name, None), str::to_owned)
     }
 
     /// Replaces the placeholders in `text` with the values of this state's variables.
-    pub(in crate::repository::discovery) fn resolve(&self, text: &str, budget: &Budget) -> String {
+    pub(in crate::repository::discovery) fn resolve(
+        &self,
+        text: &str,
+        budget: &ScriptBudget,
+    ) -> String {
         placeholder::resolve(text, |name| {
             self.variables.get(name).filter(|it| budget.spend(it.len())).map(str::to_owned)
         })
@@ -187,7 +191,7 @@ impl State {
         &mut self,
         name: &str,
         path: &str,
-        formula: Option<&Formula>,
+        formula: Option<&UnexpandedValue>,
     ) {
         self.set_literal(name, None);
         let Some(formula) = formula else { return };
@@ -203,12 +207,12 @@ impl State {
     }
 
     /// Fills in the exact values that a formula refers to.
-    pub(super) fn evaluate(&self, formula: &Formula) -> Option<Formula> {
+    pub(super) fn evaluate(&self, formula: &UnexpandedValue) -> Option<UnexpandedValue> {
         formula.with(&|name| self.literal(name).map(str::to_owned))
     }
 
     /// Fills in the values that a pipeline has set before it chose a row of its matrix.
-    pub(in crate::repository::discovery) fn settle(&mut self, budget: &Budget) {
+    pub(in crate::repository::discovery) fn settle(&mut self, budget: &ScriptBudget) {
         let before = self.clone();
         for (name, text) in before.literals.iter().filter(|(_, text)| !placeholder::is_known(text))
         {
@@ -285,8 +289,8 @@ impl State {
     pub(in crate::repository::discovery) fn forget_literals(&mut self) {
         self.literals.retain(|name, _| self.from_files.get(name).is_some());
         self.is_opaque = true;
-        self.unexported = Names::default();
-        self.dropped_by_sudo = Names::default();
+        self.unexported = VariableNameSet::default();
+        self.dropped_by_sudo = VariableNameSet::default();
     }
 
     /// Returns the exact value that programs see for a variable.
@@ -335,10 +339,10 @@ impl State {
     }
 
     /// Returns what holds for all paths that reach the end of a script, or else for those that exit.
-    pub(in crate::repository::discovery) fn common_trail(states: &[Self]) -> Option<Trail> {
-        let reaches_end = states.iter().any(|it| it.flow != Flow::Ended);
-        let mut ends = states.iter().filter(|it| !reaches_end || it.flow != Flow::Ended);
-        let mut trail = Trail::clone(&ends.next()?.trail);
+    pub(in crate::repository::discovery) fn common_trail(states: &[Self]) -> Option<RunState> {
+        let reaches_end = states.iter().any(|it| it.flow != ShellFlow::Ended);
+        let mut ends = states.iter().filter(|it| !reaches_end || it.flow != ShellFlow::Ended);
+        let mut trail = RunState::clone(&ends.next()?.trail);
         ends.for_each(|it| trail.intersect(&it.trail));
         Some(trail)
     }
@@ -383,12 +387,12 @@ impl State {
     }
 
     /// Pairs a path with the current working directories.
-    pub(in crate::repository::discovery) fn source(&self, path: &str) -> Source {
-        Source { path: path.to_owned(), folders: self.folders.to_vec() }
+    pub(in crate::repository::discovery) fn source(&self, path: &str) -> ScriptPath {
+        ScriptPath { path: path.to_owned(), folders: self.folders.to_vec() }
     }
 
     /// Returns the same state with values for some unknown variables.
-    pub(super) fn bound(&self, values: &[(String, String)], budget: &Budget) -> Self {
+    pub(super) fn bound(&self, values: &[(String, String)], budget: &ScriptBudget) -> Self {
         let mut state = self.clone();
         let is_long = values.iter().any(|(_, value)| value.len() > MAX_BOUND);
         if values.is_empty() || is_long || !budget.spend(self.size()) {
@@ -418,7 +422,7 @@ fn list_size(texts: &[String]) -> usize {
     texts.iter().map(|it| ENTRY + it.len()).sum()
 }
 
-impl Output {
+impl ProgramOutput {
     /// Returns the approximate number of bytes.
     pub(in crate::repository::discovery) fn size(&self) -> usize {
         let sources = self.sources.iter().map(|it| ENTRY + it.path.len() + list_size(&it.folders));

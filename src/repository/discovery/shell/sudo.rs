@@ -1,20 +1,20 @@
 //! Works out which variables reach a command behind `sudo`, assuming the default setting `env_reset`.
 
-use swarm_plan_core::shell::{Unwrapped, Variables, is_assignment};
+use swarm_plan_core::shell::{UnwrappedCommand, WrapperEnvironment, is_assignment};
 
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::shell::state::ShellState;
 
 /// The variables that `sudo` sets itself.
 const SET_BY_SUDO: [&str; 7] = ["HOME", "LOGNAME", "MAIL", "PATH", "SHELL", "TERM", "USER"];
 
 /// Returns the state in which a command starts, or `None` if no `sudo` resets its environment.
 pub(super) fn state_behind_sudo(
-    outer: &State,
+    outer: &ShellState,
     words: &[String],
-    command: &Unwrapped,
-) -> Option<State> {
-    let sudo = command.wrappers.iter().rfind(|it| it.variables == Variables::Dropped)?;
+    command: &UnwrappedCommand,
+) -> Option<ShellState> {
+    let sudo = command.wrappers.iter().rfind(|it| it.variables == WrapperEnvironment::Dropped)?;
     let lists =
         words[sudo.words.clone()].iter().filter_map(|it| it.strip_prefix("--preserve-env="));
     let preserved: Vec<&str> = lists.flat_map(|it| it.split(',')).collect();

@@ -11,7 +11,7 @@ pub(super) const ENTRY: usize = 48;
 
 /// Values by name, shared between states until one of them makes a change.
 #[derive(Clone, Debug, Default)]
-pub(in crate::repository::discovery) struct Table(Rc<Content>);
+pub(in crate::repository::discovery) struct VariableTable(Rc<Content>);
 
 #[derive(Clone, Debug, Default)]
 struct Content {
@@ -41,14 +41,14 @@ impl Totals {
     }
 }
 
-impl PartialEq for Table {
+impl PartialEq for VariableTable {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
             || self.0.totals == other.0.totals && self.0.entries == other.0.entries
     }
 }
 
-impl Table {
+impl VariableTable {
     pub(in crate::repository::discovery) fn get(&self, name: &str) -> Option<&str> {
         self.0.entries.get(name).map(|it| &**it)
     }
@@ -123,11 +123,11 @@ impl Table {
     }
 }
 
-/// The names of variables, shared like a [`Table`].
+/// The names of variables, shared like a [`VariableTable`].
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(in crate::repository::discovery) struct Names(pub(super) Table);
+pub(in crate::repository::discovery) struct VariableNameSet(pub(super) VariableTable);
 
-impl Names {
+impl VariableNameSet {
     pub(in crate::repository::discovery) fn contains(&self, name: &str) -> bool {
         self.0.get(name).is_some()
     }
@@ -146,7 +146,7 @@ impl Names {
     }
 }
 
-impl<T: AsRef<str>> Extend<T> for Names {
+impl<T: AsRef<str>> Extend<T> for VariableNameSet {
     fn extend<I: IntoIterator<Item = T>>(&mut self, names: I) {
         for name in names {
             self.insert(name.as_ref());
@@ -156,10 +156,10 @@ impl<T: AsRef<str>> Extend<T> for Names {
 
 #[cfg(test)]
 mod tests {
-    use super::Table;
+    use super::VariableTable;
 
-    fn table(entries: &[(&str, &str)]) -> Table {
-        let mut table = Table::default();
+    fn table(entries: &[(&str, &str)]) -> VariableTable {
+        let mut table = VariableTable::default();
         for (name, value) in entries {
             table.insert(name, value);
         }

@@ -3,17 +3,17 @@
 use std::fmt::Display;
 use std::rc::Rc;
 
-use crate::deployers::Removal;
-use crate::repository::discovery::placeholder::{self, Part};
-use crate::repository::discovery::route::{Branch, Target};
+use crate::deployers::StackRemoval;
+use crate::repository::discovery::placeholder::{self, StringPart};
+use crate::repository::discovery::route::{ConditionBranch, DeployTarget};
 
 /// The maximum number of branches, and of removed stacks, that a trail keeps.
 const MAX_ENTRIES: usize = 64;
 
 /// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::repository::discovery) struct Trail {
-    pub(in crate::repository::discovery) branches: Vec<Rc<Branch>>,
+pub(in crate::repository::discovery) struct RunState {
+    pub(in crate::repository::discovery) branches: Vec<Rc<ConditionBranch>>,
     /// The `environment` of the CI job.
     pub(in crate::repository::discovery) environment: Option<String>,
     /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
@@ -26,11 +26,11 @@ pub(in crate::repository::discovery) struct Trail {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Removed {
     name: String,
-    target: Target,
-    removal: Removal,
+    target: DeployTarget,
+    removal: StackRemoval,
 }
 
-impl Trail {
+impl RunState {
     /// Records that the path takes one alternative of a condition.
     pub(in crate::repository::discovery) fn take(
         &mut self,
@@ -40,12 +40,14 @@ impl Trail {
         if self.branches.len() == MAX_ENTRIES {
             self.branches.remove(0);
         }
-        self.branches
-            .push(Rc::new(Branch { condition: condition.to_string(), arm: arm.to_string() }));
+        self.branches.push(Rc::new(ConditionBranch {
+            condition: condition.to_string(),
+            arm: arm.to_string(),
+        }));
     }
 
     /// Returns the swarm that a Docker command reaches.
-    pub(in crate::repository::discovery) fn target(&self) -> Target {
+    pub(in crate::repository::discovery) fn target(&self) -> DeployTarget {
         let context = self.context.as_deref().filter(|it| *it != "default");
         let host = self.host.as_deref().map(host_name);
 
@@ -54,7 +56,7 @@ impl Trail {
         let is_known = address.peek().is_some() && address.all(placeholder::is_known);
         let environment = if is_known { None } else { self.environment.as_deref() };
 
-        Target {
+        DeployTarget {
             environment: environment.map(with_names),
             host: host.as_deref().map(with_names),
             context: context.map(with_names),
@@ -65,8 +67,8 @@ impl Trail {
     pub(in crate::repository::discovery) fn remove(
         &mut self,
         name: &str,
-        target: Target,
-        removal: Removal,
+        target: DeployTarget,
+        removal: StackRemoval,
     ) {
         self.removed.retain(|it| it.name != name || it.target != target);
         if self.removed.len() < MAX_ENTRIES {
@@ -75,7 +77,7 @@ impl Trail {
     }
 
     /// Returns the removal of a stack from the current target.
-    pub(in crate::repository::discovery) fn removal(&self, name: &str) -> Option<Removal> {
+    pub(in crate::repository::discovery) fn removal(&self, name: &str) -> Option<StackRemoval> {
         let found = self.removed.iter().find(|it| it.name == name && it.target == self.target());
         found.map(|it| it.removal.clone())
     }
@@ -135,11 +137,11 @@ impl Trail {
 /// Writes each unknown part of a text as `${NAME}`.
 fn with_names(text: &str) -> String {
     let parts = placeholder::parts(text).into_iter().map(|part| match part {
-        Part::Known(text) => text.to_owned(),
-        Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
+        StringPart::Known(text) => text.to_owned(),
+        StringPart::Variable(name, _) | StringPart::Content(name) | StringPart::Excerpt(name) => {
             format!("${{{name}}}")
         }
-        Part::Stream(_) => "${}".to_owned(),
+        StringPart::Stream(_) => "${}".to_owned(),
     });
     parts.collect()
 }

@@ -1,24 +1,24 @@
 //! Interprets loops over words, files, directories and the lines of a file.
 
-use swarm_plan_core::shell::command::{Command, Simple};
+use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
-use crate::repository::discovery::shell::run::{Runner, distinct};
-use crate::repository::discovery::shell::state::{Flow, State};
-use crate::repository::discovery::world::{Among, Match, has_glob};
+use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
+use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
+use crate::repository::discovery::world::{PathMatch, SearchAmong, has_glob};
 
-impl Runner<'_, '_> {
+impl ShellInterpreter<'_, '_> {
     pub(super) fn each(
         &mut self,
-        mut state: State,
+        mut state: ShellState,
         name: &str,
         words: &[String],
-        body: &[Command],
-    ) -> Vec<State> {
+        body: &[ShellCommand],
+    ) -> Vec<ShellState> {
         let mut values = Vec::new();
         for word in words {
             for it in self.fields(&mut state, word) {
@@ -31,11 +31,11 @@ impl Runner<'_, '_> {
     /// Runs the body of a loop once for each value.
     fn turns(
         &mut self,
-        state: State,
+        state: ShellState,
         name: &str,
         values: &[String],
-        body: &[Command],
-    ) -> Vec<State> {
+        body: &[ShellCommand],
+    ) -> Vec<ShellState> {
         let mut states = vec![state];
         for value in values {
             if !self.facts.budget.spend(64 + value.len()) {
@@ -50,8 +50,8 @@ impl Runner<'_, '_> {
             states = self.list(states, body);
             self.facts.unread_loops -= usize::from(is_unread);
 
-            for state in states.iter_mut().filter(|it| it.flow == Flow::Next) {
-                state.flow = Flow::On;
+            for state in states.iter_mut().filter(|it| it.flow == ShellFlow::Next) {
+                state.flow = ShellFlow::On;
             }
             states = distinct(states);
         }
@@ -60,8 +60,8 @@ impl Runner<'_, '_> {
 
     /// Adds the values that a word of a `for` list expands to: the words of a file, the matches of
     /// a glob, or the word itself.
-    pub(super) fn values(&self, state: &State, word: &str, found: &mut Vec<String>) {
-        if let [placeholder::Part::Content(path)] = placeholder::parts(word).as_slice()
+    pub(super) fn values(&self, state: &ShellState, word: &str, found: &mut Vec<String>) {
+        if let [placeholder::StringPart::Content(path)] = placeholder::parts(word).as_slice()
             && let Some(text) = self.text(state, path)
         {
             let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
@@ -81,7 +81,7 @@ impl Runner<'_, '_> {
 
     /// Returns the files or directories that match a glob, in the form in which the shell would
     /// print them.
-    pub(super) fn glob(&self, state: &State, word: &str) -> Vec<String> {
+    pub(super) fn glob(&self, state: &ShellState, word: &str) -> Vec<String> {
         let wants_folders = word.ends_with('/');
         for folder in &*state.folders {
             let pattern = path::join(folder, word);
@@ -92,10 +92,10 @@ impl Runner<'_, '_> {
 
             let mut found = Vec::new();
             if !wants_folders {
-                found = self.world.matching(&pattern, Among::Files);
+                found = self.world.matching(&pattern, SearchAmong::Files);
             }
             if found.is_empty() {
-                found = self.world.matching(&pattern, Among::Folders);
+                found = self.world.matching(&pattern, SearchAmong::Folders);
             }
             // Globs do not match hidden files.
             found.retain(|it| word.contains("/.") || !path::name(&it.path).starts_with('.'));
@@ -110,7 +110,7 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the text of a file that the script reads, if it is in the repository.
-    pub(super) fn text(&self, state: &State, path: &str) -> Option<String> {
+    pub(super) fn text(&self, state: &ShellState, path: &str) -> Option<String> {
         let text = read_script(self.world.tree, &self.find(state, path).first()?.path)?;
         self.facts.budget.spend(8 * text.len()).then_some(text)
     }
@@ -119,10 +119,10 @@ impl Runner<'_, '_> {
     /// loops run once.
     pub(super) fn repeat(
         &mut self,
-        state: State,
-        head: &[Command],
-        body: &[Command],
-    ) -> Vec<State> {
+        state: ShellState,
+        head: &[ShellCommand],
+        body: &[ShellCommand],
+    ) -> Vec<ShellState> {
         let Some(name) = head.iter().find_map(variable_of_read) else {
             let states = self.list(vec![state], head);
             return self.list(states, body);
@@ -142,14 +142,14 @@ impl Runner<'_, '_> {
     }
 
     /// Returns the text that a loop reads from its input, if it is known.
-    fn input_list(&self, state: &State) -> Option<String> {
+    fn input_list(&self, state: &ShellState) -> Option<String> {
         if let Some(text) = &state.input.text {
             return Some(text.clone());
         }
 
         // The lines of a stack file are no list of stacks or of variables.
         let source = state.input.sources.first()?;
-        let is_stack = |it: &Match| self.world.stack_files.contains_key(&it.path);
+        let is_stack = |it: &PathMatch| self.world.stack_files.contains_key(&it.path);
         if self.find(state, &source.path).first().is_some_and(is_stack) {
             return None;
         }
@@ -158,8 +158,8 @@ impl Runner<'_, '_> {
 }
 
 /// Returns the last variable that a `read` command sets.
-fn variable_of_read(command: &Command) -> Option<&String> {
-    let Command::Simple(Simple { words, .. }) = command else { return None };
+fn variable_of_read(command: &ShellCommand) -> Option<&String> {
+    let ShellCommand::Simple(SimpleCommand { words, .. }) = command else { return None };
     let at = words.iter().position(|it| it == "read")?;
     words[at + 1..].iter().rfind(|it| !it.starts_with('-'))
 }

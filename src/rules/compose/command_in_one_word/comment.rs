@@ -4,14 +4,14 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shlex;
 
 use crate::rules::framework::rule::{Findings, Stops};
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'#', found) {
         return;
     }
     texts::each(stack, &mut |path, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         if !matches!(path, ["services", _, "command" | "entrypoint"]) || !text.contains('#') {
             return;
         }

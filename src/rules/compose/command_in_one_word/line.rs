@@ -1,7 +1,7 @@
 //! Lists with a whole command line as one item.
 
 use swarm_plan_core::source::{Named, Span};
-use swarm_plan_core::stack::field::{Field, could_start_with};
+use swarm_plan_core::stack::field::{FieldValue, could_start_with};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::shlex;
@@ -46,7 +46,7 @@ fn is_line(word: &Text) -> bool {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     let begins = program.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/');
     let one_line = !word.value.contains('\n') && !rest.trim().is_empty();
-    begins && program.chars().all(is_name) && one_line && !Field::of(word).is_unknown()
+    begins && program.chars().all(is_name) && one_line && !FieldValue::of(word).is_unknown()
 }
 
 /// Returns a patch that replaces a flow list, `["a b"]`, with its only item.

@@ -1,7 +1,7 @@
 //! Scripts of which a shell runs only the first word.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::{ShellScript, shell_script};
@@ -17,7 +17,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     // A script that has several words or uses `$` is probably complete, and the rest are its
     // arguments.
     let text = script.value.as_str();
-    if text.contains(char::is_whitespace) || text.contains('$') || Field::of(script).is_unknown() {
+    if text.contains(char::is_whitespace)
+        || text.contains('$')
+        || FieldValue::of(script).is_unknown()
+    {
         return;
     }
 

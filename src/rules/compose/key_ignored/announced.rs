@@ -5,7 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, Site};
@@ -37,7 +37,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links),
         Some(_) if key == "devices" && !is_default => {
-            Some(Action::LeaveSwarm.advise(device_as_bind::INSTEAD))
+            Some(SuggestedAction::LeaveSwarm.advise(device_as_bind::INSTEAD))
         }
         Some(value) if !is_default && !is_replaced => {
             let version = if key == "shm_size" {

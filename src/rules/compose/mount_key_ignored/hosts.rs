@@ -4,11 +4,11 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["extra_hosts"], &mut |path, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         if matches!(path, ["services", _, "extra_hosts", "[]"]) && !text.contains([':', '=', '$']) {
             let message = format!(
                 "Docker ignores {} in `extra_hosts`, because it has no address",

@@ -6,7 +6,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 /// The keys that have an effect, by the mapping that contains them.
 const KNOWN: &[(&str, &[&str])] =
@@ -14,7 +14,7 @@ const KNOWN: &[(&str, &[&str])] =
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {
-        let Item::Key(entry) = item else { return };
+        let KeyOrText::Key(entry) = item else { return };
         let ["services", _, "volumes", "[]", kind] = path else { return };
         let Some((_, known)) = KNOWN.iter().find(|(name, _)| *name == *kind) else { return };
         let key = entry.key.text.as_str();

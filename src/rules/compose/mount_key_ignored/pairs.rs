@@ -5,13 +5,13 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 const LISTS: &[&str] = &["args", "driver_opts", "environment", "labels", "sysctls"];
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::each(stack, &mut |path, item| {
-        let Item::Text(text, node) = item else { return };
+        let KeyOrText::Text(text, node) = item else { return };
         let [.., list, "[]"] = path else { return };
         if !LISTS.contains(list) || text.contains('=') {
             return;

@@ -1,7 +1,7 @@
 //! Protocols and modes of ports that Swarm does not know.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -24,7 +24,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
 /// Reports a `word` that is not `known`. `becomes` says how Swarm then publishes the port.
 fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, found: &mut Findings) {
-    let Field::Known(word) = Field::of(word) else { return };
+    let FieldValue::Known(word) = FieldValue::of(word) else { return };
     let lower = word.value.to_lowercase();
     if lower.is_empty() || known.contains(&lower.as_str()) {
         return;

@@ -4,13 +4,13 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::rule::Findings;
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 const KEYS: &[&str] = &["source", "target", "uid", "gid", "mode"];
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["secrets", "configs"], &mut |path, item| {
-        let Item::Key(entry) = item else { return };
+        let KeyOrText::Key(entry) = item else { return };
         let key = entry.key.text.as_str();
         let ["services", _, "secrets" | "configs", "[]"] = path else { return };
         if KEYS.contains(&key) || key.starts_with("x-") {

@@ -51,7 +51,7 @@ impl<'a> Deployment<'a> {
 }
 
 /// The simulation of a swarm, as one of its stacks sees it. Rules read it, and never start one.
-pub(crate) trait Simulated: std::fmt::Debug + Sync {
+pub(crate) trait SimulationView: std::fmt::Debug + Sync {
     /// The placement without the services whose unknown values decide how much room they take. `None` if
     /// the stack has no such service.
     fn certain_schedule(&self) -> Option<&Schedule<'_>>;

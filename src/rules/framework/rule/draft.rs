@@ -1,28 +1,28 @@
 //! States the facts of a finding before it is reported.
 
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
-use crate::models::calls::Call;
+use crate::models::calls::ServiceCall;
 use crate::models::calls::route::RouteFault;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
-use crate::rules::framework::finding::Origin;
+use crate::rules::framework::finding::FindingOrigin;
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
 
 /// The facts of a finding that differ from those of its rule.
 #[derive(Debug, Default)]
-pub(super) struct Facts {
-    pub(super) subject: Option<Subject>,
+pub(super) struct FindingOverrides {
+    pub(super) subject: Option<FindingSubject>,
     pub(super) assumptions: Vec<Assumption>,
     pub(super) level: Option<Severity>,
     pub(super) is_mild_unless_added: bool,
     pub(super) route_faults: Vec<RouteFault>,
     pub(super) stops: Option<Stops>,
-    pub(super) origin: Option<Origin>,
+    pub(super) origin: Option<FindingOrigin>,
     pub(super) removed_service: Option<String>,
     pub(super) shared_cause: Option<SharedCause>,
     pub(super) losses: Vec<String>,
@@ -35,17 +35,17 @@ pub(super) struct Facts {
 #[must_use]
 pub(crate) struct Draft<'f, 'a> {
     found: &'f mut Findings<'a>,
-    facts: Facts,
+    facts: FindingOverrides,
 }
 
 impl<'a> Findings<'a> {
     /// Starts a finding that has an assumption, a subject other than its key, or another effect than its rule.
     pub(crate) fn draft(&mut self) -> Draft<'_, 'a> {
-        Draft { found: self, facts: Facts::default() }
+        Draft { found: self, facts: FindingOverrides::default() }
     }
 
     /// Starts a finding whose condition may hold only with more nodes than are assumed.
-    pub(crate) fn given(&mut self, condition: Holds) -> Draft<'_, 'a> {
+    pub(crate) fn given(&mut self, condition: HoldsOnNodes) -> Draft<'_, 'a> {
         self.draft().assuming(Assumption::of_nodes(condition))
     }
 }
@@ -84,7 +84,7 @@ impl<'f> Draft<'f, '_> {
         self
     }
 
-    pub(crate) fn about(mut self, subject: impl Into<Option<Subject>>) -> Self {
+    pub(crate) fn about(mut self, subject: impl Into<Option<FindingSubject>>) -> Self {
         self.facts.subject = subject.into();
         self
     }
@@ -103,7 +103,7 @@ impl<'f> Draft<'f, '_> {
 
     /// If `condition` holds, says that every restart brings the finding, so that this change does not add it.
     pub(crate) fn of_every_restart_if(mut self, condition: bool) -> Self {
-        self.facts.origin = condition.then_some(Origin::Restart);
+        self.facts.origin = condition.then_some(FindingOrigin::Restart);
         self
     }
 
@@ -145,7 +145,7 @@ impl<'f> Draft<'f, '_> {
 
     /// Says that another stack reports the same conflict at a better place.
     pub(crate) fn on_other_side(mut self) -> Self {
-        self.facts.origin = Some(Origin::OtherSide);
+        self.facts.origin = Some(FindingOrigin::OtherSide);
         self
     }
 
@@ -177,7 +177,11 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// Like [`Findings::report_call`].
-    pub(crate) fn report_call(self, call: &Call, message: impl Into<String>) -> &'f mut Diagnostic {
+    pub(crate) fn report_call(
+        self,
+        call: &ServiceCall,
+        message: impl Into<String>,
+    ) -> &'f mut Diagnostic {
         let finding = self.report(call, message);
         finding.service = Some(call.caller.service.clone());
         if let Some(file) = &call.file {

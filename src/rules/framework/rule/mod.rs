@@ -9,10 +9,10 @@ mod subject;
 mod traits;
 
 pub use deployment::Deployment;
-pub(crate) use deployment::Simulated;
+pub(crate) use deployment::SimulationView;
 pub use group::{Group, Preset};
 pub use subject::Subjects;
-pub(crate) use traits::{Harm, Stops, Traits};
+pub(crate) use traits::{Impact, Stops, Traits};
 
 use std::fmt::Display;
 use std::ops::Range;
@@ -30,17 +30,17 @@ use swarm_plan_core::stack::{File, Search, Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deployers::command::SwarmSelection;
-use crate::models::calls::{Call, Calls};
+use crate::models::calls::{ServiceCall, ServiceCalls};
 use crate::models::reach::known_name;
 use crate::models::subject::step;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::collected::Collected;
+use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot, docker_note};
 use crate::rules::framework::edit::Site;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::{Found, MOST};
-use crate::rules::framework::rule::draft::Facts;
+use crate::rules::framework::rule::draft::FindingOverrides;
 use crate::rules::framework::rule::refusal::add_docker_notes;
 use crate::rules::framework::suppression::Directive;
 use swarm_plan_core::stack::fact::Fact;
@@ -144,7 +144,7 @@ pub struct Findings<'a> {
     problem: Option<&'a Problem>,
     out: Sink<'a>,
     /// How the running check comes to its findings.
-    origin: Origin,
+    origin: FindingOrigin,
     /// The number of findings that `out` listed before this rule started.
     before: usize,
     /// Whether the rule has reached its limit of listed findings.
@@ -154,15 +154,15 @@ pub struct Findings<'a> {
     /// The latest finding, if it was about such a value. Nobody reads it.
     discarded: Option<Diagnostic>,
     /// The stack and its table of calls, which the first rule that needs it fills.
-    calls: Option<(&'a Stack, &'a OnceLock<Calls>)>,
+    calls: Option<(&'a Stack, &'a OnceLock<ServiceCalls>)>,
     /// The simulation of the swarm, if the rule checks the stack on known nodes.
-    pub(crate) simulation: Option<&'a dyn Simulated>,
+    pub(crate) simulation: Option<&'a dyn SimulationView>,
 }
 
 /// Where the findings of a rule go.
 #[derive(Debug)]
 enum Sink<'a> {
-    Collected(&'a mut Collected),
+    Collected(&'a mut CollectedFindings),
     /// A program calls a check itself, and reads the findings without asking for them.
     Found(&'a mut Found),
 }
@@ -249,7 +249,7 @@ impl<'a> Findings<'a> {
             service: None,
             problem: None,
             out,
-            origin: Origin::State,
+            origin: FindingOrigin::State,
             before,
             is_full: false,
             unknown: None,
@@ -265,7 +265,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Attaches the parsed stack files, which are needed to build fixes.
-    fn with_files(mut self, stack: &'a Stack, calls: &'a OnceLock<Calls>) -> Self {
+    fn with_files(mut self, stack: &'a Stack, calls: &'a OnceLock<ServiceCalls>) -> Self {
         self.calls = Some((stack, calls));
         self.files = &stack.files;
         self.unknown = (!self.rule.reads_written_text()).then_some(&stack.unknown_values);
@@ -278,12 +278,12 @@ impl<'a> Findings<'a> {
     }
 
     /// Returns the addresses that the services of the stack name.
-    pub(crate) fn calls(&self) -> &'a [Call] {
-        self.table().map_or(&[], Calls::all)
+    pub(crate) fn calls(&self) -> &'a [ServiceCall] {
+        self.table().map_or(&[], ServiceCalls::all)
     }
 
     /// Returns the addresses that one service names.
-    pub(crate) fn calls_of(&self, service: &Named<Service>) -> &'a [Call] {
+    pub(crate) fn calls_of(&self, service: &Named<Service>) -> &'a [ServiceCall] {
         self.table().map_or(&[], |it| it.of(&service.name))
     }
 
@@ -292,8 +292,9 @@ impl<'a> Findings<'a> {
         self.calls.map(|(stack, _)| stack)
     }
 
-    fn table(&self) -> Option<&'a Calls> {
-        self.calls.map(|(stack, calls)| calls.get_or_init(|| Calls::new(stack, self.sources)))
+    fn table(&self) -> Option<&'a ServiceCalls> {
+        self.calls
+            .map(|(stack, calls)| calls.get_or_init(|| ServiceCalls::new(stack, self.sources)))
     }
 
     /// Returns the mapping entry or list item at `span` for building a fix with [`crate::rules::framework::edit`].
@@ -331,7 +332,7 @@ impl<'a> Findings<'a> {
     /// Like [`Self::report`], for a finding about a call. Names the line if the host is in a config.
     pub(crate) fn report_call(
         &mut self,
-        call: &Call,
+        call: &ServiceCall,
         message: impl Into<String>,
     ) -> &mut Diagnostic {
         self.draft().report_call(call, message)
@@ -355,7 +356,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Records a finding with its `facts`, and with those of the service or problem that is being checked.
-    fn add(&mut self, at: Spot, message: Sentence, facts: Facts) -> &mut Diagnostic {
+    fn add(&mut self, at: Spot, message: Sentence, facts: FindingOverrides) -> &mut Diagnostic {
         // Limiting the findings sorts them, so it waits until there are twice as many as are listed.
         if self.out.len() - self.before >= 2 * MOST {
             self.out.settle(self.before);
@@ -486,17 +487,19 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        Collected::fill(out, |out| self.run_with(stack, &OnceLock::new(), sources, options, out));
+        CollectedFindings::fill(out, |out| {
+            self.run_with(stack, &OnceLock::new(), sources, options, out)
+        });
     }
 
     /// Like [`Self::run`], with a table of calls that several rules share.
     pub(crate) fn run_with(
         &'static self,
         stack: &Stack,
-        calls: &OnceLock<Calls>,
+        calls: &OnceLock<ServiceCalls>,
         sources: &Sources,
         options: &Options,
-        out: &mut Collected,
+        out: &mut CollectedFindings,
     ) {
         let found = Findings::new(self, sources, options, Sink::Collected(out));
         let found = &mut found.with_files(stack, calls);
@@ -541,7 +544,7 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        Collected::fill(out, |out| self.check_inventory(problems, sources, options, out));
+        CollectedFindings::fill(out, |out| self.check_inventory(problems, sources, options, out));
     }
 
     /// Like [`Self::run_over_inventory`], and keeps the facts of the findings.
@@ -550,7 +553,7 @@ impl Rule {
         problems: &[cluster::Problem],
         sources: &Sources,
         options: &Options,
-        out: &mut Collected,
+        out: &mut CollectedFindings,
     ) {
         let found = &mut Findings::new(self, sources, options, Sink::Collected(out));
         for check in self.checks() {
@@ -564,11 +567,11 @@ impl Rule {
     pub(crate) fn run_on_with(
         &'static self,
         deployment: &Deployment,
-        simulation: Option<&dyn Simulated>,
-        calls: &OnceLock<Calls>,
+        simulation: Option<&dyn SimulationView>,
+        calls: &OnceLock<ServiceCalls>,
         sources: &Sources,
         options: &Options,
-        out: &mut Collected,
+        out: &mut CollectedFindings,
     ) {
         let found = Findings::new(self, sources, options, Sink::Collected(out));
         let found = &mut found.with_files(deployment.stack, calls);
@@ -581,9 +584,9 @@ impl Rule {
                     found.each([deployment], check);
                 }
                 Check::Change(check) => {
-                    found.origin = Origin::Change;
+                    found.origin = FindingOrigin::Change;
                     found.each(deployment.diff, |diff, found| check(diff, deployment, found));
-                    found.origin = Origin::State;
+                    found.origin = FindingOrigin::State;
                 }
                 Check::Placement(check) if deployment.diff.is_none() => {
                     found.each(&deployment.stack.services, |service, found| {
@@ -604,7 +607,7 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        Collected::fill(out, |out| self.check_comments(directives, sources, options, out));
+        CollectedFindings::fill(out, |out| self.check_comments(directives, sources, options, out));
     }
 
     /// Like [`Self::run_over`], and keeps the facts of the findings.
@@ -613,7 +616,7 @@ impl Rule {
         directives: &[Directive],
         sources: &Sources,
         options: &Options,
-        out: &mut Collected,
+        out: &mut CollectedFindings,
     ) {
         let found = &mut Findings::new(self, sources, options, Sink::Collected(out));
         for check in self.checks() {

@@ -10,7 +10,7 @@ pub(crate) struct Traits {
     /// What its findings stop. A milder case stops nothing, unless the rule says otherwise.
     pub(crate) stops: Stops,
     /// What those of its findings cost that stop nothing.
-    pub(crate) harm: Harm,
+    pub(crate) harm: Impact,
     /// Whether a mild or doubtful finding is only info, although the rule is usually more.
     pub(crate) can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.
@@ -51,7 +51,7 @@ impl Traits {
     /// The traits of a rule whose findings neither stop, break nor expose anything.
     pub(crate) const STOPS_NOTHING: Self = Self {
         stops: Stops::Nothing,
-        harm: Harm::Other,
+        harm: Impact::Other,
         can_be_info: false,
         can_rise_to: None,
         is_in_diff: false,
@@ -70,13 +70,13 @@ impl Traits {
         reports_unchecked_edits: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
-    pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };
+    pub(crate) const EXPOSES: Self = Self { harm: Impact::Exposure, ..Self::STOPS_NOTHING };
 
     /// Like [`Self::EXPOSES`], for a port or a page.
     pub(crate) const OPENS: Self = Self { needs_visitors: true, ..Self::EXPOSES };
 
     /// The traits of a rule whose findings let the tasks run, but make requests fail or lose data.
-    pub(crate) const BREAKS: Self = Self { harm: Harm::Failure, ..Self::STOPS_NOTHING };
+    pub(crate) const BREAKS: Self = Self { harm: Impact::Failure, ..Self::STOPS_NOTHING };
 
     /// The traits of a rule whose findings keep tasks from running.
     pub(crate) const STOPS_TASKS: Self = Self { stops: Stops::Tasks, ..Self::BREAKS };
@@ -87,7 +87,7 @@ impl Traits {
 
 /// What a finding costs, from least to most. Reports are in the reverse order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Harm {
+pub(crate) enum Impact {
     Other,
     /// Something is open to people who should not have it.
     Exposure,
@@ -110,10 +110,10 @@ pub(crate) enum Stops {
 
 impl Stops {
     /// Returns the harm of a finding that stops this, if it stops anything.
-    pub(crate) fn harm(self) -> Option<Harm> {
+    pub(crate) fn harm(self) -> Option<Impact> {
         match self {
-            Self::Deploy => Some(Harm::Refusal),
-            Self::Tasks => Some(Harm::Failure),
+            Self::Deploy => Some(Impact::Refusal),
+            Self::Tasks => Some(Impact::Failure),
             Self::Nothing => None,
         }
     }
@@ -121,7 +121,7 @@ impl Stops {
 
 impl Traits {
     /// Returns the harm of a finding at the usual level of its rule.
-    pub(crate) fn usual_harm(self) -> Harm {
+    pub(crate) fn usual_harm(self) -> Impact {
         self.stops.harm().unwrap_or(self.harm)
     }
 }

@@ -51,7 +51,7 @@ mod served;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::traefik::{Labels, Protocol, is_traefik, labels_of};
+use crate::models::traefik::{TraefikLabels, TraefikProtocol, is_traefik, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
@@ -81,8 +81,10 @@ fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(Place, u32)> {
     }
 
     let labels = labels_of(service, stack);
-    let balancers =
-        labels.into_iter().flat_map(Labels::balancers).filter(|it| it.protocol != Protocol::Udp);
+    let balancers = labels
+        .into_iter()
+        .flat_map(TraefikLabels::balancers)
+        .filter(|it| it.protocol != TraefikProtocol::Udp);
     let ports = balancers.filter_map(|it| it.node.get("loadbalancer.server.port"));
     ports
         .filter_map(|it| Some((it.value_at.place, it.text()?.parse::<u16>().ok()?.into())))

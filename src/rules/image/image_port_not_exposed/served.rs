@@ -8,7 +8,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{known, named};
-use crate::models::traefik::{Section, proxy_of, table};
+use crate::models::traefik::{TraefikSection, proxy_of, table};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
@@ -131,7 +131,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
 /// Returns the label by which a router of Traefik's own service leads to the port of the dashboard.
 fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<Place> {
     let view = table(stack).view_of(&service.name)?;
-    let routers = view.entry(&service.name)?.definitions(Section::Routers);
+    let routers = view.entry(&service.name)?.definitions(TraefikSection::Routers);
 
     let forwarding = routers
         .filter(|router| !router.object.is_open)

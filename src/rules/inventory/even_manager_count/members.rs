@@ -2,7 +2,7 @@
 
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{known, replicas};
@@ -10,7 +10,7 @@ use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
-    let Field::Known(place) = service.replicas() else { return };
+    let FieldValue::Known(place) = service.replicas() else { return };
     if votes
         && let Some(count) = replicas(service)
         && count > 0

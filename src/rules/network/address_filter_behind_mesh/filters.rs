@@ -3,13 +3,13 @@
 use std::net::{IpAddr, Ipv4Addr};
 
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::{Field, known_items};
+use swarm_plan_core::stack::field::{FieldValue, known_items};
 
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::Program;
-use crate::models::calls::config::{ConfigFile, config_files};
-use crate::models::traefik::{Definition, Node, View, table};
+use crate::models::calls::ConfiguredProgram;
+use crate::models::calls::config::{ProxyConfigFile, config_files};
+use crate::models::traefik::{ProxyView, TraefikDefinition, TraefikNode, table};
 use crate::rules::shared::caddy;
 
 /// An address in Docker's default ingress network.
@@ -26,8 +26,8 @@ const REAL_ADDRESS: &[&str] = &[
 ];
 
 /// A list of addresses that is meant to tell clients apart.
-pub(super) struct Filter<'a> {
-    pub matches: Matches,
+pub(super) struct AddressFilter<'a> {
+    pub matches: MatchedClients,
     /// The label, or the mount of the file.
     pub place: Place,
     /// The name of the file and the one-based line.
@@ -38,21 +38,21 @@ pub(super) struct Filter<'a> {
 
 /// The clients that a list matches behind the routing mesh.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Matches {
+pub(super) enum MatchedClients {
     Nobody,
     Everyone,
 }
 
 /// Judges the words of a list. `None` if it only names the container itself or Docker's networks, which
 /// works as intended.
-fn matches<'a>(words: impl IntoIterator<Item = &'a str>) -> Option<Matches> {
+fn matches<'a>(words: impl IntoIterator<Item = &'a str>) -> Option<MatchedClients> {
     words.into_iter().filter_map(judge_range).max()
 }
 
 /// Like [`matches()`], for one address or subnet.
-fn judge_range(word: &str) -> Option<Matches> {
+fn judge_range(word: &str) -> Option<MatchedClients> {
     if word == "private_ranges" {
-        return Some(Matches::Everyone);
+        return Some(MatchedClients::Everyone);
     }
 
     let (address, bits) = word.split_once('/').unwrap_or((word, "32"));
@@ -62,14 +62,14 @@ fn judge_range(word: &str) -> Option<Matches> {
         _ if bits == 0 || address.is_loopback() => None,
         IpAddr::V4(it) if (it.to_bits() ^ MESH.to_bits()).leading_zeros() >= bits => {
             // Whoever names the ingress network alone knows about it.
-            (bits < 24).then_some(Matches::Everyone)
+            (bits < 24).then_some(MatchedClients::Everyone)
         }
         IpAddr::V4(it) if matches!(it.octets(), [10, 0, ..] | [172, 16..32, ..]) => None,
-        _ => Some(Matches::Nobody),
+        _ => Some(MatchedClients::Nobody),
     }
 }
 
-fn has_word(files: &[ConfigFile], test: impl Fn(&str) -> bool) -> bool {
+fn has_word(files: &[ProxyConfigFile], test: impl Fn(&str) -> bool) -> bool {
     let mut words = files.iter().flat_map(|it| &it.directives).flat_map(|it| &it.words);
     words.any(|it| test(&it.to_ascii_lowercase()))
 }
@@ -82,7 +82,7 @@ pub(super) fn has_real_addresses(proxy: &Service, stack: &Stack) -> bool {
 }
 
 /// Returns the filters in the configuration files of a proxy.
-pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>> {
+pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<AddressFilter<'a>> {
     let files = config_files(proxy, stack);
     let reads_header = has_word(&files, |it| it == "trusted_proxies");
 
@@ -90,12 +90,12 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
 }
 
 /// Returns the filters in one file, each with the ports that its server listens on.
-fn of_file<'a>(file: &ConfigFile<'a>, reads_header: bool) -> Vec<Filter<'a>> {
+fn of_file<'a>(file: &ProxyConfigFile<'a>, reads_header: bool) -> Vec<AddressFilter<'a>> {
     let mut found = Vec::new();
     // Each `server` block of nginx has its own ports. Other files count as one server.
     let servers = file
         .directives
-        .chunk_by(|_, next| file.program != Program::Nginx || next.words != ["server"]);
+        .chunk_by(|_, next| file.program != ConfiguredProgram::Nginx || next.words != ["server"]);
     for server in servers {
         let listens = server.iter().filter(|it| it.words[0] == "listen");
         let ports: Vec<u32> =
@@ -107,7 +107,12 @@ fn of_file<'a>(file: &ConfigFile<'a>, reads_header: bool) -> Vec<Filter<'a>> {
                 && let Some(matches) = matches(words.iter().copied())
             {
                 let line = Some((file.name, directive.line));
-                found.push(Filter { matches, place: file.place, line, ports: ports.clone() });
+                found.push(AddressFilter {
+                    matches,
+                    place: file.place,
+                    line,
+                    ports: ports.clone(),
+                });
             }
         }
     }
@@ -115,21 +120,26 @@ fn of_file<'a>(file: &ConfigFile<'a>, reads_header: bool) -> Vec<Filter<'a>> {
 }
 
 /// Whether a directive tests the address of the connection. With `reads_header`, Caddy has `trusted_proxies`.
-fn is_filter(words: &[&str], file: &ConfigFile, reads_header: bool) -> bool {
+fn is_filter(words: &[&str], file: &ProxyConfigFile, reads_header: bool) -> bool {
     let has =
         |name: &str| words.iter().any(|it| it.trim_end_matches(':').eq_ignore_ascii_case(name));
     match file.program {
-        Program::Nginx => matches!(words[0], "allow" | "deny"),
-        Program::Caddy => {
+        ConfiguredProgram::Nginx => matches!(words[0], "allow" | "deny"),
+        ConfiguredProgram::Caddy => {
             has("remote_ip") && !has("forwarded") || has("client_ip") && !reads_header
         }
-        Program::HaProxy => has("src"),
-        Program::Grafana | Program::Prometheus | Program::Traefik => false,
+        ConfiguredProgram::HaProxy => has("src"),
+        ConfiguredProgram::Grafana | ConfiguredProgram::Prometheus | ConfiguredProgram::Traefik => {
+            false
+        }
     }
 }
 
 /// Returns the allow lists among the wanted definitions that something uses.
-fn of_traefik(view: &View, is_wanted: fn(&Definition) -> bool) -> Vec<Filter<'_>> {
+fn of_traefik(
+    view: &ProxyView,
+    is_wanted: fn(&TraefikDefinition) -> bool,
+) -> Vec<AddressFilter<'_>> {
     let sees_mesh = view.proxy().is_some_and(|proxy| {
         !proxy.is_open
             && !proxy.options.below("entrypoints").iter().any(|it| it.has("proxyprotocol"))
@@ -140,7 +150,7 @@ fn of_traefik(view: &View, is_wanted: fn(&Definition) -> bool) -> Vec<Filter<'_>
 
     let mut applied = None;
     let mut filters = Vec::new();
-    for Definition { object, .. } in view.definitions().filter(is_wanted) {
+    for TraefikDefinition { object, .. } in view.definitions().filter(is_wanted) {
         if !object.is_open
             && let Some(filter) = allow_list(object.node)
             && applied.get_or_insert_with(|| view.applied_middlewares()).contains(object.name())
@@ -152,7 +162,7 @@ fn of_traefik(view: &View, is_wanted: fn(&Definition) -> bool) -> Vec<Filter<'_>
 }
 
 /// Returns the filter of a middleware that allows clients by the address of their connection.
-fn allow_list(middleware: &Node) -> Option<Filter<'_>> {
+fn allow_list(middleware: &TraefikNode) -> Option<AddressFilter<'_>> {
     let kind = ["ipallowlist", "ipwhitelist"].iter().find_map(|it| middleware.child(it))?;
     let list = kind.child("sourcerange").filter(|it| !it.is_unknown())?;
     if kind.has("ipstrategy") {
@@ -164,22 +174,25 @@ fn allow_list(middleware: &Node) -> Option<Filter<'_>> {
         .into_iter()
         .enumerate()
         .filter_map(|(at, range)| Some((matches([range])?, at)));
-    let (matches, item) = judged.min_by_key(|(matches, _)| *matches != Matches::Everyone)?;
+    let (matches, item) = judged.min_by_key(|(matches, _)| *matches != MatchedClients::Everyone)?;
 
     let line = list
         .value_at
         .file()
         .map(|file| (file.name(), list.item_lines.get(item).copied().unwrap_or(file.line)));
-    Some(Filter { matches, place: list.value_at.place, line, ports: Vec::new() })
+    Some(AddressFilter { matches, place: list.value_at.place, line, ports: Vec::new() })
 }
 
 /// Returns the allow lists in the labels of a stack.
-pub(super) fn of_traefik_labels(view: &View) -> Vec<Filter<'_>> {
+pub(super) fn of_traefik_labels(view: &ProxyView) -> Vec<AddressFilter<'_>> {
     of_traefik(view, |definition| definition.entry.is_some_and(|it| it.stack.is_none()))
 }
 
 /// Returns the allow lists in the files of routes of a service, if it runs Traefik.
-pub(super) fn of_traefik_files<'a>(proxy: &Named<Service>, stack: &'a Stack) -> Vec<Filter<'a>> {
+pub(super) fn of_traefik_files<'a>(
+    proxy: &Named<Service>,
+    stack: &'a Stack,
+) -> Vec<AddressFilter<'a>> {
     table(stack)
         .view_from(&proxy.name)
         .map(|view| of_traefik(view, |it| it.entry.is_none()))
@@ -187,9 +200,10 @@ pub(super) fn of_traefik_files<'a>(proxy: &Named<Service>, stack: &'a Stack) -> 
 }
 
 /// Returns the `remote_ip` matchers in the labels of a stack.
-pub(super) fn of_caddy_labels<'a>(stack: &Stack) -> Vec<Filter<'a>> {
+pub(super) fn of_caddy_labels<'a>(stack: &Stack) -> Vec<AddressFilter<'a>> {
     let labels = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);
-    let labels = labels.filter(|it| caddy::is_label(&it.name) && !Field::of(&it.name).is_unknown());
+    let labels =
+        labels.filter(|it| caddy::is_label(&it.name) && !FieldValue::of(&it.name).is_unknown());
     if labels.clone().any(|it| it.name.contains("proxy_protocol")) {
         return Vec::new();
     }
@@ -202,7 +216,7 @@ pub(super) fn of_caddy_labels<'a>(stack: &Stack) -> Vec<Filter<'a>> {
         }
 
         let matches = matches(value.split_whitespace())?;
-        Some(Filter { matches, place: value.place, line: None, ports: Vec::new() })
+        Some(AddressFilter { matches, place: value.place, line: None, ports: Vec::new() })
     });
     filters.collect()
 }

@@ -54,13 +54,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::reach::{Peer, Proxy};
+use crate::models::reach::{PeerService, ProxyKind};
 use crate::models::services::named;
 use crate::models::traefik::table;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches};
+use crate::rules::network::address_filter_behind_mesh::filters::{AddressFilter, MatchedClients};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::shared::caddy;
 
@@ -80,9 +80,9 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREA
 const ADMIN_PORTS: &[u32] = &[2019, 8080];
 
 /// Returns the filters in the labels for Traefik and Caddy, where only one proxy can read them.
-fn label_filters(stack: &Stack) -> Vec<(Peer<'_>, Vec<Filter<'_>>)> {
+fn label_filters(stack: &Stack) -> Vec<(PeerService<'_>, Vec<AddressFilter<'_>>)> {
     let mut of_labels = Vec::new();
-    if let [proxy] = Peer::find(stack, Proxy::Traefik)[..] {
+    if let [proxy] = PeerService::find(stack, ProxyKind::Traefik)[..] {
         of_labels
             .extend(table(stack).views.first().map(|it| (proxy, filters::of_traefik_labels(it))));
     }
@@ -97,7 +97,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     let of_files = proxies.map(|proxy| {
         let mut filters = filters::of_files(proxy, stack);
         filters.extend(filters::of_traefik_files(proxy, stack));
-        (Peer::Own(proxy), filters)
+        (PeerService::Own(proxy), filters)
     });
 
     let mut reported: Vec<&Named<Service>> = Vec::new();
@@ -106,7 +106,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let hidden = filters.iter().filter_map(|it| Some((it, entrance(service, it)?)));
         // A filter that lets everyone in is worse, and harder to notice.
         let Some((filter, port)) =
-            hidden.min_by_key(|(filter, _)| filter.matches != Matches::Everyone)
+            hidden.min_by_key(|(filter, _)| filter.matches != MatchedClients::Everyone)
         else {
             continue;
         };
@@ -114,7 +114,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         if reported.iter().any(|it| std::ptr::eq(*it, service)) {
             continue;
         }
-        if matches!(proxy, Peer::Neighbor(_)) || !filters::has_real_addresses(service, stack) {
+        if matches!(proxy, PeerService::Neighbor(_)) || !filters::has_real_addresses(service, stack)
+        {
             reported.push(service);
             report(proxy, filter, port, found);
         }
@@ -122,7 +123,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Returns a port in the routing mesh through which requests reach a filter.
-fn entrance<'a>(proxy: &'a Service, filter: &Filter) -> Option<&'a Port> {
+fn entrance<'a>(proxy: &'a Service, filter: &AddressFilter) -> Option<&'a Port> {
     let is_all_in_mesh =
         proxy.ports.iter().all(|port| port.mode.as_ref().is_none_or(|it| it.value == "ingress"));
     let leads_there = |(port, target): &(&Port, u32)| match &filter.ports[..] {
@@ -138,24 +139,24 @@ fn entrance<'a>(proxy: &'a Service, filter: &Filter) -> Option<&'a Port> {
 }
 
 /// Reports a filter whose clients come through a `port` in the routing mesh.
-fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
+fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, found: &mut Findings) {
     let name = named(proxy.service());
     let message = match filter.matches {
-        Matches::Everyone => {
+        MatchedClients::Everyone => {
             format!("behind the routing mesh, the IP address filter of {name} matches every client")
         }
-        Matches::Nobody => {
+        MatchedClients::Nobody => {
             format!("behind the routing mesh, the IP address filter of {name} matches no client")
         }
     };
 
     let finding = match proxy {
-        Peer::Own(service) => {
+        PeerService::Own(service) => {
             let finding = found.report(port.place, message);
             finding.service = Some(service.name.value.clone());
             finding.related(filter.place.span, "the filter")
         }
-        Peer::Neighbor(_) => found.report(filter.place, message),
+        PeerService::Neighbor(_) => found.report(filter.place, message),
     };
     if let Some((file, line)) = filter.line {
         finding.note(format!("The filter is in line {line} of `{file}`."));
@@ -165,7 +166,7 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
     let how =
         if has_replicas { "; for all nodes, replace `replicas` with `mode: global`" } else { "" };
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
-        Action::UseHostPorts(proxy.service()).advise(format!(
+        SuggestedAction::UseHostPorts(proxy.service()).advise(format!(
             "publish the ports of {name} with `mode: host`, on each node that clients use{how}"
         )),
     );

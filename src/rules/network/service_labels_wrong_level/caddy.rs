@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::could_start_with;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::ServiceMode;
 
@@ -44,7 +44,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
 /// Whether Caddy is taken to run on each node of a service.
 fn shares_node(proxy: &Named<Service>, service: &Named<Service>, stack: &Stack) -> bool {
     let may_be_pinned_together =
-        [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == Holds::No)
+        [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == HoldsOnNodes::No)
             && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
     let may_run_everywhere =
         proxy.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global))

@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::route::RouteFault;
 use crate::models::services::replicas;
 use crate::models::traefik::{
-    Labels, Node, Proxy, Version, arguments, is_label, is_traefik, table,
+    ReleaseRange, TraefikLabels, TraefikNode, TraefikProxy, arguments, is_label, is_traefik, table,
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -18,7 +18,7 @@ use crate::rules::shared::fixes::labels_to_deploy;
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let table = table(stack);
-    let labels = Labels::read(&service.labels, Version::default());
+    let labels = TraefikLabels::read(&service.labels, ReleaseRange::default());
     let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
     if may_be_unneeded(&labels, deployed) || may_read_containers(stack) {
         return;
@@ -62,9 +62,10 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
 }
 
 /// Whether the `labels` of the containers may be turned off, or the `deployed` ones of the service may be enough.
-fn may_be_unneeded(labels: &Labels, deployed: Option<&Labels>) -> bool {
-    let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
-    let is_enough = |deployed: &Labels| {
+fn may_be_unneeded(labels: &TraefikLabels, deployed: Option<&TraefikLabels>) -> bool {
+    let may_be_off =
+        labels.is_off() || labels.tree.child("enable").is_some_and(TraefikNode::is_unknown);
+    let is_enough = |deployed: &TraefikLabels| {
         deployed.is_open
             || deployed.is_off()
             || deployed.router().is_some()
@@ -75,7 +76,7 @@ fn may_be_unneeded(labels: &Labels, deployed: Option<&Labels>) -> bool {
 
 /// Whether some Traefik may read the labels of containers.
 fn may_read_containers(stack: &Stack) -> bool {
-    let may_read = |it: &Proxy| it.container_provider().is_some() || it.has_unknown_flag;
+    let may_read = |it: &TraefikProxy| it.container_provider().is_some() || it.has_unknown_flag;
     table(stack).proxies().any(may_read) || stack.services.iter().any(|it| is_unnamed_reader(it))
 }
 
@@ -85,7 +86,7 @@ fn all_labels(service: &Service) -> impl Iterator<Item = &Named<Text>> {
 }
 
 /// Returns the end of the help. Traefik finds the port of a container by itself, but not that of a service.
-fn port_advice(service: &Service, labels: &Labels) -> &'static str {
+fn port_advice(service: &Service, labels: &TraefikLabels) -> &'static str {
     let mut names = all_labels(service).map(|it| it.name.to_ascii_lowercase());
     let has_port = names.any(|it| matches!(it.rsplit('.').next(), Some("port" | "url")));
     if has_port || labels.router().is_none() {
@@ -96,12 +97,12 @@ fn port_advice(service: &Service, labels: &Labels) -> &'static str {
 }
 
 /// Whether Traefik would certainly route to the service if its labels were in the right place.
-fn is_outage(service: &Named<Service>, labels: &Labels, stack: &Stack) -> bool {
+fn is_outage(service: &Named<Service>, labels: &TraefikLabels, stack: &Stack) -> bool {
     let table = table(stack);
     let all: Vec<_> = all_labels(service).cloned().collect();
     labels.router().is_some()
         && replicas(service) != Some(0)
-        && table.proxies().all(Proxy::is_known)
+        && table.proxies().all(TraefikProxy::is_known)
         && table.views.iter().any(|it| it.would_read(&all))
 }
 

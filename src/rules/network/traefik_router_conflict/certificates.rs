@@ -1,13 +1,13 @@
 //! Reports Traefik instances that each request the same certificates.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::replicas;
 use crate::models::traefik::{is_traefik, options};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts;
 
@@ -38,7 +38,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         .report(texts::word(option, found), message)
         .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
-            Action::RunOne(service, stack)
+            SuggestedAction::RunOne(service, stack)
                 .advise("use a different tool to renew the certificates, or run 1 replica"),
         );
 }
@@ -48,5 +48,5 @@ fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
     if replicas(service).is_some_and(|it| it > 1) {
         return true;
     }
-    service.is_global() && stack.surroundings.nodes.let_move(service) == Holds::Yes
+    service.is_global() && stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes
 }

@@ -92,7 +92,7 @@
 
 mod certificates;
 
-use crate::models::traefik::Topic;
+use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::shared::traefik::report;
@@ -104,7 +104,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Several(&[
-        Check::Stack(|stack, found| report(Topic::Conflict, stack, found)),
+        Check::Stack(|stack, found| report(FaultTopic::Conflict, stack, found)),
         Check::Service(certificates::check),
     ]),
     formerly: &["traefik-acme-replicas"],

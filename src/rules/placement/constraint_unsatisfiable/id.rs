@@ -1,7 +1,7 @@
 //! A placement constraint compares `node.id` with a name.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
@@ -16,7 +16,7 @@ use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 const SHORTEST_ID: usize = 13;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+    if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
         return;
     }
 

@@ -67,17 +67,19 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::release::Version;
 
-use crate::models::calls::{Call, Role};
+use crate::models::calls::{AddressRole, ServiceCall};
 use crate::models::services::{
     head, image, network, networks, published_at, replicas, start_first,
 };
 use crate::models::words::together;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
 };
-use crate::rules::placement::engine_fault::table::{EngineRemedy, FAULTS, Fault, Feature};
+use crate::rules::placement::engine_fault::table::{
+    AffectedFeature, EngineFault, EngineRemedy, FAULTS,
+};
 use crate::rules::placement::placing::{eligible, ready_nodes};
 use crate::rules::shared::engines::{described, running};
 use crate::rules::shared::inventory_facts::managers;
@@ -109,8 +111,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             let faulty = running(&nodes, is_faulty);
             let others = running(&nodes, |it| !is_faulty(it));
             let peer = match (fault.feature, others.first()) {
-                (Feature::MixedEncryption, None) => continue,
-                (Feature::MixedEncryption, Some(other)) => format!(" with {}", described(other)),
+                (AffectedFeature::MixedEncryption, None) => continue,
+                (AffectedFeature::MixedEncryption, Some(other)) => {
+                    format!(" with {}", described(other))
+                }
                 _ => String::new(),
             };
             if !faulty.is_empty() {
@@ -121,8 +125,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
-    let is_refusal = matches!(fault.feature, Feature::NetworkName(_));
+fn report(fault: &EngineFault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
+    let is_refusal = matches!(fault.feature, AffectedFeature::NetworkName(_));
     let finding = found
         .draft()
         .milder(fault.severity)
@@ -134,7 +138,7 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
     }
 
     let help = match fault.remedy {
-        EngineRemedy::UpdateDocker(help) => Action::UpdateDocker.advise(help),
+        EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.advise(help),
         EngineRemedy::EditStack(help) => help.to_owned(),
     };
     finding.note(format!("Source: {}.", fault.source)).help(help);
@@ -142,7 +146,7 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.
 fn uses<'a>(
-    feature: Feature,
+    feature: AffectedFeature,
     deployment: &Deployment<'a>,
     ready: &Nodes<'a>,
     found: &Findings,
@@ -154,15 +158,15 @@ fn uses<'a>(
         .filter(|it| has_known_placement(it, stack) && replicas(it) != Some(0));
 
     match feature {
-        Feature::RoutingMesh => match first_balanced_port(services, stack) {
+        AffectedFeature::RoutingMesh => match first_balanced_port(services, stack) {
             Some(port) if ready.len() > 1 => vec![(published_at(port), ready.clone())],
             _ => Vec::new(),
         },
-        Feature::ImageWithoutLogin => services
+        AffectedFeature::ImageWithoutLogin => services
             .filter(|it| lacks_login(it, stack))
             .map(|it| (head(it), eligible(it, cluster)))
             .collect(),
-        Feature::NetworkName(name) => {
+        AffectedFeature::NetworkName(name) => {
             let is_new = deployment.all.networks.contains_key(name)
                 && !cluster.networks.iter().flatten().any(|it| it.name.value == name);
             let names = stack.networks.iter().filter_map(|it| it.value.name.as_ref());
@@ -171,18 +175,18 @@ fn uses<'a>(
                 .map(|it| (it.place, managers(cluster)))
                 .collect()
         }
-        Feature::CallThroughOwnNode => {
+        AffectedFeature::CallThroughOwnNode => {
             let calls =
                 services.flat_map(|it| found.calls_of(it).iter().map(move |call| (it, call)));
             calls.filter_map(|(caller, call)| through_own_node(caller, call, deployment)).collect()
         }
-        Feature::Encryption | Feature::MixedEncryption | Feature::Overlay => {
-            members_by_network(services)
-                .iter()
-                .filter_map(|(key, members)| on_network(feature, key, members, deployment, ready))
-                .filter(|(_, nodes)| nodes.len() > 1)
-                .collect()
-        }
+        AffectedFeature::Encryption
+        | AffectedFeature::MixedEncryption
+        | AffectedFeature::Overlay => members_by_network(services)
+            .iter()
+            .filter_map(|(key, members)| on_network(feature, key, members, deployment, ready))
+            .filter(|(_, nodes)| nodes.len() > 1)
+            .collect(),
     }
 }
 
@@ -228,7 +232,7 @@ fn members_by_network<'a>(
 /// Returns the place of a call to a port of the routing mesh, and the caller's own nodes that it names.
 fn through_own_node<'a>(
     caller: &Named<Service>,
-    call: &Call,
+    call: &ServiceCall,
     deployment: &Deployment<'a>,
 ) -> Option<(Place, Nodes<'a>)> {
     let port = u32::from(match call.scheme.as_str() {
@@ -241,7 +245,7 @@ fn through_own_node<'a>(
         entry.published.as_ref().is_some_and(|published| published.value == port)
             && text(entry.mode.as_ref()) != "host"
     });
-    if !is_in_mesh || call.role != Role::Connect || call.target().is_some() {
+    if !is_in_mesh || call.role != AddressRole::Connect || call.target().is_some() {
         return None;
     }
 
@@ -261,7 +265,7 @@ fn has_known_placement(service: &Service, stack: &Stack) -> bool {
 
 /// Returns the place and the nodes of an overlay network, if its `members` use `feature`.
 fn on_network<'a>(
-    feature: Feature,
+    feature: AffectedFeature,
     key: &str,
     members: &[&Named<Service>],
     deployment: &Deployment<'a>,
@@ -287,7 +291,7 @@ fn on_network<'a>(
 
     let is_shared = declared.is_some_and(|it| is_true(&it.external));
     let is_used = match feature {
-        Feature::Encryption | Feature::MixedEncryption => {
+        AffectedFeature::Encryption | AffectedFeature::MixedEncryption => {
             let may_have_several_tasks =
                 is_shared || members.len() > 1 || replicas(members[0]) != Some(1);
             is_encrypted && may_have_several_tasks

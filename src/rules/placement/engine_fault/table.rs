@@ -9,7 +9,7 @@ use crate::rules::framework::diagnostic::Severity;
 
 /// What a stack has to use to be affected by a fault.
 #[derive(Clone, Copy)]
-pub(super) enum Feature {
+pub(super) enum AffectedFeature {
     /// An encrypted network between a faulty Engine and one that is not.
     MixedEncryption,
     /// A port in the routing mesh of several nodes, for a service that stays up during an update.
@@ -33,9 +33,9 @@ pub(super) enum EngineRemedy {
     EditStack(&'static str),
 }
 
-pub(super) struct Fault {
+pub(super) struct EngineFault {
     pub(super) versions: &'static [RangeInclusive<Version>],
-    pub(super) feature: Feature,
+    pub(super) feature: AffectedFeature,
     /// `Info` for a fault that only some swarms have, or that no release repairs.
     pub(super) severity: Severity,
     /// The predicate of a sentence whose subject is the Engine.
@@ -44,22 +44,22 @@ pub(super) struct Fault {
     pub(super) source: &'static str,
 }
 
-pub(super) const FAULTS: &[Fault] = &[
-    Fault {
+pub(super) const FAULTS: &[EngineFault] = &[
+    EngineFault {
         versions: &[
             Version(25, 0, 13)..=Version(25, 0, 14),
             Version(28, 2, 2)..=Version(28, 2, 2),
             Version(29, 0, 0)..=Version(29, 2, 0),
         ],
-        feature: Feature::MixedEncryption,
+        feature: AffectedFeature::MixedEncryption,
         severity: Severity::Warning,
         effect: "cannot use an encrypted network",
         remedy: EngineRemedy::UpdateDocker("update the affected nodes to Docker 29.2.1 or newer"),
         source: "moby/moby#51798",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(25, 0, 13)..=Version(25, 0, 14), Version(29, 0, 0)..=Version(29, 1, 4)],
-        feature: Feature::RoutingMesh,
+        feature: AffectedFeature::RoutingMesh,
         severity: Severity::Warning,
         effect: "cuts open connections to this port when a task stops",
         remedy: EngineRemedy::UpdateDocker(
@@ -67,9 +67,9 @@ pub(super) const FAULTS: &[Fault] = &[
         ),
         source: "moby/moby, commit 9ec65542a0",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(29, 6, 0)..=Version(29, 6, 2)],
-        feature: Feature::ImageWithoutLogin,
+        feature: AffectedFeature::ImageWithoutLogin,
         severity: Severity::Warning,
         effect: "might reject a task whose image it has but cannot pull",
         remedy: EngineRemedy::UpdateDocker(
@@ -77,26 +77,26 @@ pub(super) const FAULTS: &[Fault] = &[
         ),
         source: "moby/moby, commit 898a7d799e",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(28, 2, 2)..=Version(28, 2, 2)],
-        feature: Feature::Overlay,
+        feature: AffectedFeature::Overlay,
         severity: Severity::Info,
         effect: "might lose the connection to services on other nodes",
         remedy: EngineRemedy::UpdateDocker("update Docker to 28.3 or newer"),
         source: "moby/moby#50129",
     },
-    Fault {
+    EngineFault {
         // The report is about 29.6.2. 29.8.0 has the repair.
         versions: &[Version(29, 6, 2)..=Version(29, 7, 2)],
-        feature: Feature::Overlay,
+        feature: AffectedFeature::Overlay,
         severity: Severity::Info,
         effect: "might forget service names after a short outage of a node",
         remedy: EngineRemedy::UpdateDocker("update Docker to 29.8 or newer"),
         source: "moby/moby#53141",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(29, 8, 0)..=Version(29, 8, u32::MAX)],
-        feature: Feature::CallThroughOwnNode,
+        feature: AffectedFeature::CallThroughOwnNode,
         severity: Severity::Warning,
         effect: "does not let its own tasks reach this port of the routing mesh",
         remedy: EngineRemedy::UpdateDocker(
@@ -104,9 +104,9 @@ pub(super) const FAULTS: &[Fault] = &[
         ),
         source: "moby/moby#53713",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(29, 9, 0)..=Version(29, 9, u32::MAX)],
-        feature: Feature::CallThroughOwnNode,
+        feature: AffectedFeature::CallThroughOwnNode,
         severity: Severity::Info,
         effect: "blocks calls of its tasks to this port of the routing mesh if the node runs ufw",
         remedy: EngineRemedy::UpdateDocker(
@@ -114,38 +114,38 @@ pub(super) const FAULTS: &[Fault] = &[
         ),
         source: "moby/moby#54006",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(29, 8, 0)..=Version(u32::MAX, 0, 0)],
-        feature: Feature::NetworkName("container"),
+        feature: AffectedFeature::NetworkName("container"),
         severity: Severity::Warning,
         effect: "will reject a network with the name `container`",
         remedy: EngineRemedy::EditStack("choose another name"),
         source: "moby/moby#51973",
     },
-    Fault {
+    EngineFault {
         versions: &[Version(0, 0, 0)..=Version(25, 0, 18), Version(26, 0, 0)..=Version(29, 8, 1)],
-        feature: Feature::Encryption,
+        feature: AffectedFeature::Encryption,
         severity: Severity::Info,
         effect: "lets users of a node forge traffic in an encrypted network",
         remedy: EngineRemedy::UpdateDocker("update Docker to 29.9.3 or newer"),
         source: "CVE-2026-92542",
     },
-    Fault {
+    EngineFault {
         // It is in all earlier releases too. Those have the fault above, with the same remedy.
         versions: &[
             Version(25, 0, 19)..=Version(25, 0, u32::MAX),
             Version(29, 8, 2)..=Version(29, 9, 2),
         ],
-        feature: Feature::Encryption,
+        feature: AffectedFeature::Encryption,
         severity: Severity::Info,
         effect: "might lose the firewall rules of an encrypted network if the node runs firewalld",
         remedy: EngineRemedy::UpdateDocker("update Docker to 29.9.3 or newer"),
         source: "CVE-2026-115538",
     },
     // The release notes do not say since when this one exists.
-    Fault {
+    EngineFault {
         versions: &[Version(29, 8, 0)..=Version(29, 8, u32::MAX)],
-        feature: Feature::Encryption,
+        feature: AffectedFeature::Encryption,
         severity: Severity::Info,
         effect: "might send packets of an encrypted network in plain text after an error",
         remedy: EngineRemedy::UpdateDocker("update Docker to 29.9.3 or newer"),

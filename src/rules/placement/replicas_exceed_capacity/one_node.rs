@@ -1,7 +1,7 @@
 //! Only one node is suitable, and `max_replicas_per_node` allows fewer replicas on it.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{has_one_node, replicas};
@@ -9,8 +9,8 @@ use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Field::Known(most) = service.max_replicas_per_node() else { return };
-    let (Some(count), Field::Known(place)) = (replicas(service), service.replicas()) else {
+    let FieldValue::Known(most) = service.max_replicas_per_node() else { return };
+    let (Some(count), FieldValue::Known(place)) = (replicas(service), service.replicas()) else {
         return;
     };
     if most.value > 0 && count > most.value && has_one_node(service) {

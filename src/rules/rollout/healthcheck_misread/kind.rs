@@ -1,7 +1,7 @@
 //! A health check is written so that it never runs.
 
 use swarm_plan_core::source::{Named, Span};
-use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
@@ -15,7 +15,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(check) = service.healthcheck.as_ref().filter(|it| !it.test_is_shell) else { return };
     let Some(first) = check.test.first() else { return };
     let word = first.value.as_str();
-    if KINDS.contains(&word) || Field::of(first).is_unknown() {
+    if KINDS.contains(&word) || FieldValue::of(first).is_unknown() {
         return;
     }
 

@@ -8,7 +8,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Answer, Call, Source};
+use crate::models::calls::{CallSource, DnsAnswer, ServiceCall};
 use crate::models::services::{known, replicas};
 use crate::models::words::{code, together};
 use crate::rules::framework::assumption::Assumption;
@@ -76,13 +76,13 @@ fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) ->
 
 const NAMES_NOTE: &str = "Docker publishes the name of a task only after its health check passes.";
 
-fn report_own_name(call: &Call, found: &mut Findings) {
+fn report_own_name(call: &ServiceCall, found: &mut Findings) {
     let message = format!(
         "this health check will always fail, because it uses the name {}",
         code(&call.host)
     );
     // Only the program knows whether it connects to a plain word.
-    let may_be_word = call.scheme.is_empty() || call.source == Source::ImageHealthCheck;
+    let may_be_word = call.scheme.is_empty() || call.source == CallSource::ImageHealthCheck;
     found
         .draft()
         .assuming_if(may_be_word, Assumption::Likely)
@@ -91,7 +91,7 @@ fn report_own_name(call: &Call, found: &mut Findings) {
         .help("use `localhost`");
 }
 
-fn report_circle(call: &Call, circle: &[&Call], found: &mut Findings) {
+fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], found: &mut Findings) {
     let names =
         std::iter::once(call).chain(circle.iter().copied()).map(|it| it.caller.service.as_str());
     let finding = found
@@ -112,7 +112,7 @@ fn circle<'a>(
     service: &Named<Service>,
     stack: &Stack,
     found: &Findings<'a>,
-) -> Option<(&'a Call, Vec<&'a Call>)> {
+) -> Option<(&'a ServiceCall, Vec<&'a ServiceCall>)> {
     let mut paths: VecDeque<_> =
         awaited(service, stack, found).map(|it| (it, Vec::new())).collect();
     let mut seen = FxHashSet::default();
@@ -135,13 +135,13 @@ fn awaited<'a>(
     service: &Named<Service>,
     stack: &Stack,
     found: &Findings<'a>,
-) -> impl Iterator<Item = &'a Call> {
-    let is_awaited = |call: &&Call| {
+) -> impl Iterator<Item = &'a ServiceCall> {
+    let is_awaited = |call: &&ServiceCall| {
         call.source.is_health_check()
             && call.target().is_some_and(|target| {
                 !target.is_in_other_stack
                     && target.others.is_empty()
-                    && target.answer != Answer::Unknown
+                    && target.answer != DnsAnswer::Unknown
             })
             && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
     };

@@ -3,22 +3,22 @@
 use swarm_plan_core::source::{Place, Spanned};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::config::traefik::tree::{Location, Origin};
+use crate::models::calls::config::traefik::tree::{TraefikLocation, TraefikOrigin};
 use crate::models::calls::hide::HiddenPlaces;
 use crate::models::calls::route::RouteFault;
-use crate::models::subject::Subject;
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::subject::FindingSubject;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::tables::{faults, table};
 use crate::models::traefik::version::shown;
 use crate::models::words::change_to;
-use crate::rules::advice::{Action, Loss};
+use crate::rules::advice::{ActionCost, SuggestedAction};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::shared::texts;
 
-impl Effect {
+impl FaultEffect {
     fn note(self) -> &'static str {
         match self {
             Self::DoesNotStart => "Traefik will not start.",
@@ -33,11 +33,11 @@ impl Effect {
     }
 }
 
-impl Fault {
+impl TraefikFault {
     /// Returns its identity, and those of the conflicts among `all` that it stands for.
     fn id_with_repeats(&self, all: &[Self]) -> Vec<RouteFault> {
         let mut ids = vec![self.id()];
-        if self.topic == Topic::Conflict && self.subject.is_some() {
+        if self.topic == FaultTopic::Conflict && self.subject.is_some() {
             let repeats = all
                 .iter()
                 .filter(|it| it.is_repeat && it.topic == self.topic && it.service == self.service);
@@ -59,17 +59,18 @@ impl Fault {
         let fix = Patch::risky(self.patch(place, found), change_to(meant));
 
         // All findings about a file are at its mount.
-        let of_file = || self.at.file().map(|_| Subject::named(&self.message));
-        let stops = if self.effect == Effect::DoesNotStart { Stops::Tasks } else { Stops::Nothing };
+        let of_file = || self.at.file().map(|_| FindingSubject::named(&self.message));
+        let stops =
+            if self.effect == FaultEffect::DoesNotStart { Stops::Tasks } else { Stops::Nothing };
         let draft = found
             .draft()
             .about(self.subject.clone().or_else(of_file))
             .of_route_faults(self.id_with_repeats(all))
             .of_typo_if(meant.is_some())
             .stopping(stops)
-            .milder_if(matches!(self.effect, Effect::Other(_)), Severity::Warning)
-            .assuming_if(self.certainty == Certainty::Likely, Assumption::Likely)
-            .assuming_if(self.certainty == Certainty::Possible, Assumption::Possible);
+            .milder_if(matches!(self.effect, FaultEffect::Other(_)), Severity::Warning)
+            .assuming_if(self.certainty == FaultCertainty::Likely, Assumption::Likely)
+            .assuming_if(self.certainty == FaultCertainty::Possible, Assumption::Possible);
         let finding = if self.is_in_known_part {
             draft.report_known_part(place, message)
         } else {
@@ -91,14 +92,14 @@ impl Fault {
     fn add_notes(&self, finding: &mut Diagnostic, stack: &Stack) {
         let has_proxy = table(stack).proxies().next().is_some();
         match self.effect {
-            Effect::Other("") => {}
-            Effect::DropsService if !has_proxy => {
+            FaultEffect::Other("") => {}
+            FaultEffect::DropsService if !has_proxy => {
                 finding.note(
                     "If Traefik reads these labels, it will drop the service, and its routes will \
                      return 404.",
                 );
             }
-            Effect::DisablesRouter if !has_proxy => {
+            FaultEffect::DisablesRouter if !has_proxy => {
                 finding.note(
                     "If Traefik reads these labels, it will disable the router, and its routes \
                      will return 404.",
@@ -118,9 +119,13 @@ impl Fault {
     fn patch(&self, place: Place, found: &Findings) -> Option<Patch> {
         let (written, meant) = self.spelling.as_ref()?;
         match self.at.origin {
-            Origin::Label(start) => Patch::part(place, &(start..start + written.len()), meant),
+            TraefikOrigin::Label(start) => {
+                Patch::part(place, &(start..start + written.len()), meant)
+            }
             // A similar name can be another middleware or service.
-            Origin::Whole | Origin::Flag(_) if self.topic == Topic::EntryPoint => {
+            TraefikOrigin::Whole | TraefikOrigin::Flag(_)
+                if self.topic == FaultTopic::EntryPoint =>
+            {
                 found.corrected(place.span, written, meant)
             }
             _ => None,
@@ -128,11 +133,13 @@ impl Fault {
     }
 }
 
-impl Location {
+impl TraefikLocation {
     /// Returns the narrowest place in the stack file.
     pub(in crate::rules) fn narrowed(&self, found: &Findings) -> Place {
         match &self.origin {
-            Origin::Flag(word) => texts::word(&Spanned::new(word.to_string(), self.place), found),
+            TraefikOrigin::Flag(word) => {
+                texts::word(&Spanned::new(word.to_string(), self.place), found)
+            }
             _ => self.place,
         }
     }
@@ -140,8 +147,8 @@ impl Location {
     /// Returns `help` with the cost of an edit here.
     pub(in crate::rules) fn advise(&self, help: impl Into<String>, stack: &Stack) -> String {
         let Some(file) = self.file() else { return help.into() };
-        let edit = Action::EditFile(&file.path, stack);
-        if edit.losses() == [Loss::NeedsRestart]
+        let edit = SuggestedAction::EditFile(&file.path, stack);
+        if edit.losses() == [ActionCost::NeedsRestart]
             && table(stack).proxies().any(|it| it.watches(&file.path))
         {
             return help.into();
@@ -157,12 +164,17 @@ impl Location {
 }
 
 /// Reports the faults of a stack that have a topic. A certain outage is an error.
-pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
+pub(crate) fn report(topic: FaultTopic, stack: &Stack, found: &mut Findings) {
     report_among(faults(stack), topic, stack, found);
 }
 
 /// Like [`report`], for some faults of the stack.
-pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found: &mut Findings) {
+pub(super) fn report_among(
+    faults: &[TraefikFault],
+    topic: FaultTopic,
+    stack: &Stack,
+    found: &mut Findings,
+) {
     let mut hidden = None;
     for fault in faults.iter().filter(|it| it.topic == topic && !it.is_repeat) {
         let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, found.sources()));

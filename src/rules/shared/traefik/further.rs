@@ -7,7 +7,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::traefik::fault::{Fault, Topic};
+use crate::models::traefik::fault::{FaultTopic, TraefikFault};
 use crate::models::traefik::labels::written;
 use crate::models::traefik::tables::faults;
 use crate::rules::framework::rule::{Deployment, Findings};
@@ -18,7 +18,7 @@ pub(crate) fn report_further_routers(diff: &Diff, deployment: &Deployment, found
     let stack = deployment.stack;
     let mut reported = FxHashSet::default();
     let mut further = Vec::new();
-    for fault in faults(stack).iter().filter(|it| it.topic == Topic::EntryPoint) {
+    for fault in faults(stack).iter().filter(|it| it.topic == FaultTopic::EntryPoint) {
         let Some(entry_point) = &fault.shared_name else { continue };
         if !reported.contains(entry_point)
             && is_further(fault, entry_point, diff, stack) == Some(true)
@@ -31,11 +31,11 @@ pub(crate) fn report_further_routers(diff: &Diff, deployment: &Deployment, found
         }
     }
 
-    report_among(&further, Topic::EntryPoint, stack, found);
+    report_among(&further, FaultTopic::EntryPoint, stack, found);
 }
 
 /// Whether the router of a fault joins others that had it. Returns `None` if it is not in the labels of a service.
-fn is_further(fault: &Fault, entry_point: &str, diff: &Diff, stack: &Stack) -> Option<bool> {
+fn is_further(fault: &TraefikFault, entry_point: &str, diff: &Diff, stack: &Stack) -> Option<bool> {
     let spec = diff.specs.services.get(&fault.service)?;
     let labels = written(stack.service(&fault.service)?);
     let label = labels.iter().find(|it| it.value.place.span == fault.at.place.span)?;

@@ -9,7 +9,7 @@ use crate::models::calls::route::RouteFault;
 use crate::models::services::services_key;
 use crate::models::traefik::labels::{is_label, written};
 use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name};
-use crate::models::traefik::side::Side;
+use crate::models::traefik::side::RoutingState;
 use crate::models::words::together;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -102,8 +102,8 @@ impl Finding {
         }
 
         let neighbors = stack.neighborhood().all();
-        let old =
-            Side::of_files(stack, diff.name, &neighbors).before(diff, &stack.surroundings.routing);
+        let old = RoutingState::of_files(stack, diff.name, &neighbors)
+            .before(diff, &stack.surroundings.routing);
         let is_cut = |id: &ServiceId| self.is_about(diff.name, id) && old.services.contains_key(id);
         let mut routes = old.routing().routes;
         routes.retain(|it| it.owner.is_some() && it.owner.iter().chain(&it.proxy).any(is_cut));

@@ -4,19 +4,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::image::traefik::Meaning;
+use swarm_plan_core::image::traefik::TraefikValueKind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
-use crate::models::traefik::Version;
-use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::{Labels, Protocol, Section};
+use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
+use crate::models::traefik::ReleaseRange;
+use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
 use crate::models::traefik::tables::{faults, table};
-use crate::models::traefik::view::{Entry, Seen, View};
+use crate::models::traefik::view::{ProviderEntry, ProxyView, VisibleProxy};
 use crate::models::words::{code, is_misspelling, nearest};
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::traefik::faults::report_among;
@@ -44,11 +44,11 @@ struct Name {
 
 impl Name {
     /// Returns the known names in the value of a node.
-    fn used_by(node: &Node) -> Vec<Self> {
+    fn used_by(node: &TraefikNode) -> Vec<Self> {
         let kind = match node.meaning() {
-            Some(Meaning::EntryPoint) => Kind::EntryPoint,
-            Some(Meaning::Middleware) => Kind::Middleware,
-            Some(Meaning::Resolver) => Kind::Resolver,
+            Some(TraefikValueKind::EntryPoint) => Kind::EntryPoint,
+            Some(TraefikValueKind::Middleware) => Kind::Middleware,
+            Some(TraefikValueKind::Resolver) => Kind::Resolver,
             _ => return Vec::new(),
         };
         // A default can have commas, so that only a piece of a variable is left.
@@ -57,23 +57,23 @@ impl Name {
         node.items().into_iter().filter(is_known).map(|it| Self { kind, text: bare(it) }).collect()
     }
 
-    fn all_in(labels: &Labels) -> Vec<Self> {
-        let defined = labels.objects(Section::Middlewares);
+    fn all_in(labels: &TraefikLabels) -> Vec<Self> {
+        let defined = labels.objects(TraefikSection::Middlewares);
         let defined = defined.map(|it| Self { kind: Kind::Middleware, text: it.name().to_owned() });
         labels.tree.all().into_iter().flat_map(Self::used_by).chain(defined).collect()
     }
 
     /// Whether the table knows if Traefik has it.
-    fn is_decided(&self, view: &View, stack: &Stack) -> bool {
+    fn is_decided(&self, view: &ProxyView, stack: &Stack) -> bool {
         let section = match self.kind {
             Kind::EntryPoint => "entrypoints",
             Kind::Resolver => "certificatesresolvers",
             Kind::Middleware => {
-                let find = |it| view.find(it, Section::Middlewares, &self.text, false);
-                return Protocol::ALL.into_iter().flat_map(find).next().is_some();
+                let find = |it| view.find(it, TraefikSection::Middlewares, &self.text, false);
+                return TraefikProtocol::ALL.into_iter().flat_map(find).next().is_some();
             }
         };
-        view.seen.as_ref().is_some_and(|Seen { proxy, stack: holder, .. }| {
+        view.seen.as_ref().is_some_and(|VisibleProxy { proxy, stack: holder, .. }| {
             // If the deploy commands leave one of the stacks out, another proxy may serve this one.
             let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
             let defined = proxy.options.below(section);
@@ -85,17 +85,17 @@ impl Name {
     }
 }
 
-impl Key for Name {
+impl NeighborKey for Name {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
-        let of_containers = Labels::read(&it.service.labels, Version::default());
-        [Labels::of(&it.service), of_containers].iter().flat_map(Self::all_in).collect()
+        let of_containers = TraefikLabels::read(&it.service.labels, ReleaseRange::default());
+        [TraefikLabels::of(&it.service), of_containers].iter().flat_map(Self::all_in).collect()
     }
 }
 
 /// A label that has a name which no earlier label had.
 struct NewUse<'a> {
-    entry: &'a Entry,
-    node: &'a Node,
+    entry: &'a ProviderEntry,
+    node: &'a TraefikNode,
 }
 
 /// Reports the new names in the labels of a stack that replace or resemble one that has worked.
@@ -121,7 +121,10 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
     // The names in other stacks are candidates for what was meant.
     let others = neighbors.all();
     known.extend(
-        others.services().take(MAX_SEARCHED).flat_map(|it| Name::all_in(&Labels::of(&it.service))),
+        others
+            .services()
+            .take(MAX_SEARCHED)
+            .flat_map(|it| Name::all_in(&TraefikLabels::of(&it.service))),
     );
 
     let unconfirmed = new.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
@@ -129,7 +132,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
         let old = earlier.get(first_user.as_str());
         check(name, uses, old.map_or(&[], |it| &it[..]), &known, stack)
     });
-    report_among(&unconfirmed.collect::<Vec<_>>(), Topic::Unconfirmed, stack, found);
+    report_among(&unconfirmed.collect::<Vec<_>>(), FaultTopic::Unconfirmed, stack, found);
 }
 
 /// Returns the names in the labels of a stack of which no table knows whether Traefik has them, with their uses.
@@ -138,7 +141,7 @@ fn undecided_names(stack: &Stack) -> BTreeMap<Name, Vec<NewUse<'_>>> {
     let views = || table.views.iter().chain(&table.container_views);
 
     let mut names: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
-    for entry in views().flat_map(View::own_entries).filter(|it| it.selection.may_be_read()) {
+    for entry in views().flat_map(ProxyView::own_entries).filter(|it| it.selection.may_be_read()) {
         for node in entry.labels.tree.all() {
             for name in Name::used_by(node) {
                 names.entry(name).or_default().push(NewUse { entry, node });
@@ -151,17 +154,17 @@ fn undecided_names(stack: &Stack) -> BTreeMap<Name, Vec<NewUse<'_>>> {
 }
 
 /// Returns the labels of each running service and those of its containers, by its name in the swarm.
-fn running_labels<'a>(diff: &Diff<'a>) -> BTreeMap<&'a str, [Labels; 2]> {
+fn running_labels<'a>(diff: &Diff<'a>) -> BTreeMap<&'a str, [TraefikLabels; 2]> {
     let mut all = BTreeMap::new();
     for spec in diff.running.services.values().map(|it| &it.spec) {
         let labels = [&spec.labels, &spec.task_template.container_spec.labels];
-        all.insert(spec.name.as_str(), labels.map(Labels::of_spec));
+        all.insert(spec.name.as_str(), labels.map(TraefikLabels::of_spec));
     }
     all
 }
 
 /// Returns the names that the label of a use had in the `old` labels of its service, and no longer has.
-fn replaced(NewUse { entry, node }: &NewUse, old: &[Labels]) -> Vec<Name> {
+fn replaced(NewUse { entry, node }: &NewUse, old: &[TraefikLabels]) -> Vec<Name> {
     let paths = entry.labels.tree.paths();
     let Some((path, _)) = paths.iter().find(|(_, it)| std::ptr::eq(*it, *node)) else {
         return Vec::new();
@@ -175,17 +178,17 @@ fn replaced(NewUse { entry, node }: &NewUse, old: &[Labels]) -> Vec<Name> {
 fn check(
     name: &Name,
     uses: &[NewUse],
-    old: &[Labels],
+    old: &[TraefikLabels],
     known: &BTreeSet<Name>,
     stack: &Stack,
-) -> Option<Fault> {
+) -> Option<TraefikFault> {
     let first = uses.first()?;
     let text = name.text.as_str();
     let at = &first.node.value_at;
     let is_reported = faults(stack).iter().any(|fault| {
         fault.at.place.span == at.place.span
-            && fault.certainty > Certainty::Possible
-            && fault.topic == Topic::Reference
+            && fault.certainty > FaultCertainty::Possible
+            && fault.topic == FaultTopic::Reference
     });
     if is_reported {
         return None;
@@ -217,7 +220,7 @@ fn check(
 }
 
 /// Returns the fault for the `first` use of a name that Traefik might not have.
-fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> Fault {
+fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> TraefikFault {
     let text = name.text.as_str();
     let (noun, effect) = match name.kind {
         Kind::EntryPoint => {
@@ -234,8 +237,12 @@ fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> Fault 
     };
     let message =
         format!("Traefik might not have the {noun} {}, which nothing has used so far", code(text));
-    let fault =
-        Fault::new(Topic::Unconfirmed, Effect::Other(effect), &first.node.value_at, message);
+    let fault = TraefikFault::new(
+        FaultTopic::Unconfirmed,
+        FaultEffect::Other(effect),
+        &first.node.value_at,
+        message,
+    );
     let fault = fault.help("check that Traefik has it before you deploy").meant(text, meant);
     fault.in_known_part().of(&first.entry.service)
 }

@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::diff::{Change, FieldNote, Outcome};
 use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Constraint, Operator};
@@ -33,7 +33,9 @@ pub(super) fn by_constraint(
     let Some(NodeStorage { name, kind, note }) = node_storage(old, new, service, stack) else {
         return false;
     };
-    if matches!(new.mode, Mode::Global(_)) || stack.surroundings.nodes.are_several() == Holds::No {
+    if matches!(new.mode, Mode::Global(_))
+        || stack.surroundings.nodes.are_several() == HoldsOnNodes::No
+    {
         return false;
     }
 

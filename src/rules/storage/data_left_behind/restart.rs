@@ -8,7 +8,7 @@ use swarm_plan_core::plan::{local_volumes, replaces_all_tasks};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::services::named;
@@ -69,7 +69,7 @@ fn check(
     let Some(volume) = kept.next() else { return };
     let homes = nodes_with_tasks(&old.name, deployment);
     let can_move = can_move(service, &homes, deployment);
-    if can_move == Holds::No {
+    if can_move == HoldsOnNodes::No {
         return;
     }
 
@@ -98,18 +98,26 @@ fn check(
 }
 
 /// Whether a new task can start on a node without the data. `homes` are the nodes of the running tasks.
-fn can_move(service: &Named<Service>, homes: &BTreeSet<usize>, deployment: &Deployment) -> Holds {
+fn can_move(
+    service: &Named<Service>,
+    homes: &BTreeSet<usize>,
+    deployment: &Deployment,
+) -> HoldsOnNodes {
     match deployment.schedule.zip(deployment.scheduled(service)) {
         Some((schedule, scheduled)) => {
             let nodes: Vec<usize> =
                 schedule.candidates(scheduled).map(|it| it.node as usize).collect();
             let leaves = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
-            if leaves || nodes.len() > homes.len().max(1) { Holds::Yes } else { Holds::No }
+            if leaves || nodes.len() > homes.len().max(1) {
+                HoldsOnNodes::Yes
+            } else {
+                HoldsOnNodes::No
+            }
         }
         None if deployment.cluster.nodes.is_empty() => {
             deployment.stack.surroundings.nodes.let_move(service)
         }
-        None => Holds::No,
+        None => HoldsOnNodes::No,
     }
 }
 

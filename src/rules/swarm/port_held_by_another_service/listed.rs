@@ -7,9 +7,9 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::SuggestedCommand;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::shared::inventory_facts::published_places;
 
@@ -82,9 +82,9 @@ fn report(
 
     let is_orphan = Namespace(deployment.name).is_prefix_of(name);
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
-        Action::Remove(&other.spec, deployment.all).advise(format!(
+        SuggestedAction::Remove(&other.spec, deployment.all).advise(format!(
             "run `{}` before the deploy, if that service was removed from the stack file",
-            Command::remove_service(&swarm, name, None)
+            SuggestedCommand::remove_service(&swarm, name, None)
         ))
     } else {
         "publish a different port".to_owned()

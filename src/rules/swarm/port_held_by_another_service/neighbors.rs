@@ -3,14 +3,14 @@
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::model::{Port, text};
-use swarm_plan_core::stack::neighborhood::{Key, Resident};
+use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey};
 use swarm_plan_core::stack::neighbors::NeighborService;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::services::replicas;
-use crate::models::subject::Subject;
+use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::eligible;
@@ -49,7 +49,7 @@ impl PublishedPort {
     }
 }
 
-impl Key for PortKey {
+impl NeighborKey for PortKey {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
         published(&it.service).map(PublishedPort::key).collect()
     }
@@ -107,7 +107,7 @@ fn users<'a>(
 ) -> impl Iterator<Item = PortOwner<'a>> {
     let all = stack.neighborhood().services(key);
     let all = all.filter(move |it| (it.tie == Tie::Nodes) == cluster.is_some());
-    all.filter_map(move |Resident { stack, service, tie, order }| {
+    all.filter_map(move |IndexedService { stack, service, tie, order }| {
         let service = &service.service;
         let port = published(service).find(|it| it.key() == key)?;
         let user = PortOwner { stack, service, port, tie, order };
@@ -119,9 +119,9 @@ fn users<'a>(
 
 impl PortOwner<'_> {
     /// Returns the subject of its conflict with a service of `stack`.
-    fn conflict(&self, stack: &Stack) -> Subject {
+    fn conflict(&self, stack: &Stack) -> FindingSubject {
         let claim = format!("{}/{}", self.port.number, self.port.transport);
-        Subject::shared(claim, [&*stack.surroundings.stack_name, &*self.stack.name])
+        FindingSubject::shared(claim, [&*stack.surroundings.stack_name, &*self.stack.name])
     }
 
     /// Returns the service's full name in the swarm.
@@ -144,7 +144,7 @@ fn report_refused(
     service: &Named<Service>,
     port: PublishedPort,
     user: &PortOwner,
-    subject: Subject,
+    subject: FindingSubject,
     is_sure: bool,
     found: &mut Findings,
 ) {
@@ -188,7 +188,7 @@ fn report_pending(
     service: &Named<Service>,
     port: PublishedPort,
     user: &PortOwner,
-    subject: Subject,
+    subject: FindingSubject,
     found: &mut Findings,
 ) {
     let name = code(&user.name());

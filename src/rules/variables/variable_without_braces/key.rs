@@ -4,7 +4,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::shared::texts::{self, Item};
+use crate::rules::shared::texts::{self, KeyOrText};
 
 /// Mappings with keys of any name.
 const FREE: &[&str] =
@@ -16,7 +16,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |path, item| {
-        let Item::Key(entry) = item else { return };
+        let KeyOrText::Key(entry) = item else { return };
         let key = entry.key.text.as_str();
         let is_free = path.last().is_some_and(|it| FREE.contains(it))
             || path.first().is_some_and(|it| it.starts_with("x-"));

@@ -1,15 +1,15 @@
 //! Follows the actions of a template for the sample task, with a stack of the blocks that wait for
 //! their `{{end}}`.
 
-use super::outcome::{Outcome, Place, Problem};
-use super::scope::{Branch, Scope};
-use super::stop::Stop;
-use super::value::Value;
+use super::outcome::{ActionLocation, ExpressionError, ExpressionResult};
+use super::scope::{TemplateBranch, TemplateScope};
+use super::stop::TemplateStop;
+use super::value::TemplateValue;
 use super::{expression, literal};
-use crate::stack::refused::{Misuse, TemplateFault};
+use crate::stack::refused::{TemplateFault, TemplateMisuse};
 use crate::value::quote::quote;
 use crate::value::template::action::actions;
-use crate::value::template::word::{Class, Word};
+use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
 /// Returns the expanded template, or `None` if that is unknown. Fails with the first error that
 /// Docker reports.
@@ -17,7 +17,7 @@ pub(super) fn expand(template: &str) -> Result<Option<String>, TemplateFault> {
     let mut reader = Reader {
         template,
         open: Vec::new(),
-        scope: Scope::new(template),
+        scope: TemplateScope::new(template),
         action: 0,
         result: Ok(Some(String::new())),
         is_over: false,
@@ -29,7 +29,7 @@ pub(super) fn expand(template: &str) -> Result<Option<String>, TemplateFault> {
 struct Reader<'a> {
     template: &'a str,
     open: Vec<Block<'a>>,
-    scope: Scope<'a>,
+    scope: TemplateScope<'a>,
     /// The byte offset of the latest action that is not a comment.
     action: usize,
     /// The result so far, unless a syntax error follows.
@@ -49,9 +49,9 @@ enum Block<'a> {
 struct Control<'a> {
     keyword: &'a str,
     /// The branch that contains the block.
-    outer: Branch,
+    outer: TemplateBranch,
     /// The branch after `{{else}}`, until it starts.
-    other: Option<Branch>,
+    other: Option<TemplateBranch>,
     /// Whether it was opened by `else if` or `else with`, and so shares its parent's `{{end}}`.
     is_chained: bool,
     /// The number of names in the scope before the block.
@@ -61,7 +61,7 @@ struct Control<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn read(&mut self) -> Result<(), Stop> {
+    fn read(&mut self) -> Result<(), TemplateStop> {
         let mut end = 0;
         for action in actions(self.template) {
             self.write(Some(action.before));
@@ -76,7 +76,7 @@ impl<'a> Reader<'a> {
         if self.open.is_empty() {
             return Ok(());
         }
-        Err(Stop::Syntax { at: self.template.len(), message: "unexpected EOF".to_owned() })
+        Err(TemplateStop::Syntax { at: self.template.len(), message: "unexpected EOF".to_owned() })
     }
 
     fn is_reached(&self) -> bool {
@@ -104,10 +104,10 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds the action that consists of `words`, which include its closing `}}`.
-    fn add(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+    fn add(&mut self, words: &[TemplateWord<'a>]) -> Result<(), TemplateStop> {
         let keyword = match words {
             [] => return Ok(()),
-            [first, _, ..] if first.class == Class::Keyword => first.text,
+            [first, _, ..] if first.class == TemplateWordKind::Keyword => first.text,
             _ => "",
         };
 
@@ -130,7 +130,7 @@ impl<'a> Reader<'a> {
             _ => {
                 let value = self.pipeline(words, "command")?;
                 // An assignment such as `{{$a := 1}}` prints nothing.
-                if words[1].class != Class::Assignment {
+                if words[1].class != TemplateWordKind::Assignment {
                     self.write(value.print());
                 }
                 Ok(())
@@ -139,26 +139,34 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a pipeline and returns its value. If it has none, the result is Docker's error.
-    fn pipeline(&mut self, words: &[Word<'a>], context: &'a str) -> Result<Value, Stop> {
+    fn pipeline(
+        &mut self,
+        words: &[TemplateWord<'a>],
+        context: &'a str,
+    ) -> Result<TemplateValue, TemplateStop> {
         let mut outcome = expression::read(words, context, &mut self.scope)?;
         if !self.is_reached() {
-            return Ok(Value::Unknown);
+            return Ok(TemplateValue::Unknown);
         }
 
         if context == "range" {
-            outcome.value = outcome.value.and_then(Value::iterable);
+            outcome.value = outcome.value.and_then(TemplateValue::iterable);
         }
         match outcome.report(self.template) {
             Ok(value) => Ok(value),
             Err(fault) => {
                 self.settle(Err(fault));
-                Ok(Value::Unknown)
+                Ok(TemplateValue::Unknown)
             }
         }
     }
 
     /// Opens the `if`, `with` or `range` that `words` start with.
-    fn open_control(&mut self, words: &[Word<'a>], is_chained: bool) -> Result<(), Stop> {
+    fn open_control(
+        &mut self,
+        words: &[TemplateWord<'a>],
+        is_chained: bool,
+    ) -> Result<(), TemplateStop> {
         let keyword = words[0].text;
         let outer = self.scope.branch.clone();
         let outer_names = self.scope.names.size();
@@ -178,8 +186,8 @@ impl<'a> Reader<'a> {
         };
 
         self.scope.branch =
-            Branch { dot: first, is_in_loop: outer.is_in_loop || keyword == "range" };
-        let other = Some(Branch { dot: second, ..outer });
+            TemplateBranch { dot: first, is_in_loop: outer.is_in_loop || keyword == "range" };
+        let other = Some(TemplateBranch { dot: second, ..outer });
         self.open.push(Block::Control(Control {
             keyword,
             outer,
@@ -192,15 +200,17 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds `{{else}}`, `{{else if …}}` or `{{else with …}}`.
-    fn add_else(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+    fn add_else(&mut self, words: &[TemplateWord<'a>]) -> Result<(), TemplateStop> {
         let next = &words[1];
-        let is_chained = next.class == Class::Keyword && matches!(next.text, "if" | "with");
+        let is_chained =
+            next.class == TemplateWordKind::Keyword && matches!(next.text, "if" | "with");
         if !is_chained {
             expect_end(next, "else")?;
         }
 
-        let refuse =
-            |message: &str| Stop::syntax(if is_chained { &words[0] } else { next }, message);
+        let refuse = |message: &str| {
+            TemplateStop::syntax(if is_chained { &words[0] } else { next }, message)
+        };
         let control = match self.open.last_mut() {
             Some(Block::Control(control)) => control,
             Some(Block::Definition(context)) => {
@@ -216,15 +226,16 @@ impl<'a> Reader<'a> {
         } else if next.text == control.keyword {
             self.open_control(&words[1..], true)
         } else {
-            Err(Stop::unexpected(next, "input"))
+            Err(TemplateStop::unexpected(next, "input"))
         }
     }
 
     /// Closes the innermost block, and those that share its `{{end}}`. `next` follows the keyword.
-    fn close(&mut self, next: &Word) -> Result<(), Stop> {
+    fn close(&mut self, next: &TemplateWord) -> Result<(), TemplateStop> {
         expect_end(next, "end")?;
         loop {
-            let block = self.open.pop().ok_or_else(|| Stop::syntax(next, "unexpected {{end}}"))?;
+            let block =
+                self.open.pop().ok_or_else(|| TemplateStop::syntax(next, "unexpected {{end}}"))?;
             let Block::Control(control) = block else { return Ok(()) };
             self.scope.branch = control.outer;
             self.scope.names.keep(control.outer_names);
@@ -236,23 +247,23 @@ impl<'a> Reader<'a> {
     }
 
     /// Checks `{{break}}` or `{{continue}}`, which need the first branch of a `range` around them.
-    fn check_jump(&self, keyword: &str, next: &Word) -> Result<(), Stop> {
+    fn check_jump(&self, keyword: &str, next: &TemplateWord) -> Result<(), TemplateStop> {
         let action = format!("{{{{{keyword}}}}}");
         expect_end(next, &action)?;
         if !self.scope.branch.is_in_loop {
-            return Err(Stop::syntax(next, action + " outside {{range}}"));
+            return Err(TemplateStop::syntax(next, action + " outside {{range}}"));
         }
         Ok(())
     }
 
     /// Makes the result an error if no action defines the template that the action `words` calls.
-    fn check_defined(&mut self, words: &[Word<'a>]) {
-        let name_in = |word: &Word| {
-            if word.class == Class::Text { literal::unquote(word.text) } else { None }
+    fn check_defined(&mut self, words: &[TemplateWord<'a>]) {
+        let name_in = |word: &TemplateWord| {
+            if word.class == TemplateWordKind::Text { literal::unquote(word.text) } else { None }
         };
         // `expansion` is the name of the whole template.
         let Some(name) = name_in(&words[1]).filter(|it| it != "expansion") else { return };
-        let defines = |words: &[Word]| {
+        let defines = |words: &[TemplateWord]| {
             matches!(words, [keyword, own, ..]
                 if matches!(keyword.text, "block" | "define") && name_in(own).as_ref() == Some(&name))
         };
@@ -261,23 +272,23 @@ impl<'a> Reader<'a> {
         }
 
         let message = format!("template {} not defined", quote(&name));
-        let value = Err(Problem::Misuse(Misuse::UndefinedTemplate, message));
-        let place = Place { at: words[1].at, words: &words[..words.len() - 1] };
-        self.settle(Outcome { value, place }.report(self.template).map(|_| None));
+        let value = Err(ExpressionError::Misuse(TemplateMisuse::UndefinedTemplate, message));
+        let place = ActionLocation { at: words[1].at, words: &words[..words.len() - 1] };
+        self.settle(ExpressionResult { value, place }.report(self.template).map(|_| None));
     }
 
     /// Adds `{{template NAME}}` or `{{template NAME PIPELINE}}`. `words` follow the keyword.
-    fn add_call(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+    fn add_call(&mut self, words: &[TemplateWord<'a>]) -> Result<(), TemplateStop> {
         let context = "template clause";
         let argument = after_name(words, context)?;
-        if argument[0].class != Class::End {
+        if argument[0].class != TemplateWordKind::End {
             self.pipeline(argument, context)?;
         }
         Ok(())
     }
 
     /// Opens `{{block NAME PIPELINE}}`. `words` follow the keyword.
-    fn open_block(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+    fn open_block(&mut self, words: &[TemplateWord<'a>]) -> Result<(), TemplateStop> {
         let context = "block clause";
         self.pipeline(after_name(words, context)?, context)?;
         self.open.push(Block::Definition(context));
@@ -285,7 +296,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Opens `{{define NAME}}`. `words` follow the keyword.
-    fn open_define(&mut self, words: &[Word]) -> Result<(), Stop> {
+    fn open_define(&mut self, words: &[TemplateWord]) -> Result<(), TemplateStop> {
         let context = "define clause";
         expect_end(&after_name(words, context)?[0], context)?;
         self.open.push(Block::Definition(context));
@@ -293,15 +304,22 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn expect_end(word: &Word, context: &str) -> Result<(), Stop> {
-    if word.class == Class::End { Ok(()) } else { Err(Stop::unexpected(word, context)) }
+fn expect_end(word: &TemplateWord, context: &str) -> Result<(), TemplateStop> {
+    if word.class == TemplateWordKind::End {
+        Ok(())
+    } else {
+        Err(TemplateStop::unexpected(word, context))
+    }
 }
 
 /// Returns the words after the quoted name of a template. There is at least one, because an action
 /// does not end with a valid literal.
-fn after_name<'w, 'a>(words: &'w [Word<'a>], context: &str) -> Result<&'w [Word<'a>], Stop> {
+fn after_name<'w, 'a>(
+    words: &'w [TemplateWord<'a>],
+    context: &str,
+) -> Result<&'w [TemplateWord<'a>], TemplateStop> {
     match words[0].class {
-        Class::Text => Ok(&words[1..]),
-        _ => Err(Stop::unexpected(&words[0], context)),
+        TemplateWordKind::Text => Ok(&words[1..]),
+        _ => Err(TemplateStop::unexpected(&words[0], context)),
     }
 }

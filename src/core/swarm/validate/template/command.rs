@@ -1,29 +1,29 @@
 //! Combines the outcomes of terms into the outcome of a command.
 
 use super::function;
-use super::outcome::{Outcome, Place, Problem};
-use super::scope::Scope;
-use super::value::Value;
-use crate::value::template::word::{Class, Word};
+use super::outcome::{ActionLocation, ExpressionError, ExpressionResult};
+use super::scope::TemplateScope;
+use super::value::TemplateValue;
+use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
 /// A value or function with the fields that are attached to it.
-pub(super) struct Term<'w> {
+pub(super) struct TemplateTerm<'w> {
     /// At least one word.
-    pub(super) words: &'w [Word<'w>],
+    pub(super) words: &'w [TemplateWord<'w>],
     /// The outcome if the term gets no arguments.
-    pub(super) outcome: Outcome<'w>,
+    pub(super) outcome: ExpressionResult<'w>,
 }
 
-impl Term<'_> {
+impl TemplateTerm<'_> {
     /// Whether the term has no fields and takes no arguments.
     pub(super) fn is_literal(&self) -> bool {
-        use Class::{Bool, Character, Dot, Nil, Number, Text};
+        use TemplateWordKind::{Bool, Character, Dot, Nil, Number, Text};
         matches!(self.words[0].class, Bool | Character | Dot | Nil | Number | Text)
     }
 
     /// Whether the term is a function that evaluates all its arguments.
     pub(super) fn uses_arguments(&self) -> bool {
-        matches!(self.words, [only] if only.class == Class::Function && function::is_eager(only.text))
+        matches!(self.words, [only] if only.class == TemplateWordKind::Function && function::is_eager(only.text))
     }
 }
 
@@ -32,53 +32,56 @@ impl Term<'_> {
 /// `piped` is the value of the previous command. `before` is the place where that command ended, or
 /// else the whole `pipeline`.
 pub(super) fn outcome<'w>(
-    head: &Term<'w>,
-    arguments: &[Term<'w>],
-    piped: Option<&Value>,
-    before: Place<'w>,
-    pipeline: Place<'w>,
-    scope: &mut Scope,
-) -> Outcome<'w> {
+    head: &TemplateTerm<'w>,
+    arguments: &[TemplateTerm<'w>],
+    piped: Option<&TemplateValue>,
+    before: ActionLocation<'w>,
+    pipeline: ActionLocation<'w>,
+    scope: &mut TemplateScope,
+) -> ExpressionResult<'w> {
     let is_alone = arguments.is_empty() && piped.is_none();
-    let refuse = |problem, place| Outcome { value: Err(problem), place };
-    let Outcome { value, place } = head.outcome.clone();
+    let refuse = |problem, place| ExpressionResult { value: Err(problem), place };
+    let ExpressionResult { value, place } = head.outcome.clone();
 
     match head.words {
-        [only] if is_alone && only.class == Class::Nil => refuse(Problem::Nil, place),
-        _ if is_alone => Outcome { value, place },
-        [only] if only.class == Class::Function => {
+        [only] if is_alone && only.class == TemplateWordKind::Nil => {
+            refuse(ExpressionError::Nil, place)
+        }
+        _ if is_alone => ExpressionResult { value, place },
+        [only] if only.class == TemplateWordKind::Function => {
             let end = arguments.last().and_then(|it| it.words.last()).unwrap_or(only).end();
             let index = |offset: usize| pipeline.words.partition_point(|it| it.at < offset);
-            let command = Place { at: only.at, words: &pipeline.words[index(only.at)..index(end)] };
+            let command =
+                ActionLocation { at: only.at, words: &pipeline.words[index(only.at)..index(end)] };
             call(only.text, command, arguments, piped, scope)
         }
-        [.., last] if last.class == Class::Field => match value {
-            Ok(Value::Unknown) | Err(_) => Outcome { value, place },
-            Ok(_) => refuse(Problem::NotMethod(&last.text[1..]), place),
+        [.., last] if last.class == TemplateWordKind::Field => match value {
+            Ok(TemplateValue::Unknown) | Err(_) => ExpressionResult { value, place },
+            Ok(_) => refuse(ExpressionError::NotMethod(&last.text[1..]), place),
         },
         // A pipeline in parentheses.
-        [_, inside @ .., _] => refuse(Problem::NotFunction(inside), before),
-        words => refuse(Problem::NotFunction(words), place),
+        [_, inside @ .., _] => refuse(ExpressionError::NotFunction(inside), before),
+        words => refuse(ExpressionError::NotFunction(words), place),
     }
 }
 
 /// Returns the outcome of the function `name`, with which `command` starts. `piped` is its last argument.
 pub(super) fn call<'w>(
     name: &'w str,
-    command: Place<'w>,
-    arguments: &[Term<'w>],
-    piped: Option<&Value>,
-    scope: &mut Scope,
-) -> Outcome<'w> {
-    let place = Place { words: &command.words[..1], ..command };
+    command: ActionLocation<'w>,
+    arguments: &[TemplateTerm<'w>],
+    piped: Option<&TemplateValue>,
+    scope: &mut TemplateScope,
+) -> ExpressionResult<'w> {
+    let place = ActionLocation { words: &command.words[..1], ..command };
     let count = arguments.len() + usize::from(piped.is_some());
     if let Err(problem) = function::check_count(name, count) {
-        return Outcome { value: Err(problem), place };
+        return ExpressionResult { value: Err(problem), place };
     }
 
     // `and` stops at the first argument that may be false, and `or` at the first that may be true.
-    let may_decide = |argument: &Term| {
-        let truth = argument.outcome.value.as_ref().ok().and_then(Value::truth);
+    let may_decide = |argument: &TemplateTerm| {
+        let truth = argument.outcome.value.as_ref().ok().and_then(TemplateValue::truth);
         !function::is_eager(name) && truth != Some(name == "and")
     };
     let (used, piped) = match arguments.iter().position(may_decide) {
@@ -92,5 +95,5 @@ pub(super) fn call<'w>(
     let values: Vec<_> = used.iter().flat_map(|it| &it.outcome.value).chain(piped).collect();
     let value = function::result(name, &values, scope);
     let last_read = used.last().map_or(place, |it| it.outcome.place);
-    Outcome { place: if value.is_ok() { last_read } else { command }, value }
+    ExpressionResult { place: if value.is_ok() { last_read } else { command }, value }
 }

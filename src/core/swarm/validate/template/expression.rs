@@ -6,14 +6,14 @@
 //! term     = literal | ( field | variable | function | "(" pipeline ")" ) { field }
 //! ```
 
-use super::command::{self, Term};
-use super::outcome::{Outcome, Place};
-use super::scope::Scope;
-use super::stop::Stop;
-use super::value::Value;
+use super::command::{self, TemplateTerm};
+use super::outcome::{ActionLocation, ExpressionResult};
+use super::scope::TemplateScope;
+use super::stop::TemplateStop;
+use super::value::TemplateValue;
 use super::{function, literal};
 use crate::value::quote::quote;
-use crate::value::template::word::{Class, Word};
+use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
 /// The most parentheses that can be open at once. Engines before 29 may accept more.
 const MAX_PARENTHESES: usize = 10_000;
@@ -23,13 +23,13 @@ const MAX_PARENTHESES: usize = 10_000;
 /// `context` is Docker's name for the construct that has the pipeline. The variables that it declares
 /// are added to `scope`.
 pub(super) fn read<'w, 'a>(
-    mut words: &'w [Word<'a>],
+    mut words: &'w [TemplateWord<'a>],
     context: &'a str,
-    scope: &mut Scope<'a>,
-) -> Result<Outcome<'w>, Stop> {
+    scope: &mut TemplateScope<'a>,
+) -> Result<ExpressionResult<'w>, TemplateStop> {
     let mut draft = Draft::start(&mut words, context, true, scope)?;
     // The pipelines around `draft`, each with the words from the `(` that interrupted it.
-    let mut outer: Vec<(Draft, &[Word])> = Vec::new();
+    let mut outer: Vec<(Draft, &[TemplateWord])> = Vec::new();
     loop {
         let rest = words;
         let term = take_term(&mut words);
@@ -40,21 +40,23 @@ pub(super) fn read<'w, 'a>(
         let is_apart = draft.last_word().is_none_or(|it| it.end() < word.at);
 
         match word.class {
-            Class::End => return draft.finish(rest, scope),
-            Class::Pipe if !draft.terms.is_empty() => draft.end_command(),
-            Class::Open if is_apart && outer.len() == MAX_PARENTHESES => {
-                return Err(Stop::syntax(word, "max expression depth exceeded"));
+            TemplateWordKind::End => return draft.finish(rest, scope),
+            TemplateWordKind::Pipe if !draft.terms.is_empty() => draft.end_command(),
+            TemplateWordKind::Open if is_apart && outer.len() == MAX_PARENTHESES => {
+                return Err(TemplateStop::syntax(word, "max expression depth exceeded"));
             }
-            Class::Open if is_apart => {
-                let is_used = draft.is_used && draft.terms.first().is_none_or(Term::uses_arguments);
+            TemplateWordKind::Open if is_apart => {
+                let is_used =
+                    draft.is_used && draft.terms.first().is_none_or(TemplateTerm::uses_arguments);
                 let inner = Draft::start(&mut words, "parenthesized pipeline", is_used, scope)?;
                 outer.push((std::mem::replace(&mut draft, inner), rest));
             }
-            Class::Close => {
+            TemplateWordKind::Close => {
                 let (around, open) = outer.pop().ok_or_else(|| draft.unexpected(word))?;
                 let inner = std::mem::replace(&mut draft, around).finish(rest, scope)?;
                 // The inner pipeline becomes one term of the outer one, as in `(.Node).ID`.
-                let term = Term { words: before(open, words), outcome: inner.select(fields) };
+                let term =
+                    TemplateTerm { words: before(open, words), outcome: inner.select(fields) };
                 draft.terms.push(term);
             }
             _ => {
@@ -66,9 +68,10 @@ pub(super) fn read<'w, 'a>(
 }
 
 /// Removes the first word, and the fields that are attached to it if it ends a value.
-fn take_term<'w, 'a>(words: &mut &'w [Word<'a>]) -> &'w [Word<'a>] {
-    let joins = |left: &Word, right: &Word| {
-        !matches!(left.class, Class::Open | Class::Pipe) && left.is_followed_by_field(right)
+fn take_term<'w, 'a>(words: &mut &'w [TemplateWord<'a>]) -> &'w [TemplateWord<'a>] {
+    let joins = |left: &TemplateWord, right: &TemplateWord| {
+        !matches!(left.class, TemplateWordKind::Open | TemplateWordKind::Pipe)
+            && left.is_followed_by_field(right)
     };
     let term = words.chunk_by(joins).next().unwrap_or_default();
     *words = &words[term.len()..];
@@ -76,7 +79,7 @@ fn take_term<'w, 'a>(words: &mut &'w [Word<'a>]) -> &'w [Word<'a>] {
 }
 
 /// Returns `words` without their end `rest`.
-fn before<'w, 'a>(words: &'w [Word<'a>], rest: &[Word]) -> &'w [Word<'a>] {
+fn before<'w, 'a>(words: &'w [TemplateWord<'a>], rest: &[TemplateWord]) -> &'w [TemplateWord<'a>] {
     &words[..words.len() - rest.len()]
 }
 
@@ -84,24 +87,24 @@ fn before<'w, 'a>(words: &'w [Word<'a>], rest: &[Word]) -> &'w [Word<'a>] {
 struct Draft<'w, 'a> {
     context: &'a str,
     /// The words from the start of the pipeline to the end of the action.
-    words: &'w [Word<'a>],
+    words: &'w [TemplateWord<'a>],
     /// The variables that get the result, with the punctuation after each.
-    declaration: &'w [Word<'a>],
+    declaration: &'w [TemplateWord<'a>],
     /// Whether it is certain that the pipelines around this one evaluate it.
     is_used: bool,
-    commands: Vec<Vec<Term<'w>>>,
+    commands: Vec<Vec<TemplateTerm<'w>>>,
     /// The terms of the last command.
-    terms: Vec<Term<'w>>,
+    terms: Vec<TemplateTerm<'w>>,
 }
 
 impl<'w, 'a> Draft<'w, 'a> {
     /// Starts a pipeline, and removes the declaration of its variables from `rest`.
     fn start(
-        rest: &mut &'w [Word<'a>],
+        rest: &mut &'w [TemplateWord<'a>],
         context: &'a str,
         is_used: bool,
-        scope: &mut Scope<'a>,
-    ) -> Result<Self, Stop> {
+        scope: &mut TemplateScope<'a>,
+    ) -> Result<Self, TemplateStop> {
         let words = *rest;
         let (declaration, pipeline) = words.split_at(declaration_length(words, context)?);
         *rest = pipeline;
@@ -114,7 +117,7 @@ impl<'w, 'a> Draft<'w, 'a> {
     }
 
     /// Returns the last word of the last command, unless that has ended.
-    fn last_word(&self) -> Option<&Word<'w>> {
+    fn last_word(&self) -> Option<&TemplateWord<'w>> {
         self.terms.last()?.words.last()
     }
 
@@ -126,19 +129,26 @@ impl<'w, 'a> Draft<'w, 'a> {
 
     /// Ends the pipeline before the words `rest`. Fails if it is empty, or passes a value to a
     /// literal.
-    fn finish(mut self, rest: &[Word], scope: &mut Scope<'a>) -> Result<Outcome<'w>, Stop> {
+    fn finish(
+        mut self,
+        rest: &[TemplateWord],
+        scope: &mut TemplateScope<'a>,
+    ) -> Result<ExpressionResult<'w>, TemplateStop> {
         self.end_command();
         let Some((first, later)) = self.commands.split_first() else {
-            return Err(Stop::syntax(&rest[0], format!("missing value for {}", self.context)));
+            return Err(TemplateStop::syntax(
+                &rest[0],
+                format!("missing value for {}", self.context),
+            ));
         };
         if let Some(index) = later.iter().position(|it| it[0].is_literal()) {
             // Stages count from 1, and `later` starts with the second.
             let message = format!("non executable command in pipeline stage {}", index + 2);
-            return Err(Stop::syntax(&rest[0], message));
+            return Err(TemplateStop::syntax(&rest[0], message));
         }
 
         // Each command gets the result of the one before it, until one fails.
-        let whole = Place { at: self.words[0].at, words: before(self.words, rest) };
+        let whole = ActionLocation { at: self.words[0].at, words: before(self.words, rest) };
         let mut outcome = command::outcome(&first[0], &first[1..], None, whole, whole, scope);
         for terms in later {
             let Ok(piped) = &outcome.value else { break };
@@ -150,27 +160,28 @@ impl<'w, 'a> Draft<'w, 'a> {
     }
 
     /// Gives the variables of the declaration the pipeline's value, if it is certain to be evaluated.
-    fn store_variables(&self, outcome: &Outcome, scope: &mut Scope<'a>) {
+    fn store_variables(&self, outcome: &ExpressionResult, scope: &mut TemplateScope<'a>) {
         let assigns = self.declaration.last().is_some_and(|it| it.text == "=");
         for variable in self.declaration.iter().step_by(2) {
             let value = match &outcome.value {
                 Ok(value) if self.is_used => value.clone(),
-                _ => Value::Unknown,
+                _ => TemplateValue::Unknown,
             };
             scope.store(variable.text, value, assigns);
         }
     }
 
-    fn unexpected(&self, word: &Word) -> Stop {
-        Stop::unexpected(word, if self.terms.is_empty() { self.context } else { "operand" })
+    fn unexpected(&self, word: &TemplateWord) -> TemplateStop {
+        TemplateStop::unexpected(word, if self.terms.is_empty() { self.context } else { "operand" })
     }
 }
 
 /// Returns the number of words in a leading `$a :=` or `$a, $b :=`. Only `range` may declare two variables.
-fn declaration_length(words: &[Word], context: &str) -> Result<usize, Stop> {
-    use Class::{Assignment, Comma, End, Variable};
+fn declaration_length(words: &[TemplateWord], context: &str) -> Result<usize, TemplateStop> {
+    use TemplateWordKind::{Assignment, Comma, End, Variable};
 
-    let too_many = |comma| Stop::syntax(comma, format!("too many declarations in {context}"));
+    let too_many =
+        |comma| TemplateStop::syntax(comma, format!("too many declarations in {context}"));
     let class = |index: usize| words.get(index).map_or(End, |it| it.class);
     match [0, 1, 2, 3].map(class) {
         [Variable, Comma, ..] if context != "range" => Err(too_many(&words[1])),
@@ -178,7 +189,7 @@ fn declaration_length(words: &[Word], context: &str) -> Result<usize, Stop> {
         [Variable, Comma, Variable, Assignment] => Ok(4),
         [Variable, Assignment, ..] | [Variable, Comma, Variable | End, _] => Ok(2),
         [Variable, Comma, ..] => {
-            Err(Stop::syntax(&words[1], "range can only initialize variables"))
+            Err(TemplateStop::syntax(&words[1], "range can only initialize variables"))
         }
         _ => Ok(0),
     }
@@ -186,48 +197,59 @@ fn declaration_length(words: &[Word], context: &str) -> Result<usize, Stop> {
 
 /// Returns the term of a word and its fields, or `None` if the word is not a value. Fails for an
 /// undefined name or an invalid literal.
-fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Term<'w>>, Stop> {
+fn simple_term<'w>(
+    words: &'w [TemplateWord<'w>],
+    scope: &mut TemplateScope,
+) -> Result<Option<TemplateTerm<'w>>, TemplateStop> {
     let word = &words[0];
     let fields = &words[1..];
-    let Word { class, at, text } = *word;
-    let refuse = |message: String| Stop::syntax(word, message);
+    let TemplateWord { class, at, text } = *word;
+    let refuse = |message: String| TemplateStop::syntax(word, message);
     // Docker locates a term with fields at the first of them.
-    let place = Place { at: fields.first().map_or(at, |it| it.at), words };
-    let known = |value: Option<&Value>| Outcome {
-        value: Ok(value.cloned().unwrap_or(Value::Unknown)),
+    let place = ActionLocation { at: fields.first().map_or(at, |it| it.at), words };
+    let known = |value: Option<&TemplateValue>| ExpressionResult {
+        value: Ok(value.cloned().unwrap_or(TemplateValue::Unknown)),
         place,
     };
 
     let outcome = match class {
-        Class::Nil => known(None),
-        Class::Bool => known(Some(&Value::Bool(text == "true"))),
-        Class::Dot => known(scope.branch.dot.as_ref()),
-        Class::Field => known(scope.branch.dot.as_ref()).select(&words[..1]),
-        Class::Variable if scope.names.get(text).is_some() => known(scope.values.get(text)),
-        Class::Variable => return Err(refuse(format!("undefined variable {}", quote(text)))),
-        Class::Function if function::exists(text) => {
-            command::call(text, Place { at, words: &words[..1] }, &[], None, scope)
+        TemplateWordKind::Nil => known(None),
+        TemplateWordKind::Bool => known(Some(&TemplateValue::Bool(text == "true"))),
+        TemplateWordKind::Dot => known(scope.branch.dot.as_ref()),
+        TemplateWordKind::Field => known(scope.branch.dot.as_ref()).select(&words[..1]),
+        TemplateWordKind::Variable if scope.names.get(text).is_some() => {
+            known(scope.values.get(text))
         }
-        Class::Function => return Err(Stop::UnknownFunction { at, name: text.to_owned() }),
-        Class::Number => {
+        TemplateWordKind::Variable => {
+            return Err(refuse(format!("undefined variable {}", quote(text))));
+        }
+        TemplateWordKind::Function if function::exists(text) => {
+            command::call(text, ActionLocation { at, words: &words[..1] }, &[], None, scope)
+        }
+        TemplateWordKind::Function => {
+            return Err(TemplateStop::UnknownFunction { at, name: text.to_owned() });
+        }
+        TemplateWordKind::Number => {
             literal::check_number(text).map_err(refuse)?;
             // Other spellings, such as the octal `010`, stay unknown.
             let decimal = text.parse::<i64>().ok().filter(|it| it.to_string() == text);
-            known(decimal.map(Value::Integer).as_ref())
+            known(decimal.map(TemplateValue::Integer).as_ref())
         }
-        Class::Character => literal::check_character(text).map(|()| known(None)).map_err(refuse)?,
-        Class::Text => match literal::unquote(text) {
-            Some(content) => known(Some(&Value::Text(content.into()))),
+        TemplateWordKind::Character => {
+            literal::check_character(text).map(|()| known(None)).map_err(refuse)?
+        }
+        TemplateWordKind::Text => match literal::unquote(text) {
+            Some(content) => known(Some(&TemplateValue::Text(content.into()))),
             None => return Err(refuse("invalid syntax".to_owned())),
         },
         _ => return Ok(None),
     };
 
-    let term = Term { words, outcome: outcome.select(fields) };
+    let term = TemplateTerm { words, outcome: outcome.select(fields) };
     if term.is_literal()
         && let Some(last) = fields.last()
     {
-        return Err(Stop::syntax(last, format!("unexpected . after term {}", quote(text))));
+        return Err(TemplateStop::syntax(last, format!("unexpected . after term {}", quote(text))));
     }
     Ok(Some(term))
 }

@@ -1,9 +1,9 @@
 //! The functions that placeholders can call: Go's built-in ones and Swarm's `join`.
 
-use super::outcome::Problem;
-use super::scope::Scope;
-use super::value::Value;
-use crate::stack::refused::Misuse;
+use super::outcome::ExpressionError;
+use super::scope::TemplateScope;
+use super::value::TemplateValue;
+use crate::stack::refused::TemplateMisuse;
 
 /// A function and how many arguments it takes.
 struct Function {
@@ -50,10 +50,10 @@ pub(super) fn is_eager(name: &str) -> bool {
 }
 
 /// Fails if the function does not accept the `given` number of arguments.
-pub(super) fn check_count(name: &str, given: usize) -> Result<(), Problem<'_>> {
+pub(super) fn check_count(name: &str, given: usize) -> Result<(), ExpressionError<'_>> {
     match FUNCTIONS.iter().find(|it| it.name == name) {
         Some(&Function { least, more, .. }) if given < least || (given > least && !more) => {
-            Err(Problem::Count { name, least, more, given })
+            Err(ExpressionError::Count { name, least, more, given })
         }
         _ => Ok(()),
     }
@@ -62,36 +62,46 @@ pub(super) fn check_count(name: &str, given: usize) -> Result<(), Problem<'_>> {
 /// Returns the result of a function, as far as it is modeled. Fails if it refuses these values.
 pub(super) fn result<'w>(
     name: &str,
-    arguments: &[&Value],
-    scope: &mut Scope,
-) -> Result<Value, Problem<'w>> {
-    let refuse = |misuse, why| Problem::Misuse(misuse, format!("error calling {name}: {why}"));
+    arguments: &[&TemplateValue],
+    scope: &mut TemplateScope,
+) -> Result<TemplateValue, ExpressionError<'w>> {
+    let refuse =
+        |misuse, why| ExpressionError::Misuse(misuse, format!("error calling {name}: {why}"));
     match (name, arguments) {
         ("eq" | "ge" | "gt" | "le" | "lt" | "ne", [first, others @ ..]) => {
-            compare(name, first, others).map_err(|why| refuse(Misuse::Comparison, why))
+            compare(name, first, others).map_err(|why| refuse(TemplateMisuse::Comparison, why))
         }
-        ("slice", [Value::Text(text), bounds @ ..]) => {
-            slice(text, bounds, scope).map_err(|why| refuse(Misuse::Index, why))
+        ("slice", [TemplateValue::Text(text), bounds @ ..]) => {
+            slice(text, bounds, scope).map_err(|why| refuse(TemplateMisuse::Index, why))
         }
-        ("index", [Value::Text(text), index]) => {
-            let at = position(text, index).map_err(|why| refuse(Misuse::Index, why))?;
+        ("index", [TemplateValue::Text(text), index]) => {
+            let at = position(text, index).map_err(|why| refuse(TemplateMisuse::Index, why))?;
             if at == Some(text.len()) {
-                return Err(refuse(Misuse::Index, "reflect: string index out of range".to_owned()));
+                return Err(refuse(
+                    TemplateMisuse::Index,
+                    "reflect: string index out of range".to_owned(),
+                ));
             }
-            Ok(Value::Unknown)
+            Ok(TemplateValue::Unknown)
         }
-        ("len", [Value::Text(text)]) => {
-            Ok(text.len().try_into().map_or(Value::Unknown, Value::Integer))
+        ("len", [TemplateValue::Text(text)]) => {
+            Ok(text.len().try_into().map_or(TemplateValue::Unknown, TemplateValue::Integer))
         }
         ("and" | "or", [.., last]) => Ok((*last).clone()),
-        ("not", [value]) => Ok(value.truth().map_or(Value::Unknown, |it| Value::Bool(!it))),
+        ("not", [value]) => {
+            Ok(value.truth().map_or(TemplateValue::Unknown, |it| TemplateValue::Bool(!it)))
+        }
         _ => Ok(text(name, arguments, scope)),
     }
 }
 
 /// Compares `first` with each of the `others` until the comparison `name` holds.
-fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String> {
-    use Value::{Bool, Integer, Text};
+fn compare(
+    name: &str,
+    first: &TemplateValue,
+    others: &[&TemplateValue],
+) -> Result<TemplateValue, String> {
+    use TemplateValue::{Bool, Integer, Text};
 
     if others.is_empty() {
         return Err("missing argument for comparison".to_owned());
@@ -108,7 +118,7 @@ fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String
                 let right = other.go_type();
                 return Err(format!("incompatible types for comparison: {left} and {right}"));
             }
-            _ => return Ok(Value::Unknown),
+            _ => return Ok(TemplateValue::Unknown),
         };
 
         let holds = match name {
@@ -128,7 +138,11 @@ fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String
 }
 
 /// Returns the part of `text` between at most two byte offsets.
-fn slice(text: &str, bounds: &[&Value], scope: &mut Scope) -> Result<Value, String> {
+fn slice(
+    text: &str,
+    bounds: &[&TemplateValue],
+    scope: &mut TemplateScope,
+) -> Result<TemplateValue, String> {
     let bound =
         |index: usize, usual| bounds.get(index).map_or(Ok(Some(usual)), |it| position(text, it));
     match (bound(0, 0)?, bound(1, text.len())?) {
@@ -137,17 +151,17 @@ fn slice(text: &str, bounds: &[&Value], scope: &mut Scope) -> Result<Value, Stri
         }
         (Some(start), Some(end)) if bounds.len() <= 2 => {
             let part = text.get(start..end).and_then(|it| scope.join(&[it], ""));
-            Ok(part.map_or(Value::Unknown, Value::Text))
+            Ok(part.map_or(TemplateValue::Unknown, TemplateValue::Text))
         }
-        _ => Ok(Value::Unknown),
+        _ => Ok(TemplateValue::Unknown),
     }
 }
 
 /// Reads a byte offset in `text` or at its end. Returns `None` if it is unknown.
-fn position(text: &str, index: &Value) -> Result<Option<usize>, String> {
+fn position(text: &str, index: &TemplateValue) -> Result<Option<usize>, String> {
     match index {
-        Value::Unknown => Ok(None),
-        Value::Integer(number) => match usize::try_from(*number) {
+        TemplateValue::Unknown => Ok(None),
+        TemplateValue::Integer(number) => match usize::try_from(*number) {
             Ok(at) if at <= text.len() => Ok(Some(at)),
             _ => Err(format!("index out of range: {number}")),
         },
@@ -156,19 +170,19 @@ fn position(text: &str, index: &Value) -> Result<Option<usize>, String> {
 }
 
 /// Returns the result of a function that builds or looks up a text.
-fn text(name: &str, arguments: &[&Value], scope: &mut Scope) -> Value {
+fn text(name: &str, arguments: &[&TemplateValue], scope: &mut TemplateScope) -> TemplateValue {
     let strings: Option<Vec<&str>> = arguments
         .iter()
-        .map(|it| if let Value::Text(text) = it { Some(&**text) } else { None })
+        .map(|it| if let TemplateValue::Text(text) = it { Some(&**text) } else { None })
         .collect();
 
     let text = match (name, arguments, strings.as_deref()) {
         ("index", [only], _) => return (*only).clone(),
         // The sample service has no labels, so every lookup gives an empty string.
-        ("index", [Value::Labels, Value::Text(_)], _) => Some("".into()),
+        ("index", [TemplateValue::Labels, TemplateValue::Text(_)], _) => Some("".into()),
         ("join", _, Some([separator, parts @ ..])) => scope.join(parts, separator),
         ("print", _, Some(parts)) => scope.join(parts, ""),
         _ => None,
     };
-    text.map_or(Value::Unknown, Value::Text)
+    text.map_or(TemplateValue::Unknown, TemplateValue::Text)
 }

@@ -1,30 +1,30 @@
 //! What an expression gives for the sample task, and Docker's messages if that is not a value.
 
-use super::value::Value;
-use crate::stack::refused::{Misuse, TemplateFault, TemplateFaultKind};
+use super::value::TemplateValue;
+use crate::stack::refused::{TemplateFault, TemplateFaultKind, TemplateMisuse};
 use crate::value::quote::quote;
-use crate::value::template::word::{Class, Word};
+use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
 /// The result of an expression. A problem counts only if the expressions around it use the result.
 #[derive(Clone)]
-pub(super) struct Outcome<'w> {
-    pub(super) value: Result<Value, Problem<'w>>,
+pub(super) struct ExpressionResult<'w> {
+    pub(super) value: Result<TemplateValue, ExpressionError<'w>>,
     /// The last part of the expression that Docker looks at. It reports a problem there, even one
     /// that arises further out.
-    pub(super) place: Place<'w>,
+    pub(super) place: ActionLocation<'w>,
 }
 
 /// The part of an action that a message points to.
 #[derive(Clone, Copy)]
-pub(super) struct Place<'w> {
+pub(super) struct ActionLocation<'w> {
     /// The byte offset in the template.
     pub(super) at: usize,
-    pub(super) words: &'w [Word<'w>],
+    pub(super) words: &'w [TemplateWord<'w>],
 }
 
 /// The reason why an expression has no value.
 #[derive(Clone)]
-pub(super) enum Problem<'w> {
+pub(super) enum ExpressionError<'w> {
     /// The Go type `of` has no such field.
     NoField { name: &'w str, of: &'static str },
     /// There is no label with this name.
@@ -32,33 +32,34 @@ pub(super) enum Problem<'w> {
     /// A function gets too few or too many arguments. With `more`, it takes more than `least`.
     Count { name: &'w str, least: usize, more: bool, given: usize },
     /// These words get arguments, but are not a function.
-    NotFunction(&'w [Word<'w>]),
+    NotFunction(&'w [TemplateWord<'w>]),
     /// The field with this name gets arguments.
     NotMethod(&'w str),
     /// `nil` is not an argument.
     Nil,
     /// A function or an action cannot work with its values. Holds Docker's message.
-    Misuse(Misuse, String),
+    Misuse(TemplateMisuse, String),
 }
 
-impl<'w> Outcome<'w> {
+impl<'w> ExpressionResult<'w> {
     /// Looks up `fields` in the value, one after the other.
-    pub(super) fn select(self, fields: &'w [Word<'w>]) -> Self {
-        let select =
-            |value| fields.iter().try_fold(value, |it: Value, word| it.field(&word.text[1..]));
+    pub(super) fn select(self, fields: &'w [TemplateWord<'w>]) -> Self {
+        let select = |value| {
+            fields.iter().try_fold(value, |it: TemplateValue, word| it.field(&word.text[1..]))
+        };
         Self { value: self.value.and_then(select), ..self }
     }
 
     /// Returns the value, or Docker's error.
-    pub(super) fn report(self, template: &str) -> Result<Value, TemplateFault> {
+    pub(super) fn report(self, template: &str) -> Result<TemplateValue, TemplateFault> {
         self.value.map_err(|problem| {
             let before = &template[..self.place.at];
             let line = 1 + before.matches('\n').count();
             let column = before.rsplit('\n').next().map_or(0, str::len);
-            let misuse = if let Problem::Misuse(it, _) = problem { Some(it) } else { None };
+            let misuse = if let ExpressionError::Misuse(it, _) = problem { Some(it) } else { None };
             let mut expression = spell(self.place.words);
             let problem = problem.describe();
-            if misuse == Some(Misuse::UndefinedTemplate) {
+            if misuse == Some(TemplateMisuse::UndefinedTemplate) {
                 expression = format!("{{{{{expression}}}}}");
             }
 
@@ -70,7 +71,7 @@ impl<'w> Outcome<'w> {
     }
 }
 
-impl Problem<'_> {
+impl ExpressionError<'_> {
     fn describe(self) -> String {
         match self {
             Self::NoField { name, of } => format!("can't evaluate field {name} in type {of}"),
@@ -92,8 +93,8 @@ impl Problem<'_> {
 }
 
 /// Writes words as Docker quotes them: with single spaces, and without a `|` that ends a pipeline.
-fn spell(words: &[Word]) -> String {
-    use Class::{Assignment, Close, Comma, Open, Pipe};
+fn spell(words: &[TemplateWord]) -> String {
+    use TemplateWordKind::{Assignment, Close, Comma, Open, Pipe};
 
     let mut text = String::new();
     for (index, word) in words.iter().enumerate() {

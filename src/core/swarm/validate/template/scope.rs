@@ -4,40 +4,40 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
-use super::value::Value;
+use super::value::TemplateValue;
 
 /// The bytes of text that a template can build beyond its own length. Further text is unknown.
 const SPARE_BYTES: usize = 1 << 20;
 
 /// The state at one point of a template.
-pub(super) struct Scope<'a> {
+pub(super) struct TemplateScope<'a> {
     /// The variables that may be named. They include those of a branch that is not taken.
     pub(super) names: Variables<'a, ()>,
     /// The variables that have a value for the sample task.
-    pub(super) values: Variables<'a, Value>,
-    pub(super) branch: Branch,
+    pub(super) values: Variables<'a, TemplateValue>,
+    pub(super) branch: TemplateBranch,
     spare_bytes: usize,
 }
 
 /// The part of a template between two keywords, such as `if` and `else`.
 #[derive(Clone)]
-pub(super) struct Branch {
+pub(super) struct TemplateBranch {
     /// The value of `.`, or `None` unless it is certain that the sample task gets here.
-    pub(super) dot: Option<Value>,
+    pub(super) dot: Option<TemplateValue>,
     pub(super) is_in_loop: bool,
 }
 
-impl<'a> Scope<'a> {
+impl<'a> TemplateScope<'a> {
     /// Returns the scope at the start of `template`, which has only `$`.
     pub(super) fn new(template: &str) -> Self {
         let mut scope = Self {
             names: Variables::new(),
             values: Variables::new(),
-            branch: Branch { dot: Some(Value::Context), is_in_loop: false },
+            branch: TemplateBranch { dot: Some(TemplateValue::Context), is_in_loop: false },
             spare_bytes: template.len() + SPARE_BYTES,
         };
         scope.names.declare("$", ());
-        scope.values.declare("$", Value::Context);
+        scope.values.declare("$", TemplateValue::Context);
         scope
     }
 
@@ -47,7 +47,7 @@ impl<'a> Scope<'a> {
     }
 
     /// Stores a value, as `=` does if `assigns` is set, and else as `:=`.
-    pub(super) fn store(&mut self, name: &'a str, value: Value, assigns: bool) {
+    pub(super) fn store(&mut self, name: &'a str, value: TemplateValue, assigns: bool) {
         if !self.is_reached() {
             return;
         }

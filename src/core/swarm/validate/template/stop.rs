@@ -2,10 +2,10 @@
 
 use crate::stack::refused::{TemplateFault, TemplateFaultKind};
 use crate::value::quote::quote;
-use crate::value::template::word::{Class, Flaw, Word};
+use crate::value::template::word::{TemplateWord, TemplateWordError, TemplateWordKind};
 
 /// The reason why reading stopped. Offsets are in bytes from the start of the template.
-pub(super) enum Stop {
+pub(super) enum TemplateStop {
     /// The words are in an order that has no meaning.
     Syntax {
         at: usize,
@@ -18,22 +18,26 @@ pub(super) enum Stop {
     /// A word is invalid in itself.
     Invalid {
         at: usize,
-        flaw: Flaw,
+        flaw: TemplateWordError,
         text: String,
     },
 }
 
-impl Stop {
-    pub(super) fn syntax(word: &Word, message: impl Into<String>) -> Self {
+impl TemplateStop {
+    pub(super) fn syntax(word: &TemplateWord, message: impl Into<String>) -> Self {
         Self::Syntax { at: word.at, message: message.into() }
     }
 
     /// Refuses a word that cannot stand in `context`, which is Docker's name for the construct.
-    pub(super) fn unexpected(word: &Word, context: &str) -> Self {
-        let Word { class, at, text } = *word;
+    pub(super) fn unexpected(word: &TemplateWord, context: &str) -> Self {
+        let TemplateWord { class, at, text } = *word;
         let shown = match class {
-            Class::Invalid(flaw) => return Self::Invalid { at, flaw, text: text.to_owned() },
-            Class::Keyword | Class::Dot | Class::Nil => format!("<{text}>"),
+            TemplateWordKind::Invalid(flaw) => {
+                return Self::Invalid { at, flaw, text: text.to_owned() };
+            }
+            TemplateWordKind::Keyword | TemplateWordKind::Dot | TemplateWordKind::Nil => {
+                format!("<{text}>")
+            }
             _ if text.len() > 10 => quote(&text.chars().take(10).collect::<String>()) + "...",
             _ => quote(text),
         };
@@ -52,7 +56,9 @@ impl Stop {
             Self::Invalid { at, flaw, text } => {
                 let origin = match (line(action), flaw) {
                     (first, _) if first == line(at) => String::new(),
-                    (first, Flaw::OpenAction) => format!(" started at expansion:{first}"),
+                    (first, TemplateWordError::OpenAction) => {
+                        format!(" started at expansion:{first}")
+                    }
                     (first, _) => format!(" in action started at expansion:{first}"),
                 };
                 (at, TemplateFaultKind::Syntax, describe(flaw, &text) + &origin)
@@ -63,22 +69,22 @@ impl Stop {
     }
 }
 
-fn describe(flaw: Flaw, text: &str) -> String {
+fn describe(flaw: TemplateWordError, text: &str) -> String {
     let fixed = match flaw {
-        Flaw::AfterName(c) => return format!("bad character {}", code_point(c)),
-        Flaw::Character(c) => {
+        TemplateWordError::AfterName(c) => return format!("bad character {}", code_point(c)),
+        TemplateWordError::Character(c) => {
             return format!("unrecognized character in action: {}", code_point(c));
         }
-        Flaw::Number => return format!("bad number syntax: {}", quote(text)),
-        Flaw::LoneColon => "expected :=",
-        Flaw::OpenQuote('"') => "unterminated quoted string",
-        Flaw::OpenQuote('`') => "unterminated raw quoted string",
-        Flaw::OpenQuote(_) => "unterminated character constant",
-        Flaw::OpenParenthesis => "unclosed left paren",
-        Flaw::ExtraParenthesis => "unexpected right paren",
-        Flaw::OpenComment => "unclosed comment",
-        Flaw::AfterComment => "comment ends before closing delimiter",
-        Flaw::OpenAction => "unclosed action",
+        TemplateWordError::Number => return format!("bad number syntax: {}", quote(text)),
+        TemplateWordError::LoneColon => "expected :=",
+        TemplateWordError::OpenQuote('"') => "unterminated quoted string",
+        TemplateWordError::OpenQuote('`') => "unterminated raw quoted string",
+        TemplateWordError::OpenQuote(_) => "unterminated character constant",
+        TemplateWordError::OpenParenthesis => "unclosed left paren",
+        TemplateWordError::ExtraParenthesis => "unexpected right paren",
+        TemplateWordError::OpenComment => "unclosed comment",
+        TemplateWordError::AfterComment => "comment ends before closing delimiter",
+        TemplateWordError::OpenAction => "unclosed action",
     };
     fixed.to_owned()
 }

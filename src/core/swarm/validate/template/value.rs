@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use super::outcome::Problem;
-use crate::stack::refused::Misuse;
+use super::outcome::ExpressionError;
+use crate::stack::refused::TemplateMisuse;
 
 /// The most characters of a value that a message repeats.
 const LONGEST_QUOTE: usize = 200;
 
 /// A value during template evaluation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Value {
+pub(super) enum TemplateValue {
     /// The initial value of `.`.
     Context,
     Service,
@@ -26,8 +26,8 @@ pub(super) enum Value {
     Unknown,
 }
 
-impl Value {
-    pub(super) fn field<'w>(&self, name: &'w str) -> Result<Self, Problem<'w>> {
+impl TemplateValue {
+    pub(super) fn field<'w>(&self, name: &'w str) -> Result<Self, ExpressionError<'w>> {
         let text = |text: &str| Ok(Self::Text(text.into()));
         match (self, name) {
             // `Expand` is a method that returns a string.
@@ -46,8 +46,8 @@ impl Value {
             (Self::Task, "ID") => text(""),
             (Self::Task, "Name") => text("taskname"),
             (Self::Task, "Slot") => text("1"),
-            (Self::Labels, _) => Err(Problem::NoKey(name)),
-            _ => Err(Problem::NoField { name, of: self.go_type() }),
+            (Self::Labels, _) => Err(ExpressionError::NoKey(name)),
+            _ => Err(ExpressionError::NoField { name, of: self.go_type() }),
         }
     }
 
@@ -78,7 +78,7 @@ impl Value {
     }
 
     /// Fails if `range` cannot iterate over the value.
-    pub(super) fn iterable<'w>(self) -> Result<Self, Problem<'w>> {
+    pub(super) fn iterable<'w>(self) -> Result<Self, ExpressionError<'w>> {
         const SERVICE: &str = "{serviceid servicename map[]}";
         const NODE: &str = "{nodeid nodeHostname {architecture os}}";
         const TASK: &str = "{ taskname 1}";
@@ -93,7 +93,10 @@ impl Value {
             Self::Text(text) => text.chars().take(LONGEST_QUOTE).collect(),
             Self::Bool(truth) => truth.to_string(),
         };
-        Err(Problem::Misuse(Misuse::Range, format!("range can't iterate over {shown}")))
+        Err(ExpressionError::Misuse(
+            TemplateMisuse::Range,
+            format!("range can't iterate over {shown}"),
+        ))
     }
 
     /// Returns the value as the template prints it, or `None` if that is unknown.

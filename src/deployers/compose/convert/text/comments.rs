@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::deployers::compose::convert::converter::Converter;
-use crate::deployers::compose::convert::{Kind, Note};
+use crate::deployers::compose::convert::converter::ComposeConverter;
+use crate::deployers::compose::convert::{ConversionNote, ConversionNoteKind};
 use crate::deployers::tree;
 use crate::secrecy::escape::escaped;
 
@@ -17,11 +17,11 @@ const MAX_QUOTED: usize = 12;
 const WIDTH: usize = 88;
 
 /// Adds a comment for each decision above the line that it is about. Equal messages share one comment.
-pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
+pub(super) fn add_decisions(text: &str, converter: &ComposeConverter) -> String {
     let root = yaml::parse(SourceId::default(), text).root;
     // For each line of the text, the messages above it with the lines that they quote.
     let mut comments: BTreeMap<usize, Vec<(&str, Vec<String>)>> = BTreeMap::new();
-    for note in converter.notes.iter().filter(|it| it.kind == Kind::Decision) {
+    for note in converter.notes.iter().filter(|it| it.kind == ConversionNoteKind::Decision) {
         let Some(start) = line_for(text, &root, &note.path) else { continue };
         let here = comments.entry(start).or_default();
 
@@ -89,7 +89,7 @@ pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize
 }
 
 /// Returns the lines of the source that a note is about, unless the entry that starts `below` has them.
-fn original(note: &Note, below: &str, sources: &Sources) -> Vec<String> {
+fn original(note: &ConversionNote, below: &str, sources: &Sources) -> Vec<String> {
     let source = sources.get(note.span.source);
     let first = source.line_of(note.span.start());
     let last = source.line_of(note.span.end().saturating_sub(1)).max(first);

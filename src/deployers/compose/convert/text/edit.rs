@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use swarm_plan_core::yaml::{Anchor, Document, Entry, Node, Value};
 
-use crate::deployers::compose::convert::text::emit::Emitter;
+use crate::deployers::compose::convert::text::emit::YamlEmitter;
 use crate::deployers::tree;
 
 /// Returns whether a node of the text has the wanted value, and only keys that Docker accepts.
@@ -29,11 +29,11 @@ struct Child<'n> {
     lines: Lines,
 }
 
-pub(super) struct Editor<'a> {
+pub(super) struct YamlEditor<'a> {
     /// It has only `\n` as line breaks, and ends with one.
     text: &'a str,
     document: &'a Document,
-    emitter: &'a Emitter<'a>,
+    emitter: &'a YamlEmitter<'a>,
     left_out: &'a [&'a str],
     /// The offsets of the aliases that must be replaced with their values.
     inlined: Vec<usize>,
@@ -44,11 +44,11 @@ pub(super) struct Editor<'a> {
     is_over: bool,
 }
 
-impl<'a> Editor<'a> {
+impl<'a> YamlEditor<'a> {
     pub(super) fn new(
         text: &'a str,
         document: &'a Document,
-        emitter: &'a Emitter<'a>,
+        emitter: &'a YamlEmitter<'a>,
         left_out: &'a [&'a str],
         inlined: Vec<usize>,
     ) -> Self {

@@ -8,11 +8,11 @@ use crate::deployers::tree;
 /// The longest collection that is written on one line, in bytes.
 const MAX_FLOW: usize = 80;
 
-pub(super) struct Emitter<'a> {
+pub(super) struct YamlEmitter<'a> {
     pub(super) sources: &'a Sources,
 }
 
-impl Emitter<'_> {
+impl YamlEmitter<'_> {
     /// Returns the lines of an entry. `anchor` is empty, or an anchor after a space.
     pub(super) fn entry(&self, key: &str, anchor: &str, node: &Node, indent: usize) -> String {
         let head = format!("{}{}:{anchor}", " ".repeat(indent), string(key, false));

@@ -9,9 +9,9 @@ mod merged;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::deployers::compose::convert::converter::Converter;
-use crate::deployers::compose::convert::text::edit::Editor;
-use crate::deployers::compose::convert::text::emit::Emitter;
+use crate::deployers::compose::convert::converter::ComposeConverter;
+use crate::deployers::compose::convert::text::edit::YamlEditor;
+use crate::deployers::compose::convert::text::emit::YamlEmitter;
 use crate::deployers::tree;
 
 /// The most bytes that all rounds of edits may parse together.
@@ -22,7 +22,7 @@ const MIN_ROUND_COST: usize = 1 << 16;
 
 /// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
 pub(super) fn write(
-    converter: &Converter,
+    converter: &ComposeConverter,
     documents: &[(SourceId, Document)],
     mut root: Node,
     left_out: &[&str],
@@ -37,7 +37,7 @@ pub(super) fn write(
         text.push('\n');
     }
 
-    let emitter = Emitter { sources };
+    let emitter = YamlEmitter { sources };
     let edited = edited(text.clone(), &root, &emitter, left_out);
     let text = edited.unwrap_or_else(|| rewritten(&text, &root, &emitter));
 
@@ -48,7 +48,7 @@ pub(super) fn write(
 }
 
 /// Marks the decisions in the result of [`write()`], and gives it the line breaks of the first file.
-pub(super) fn finish(converter: &Converter, text: &str) -> String {
+pub(super) fn finish(converter: &ComposeConverter, text: &str) -> String {
     let text = comments::add_decisions(text, converter);
     let original = &converter.sources.get(converter.compose_files[0]).text;
     if original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
@@ -57,7 +57,12 @@ pub(super) fn finish(converter: &Converter, text: &str) -> String {
 /// Edits the text until it has the value `root`. Returns `None` for a layout that cannot be edited.
 ///
 /// An edit under an anchor changes its aliases, so a round ends there, and the text is parsed again.
-fn edited(mut text: String, root: &Node, emitter: &Emitter, left_out: &[&str]) -> Option<String> {
+fn edited(
+    mut text: String,
+    root: &Node,
+    emitter: &YamlEmitter,
+    left_out: &[&str],
+) -> Option<String> {
     let mut spent = 0;
     loop {
         let document = yaml::parse(SourceId::default(), &text);
@@ -70,7 +75,7 @@ fn edited(mut text: String, root: &Node, emitter: &Emitter, left_out: &[&str]) -
             return Some(text);
         }
 
-        let editor = |inlined| Editor::new(&text, &document, emitter, left_out, inlined);
+        let editor = |inlined| YamlEditor::new(&text, &document, emitter, left_out, inlined);
         let (mut next, orphans) = editor(Vec::new()).run(root)?;
         if !orphans.is_empty() {
             // These aliases would lose their anchor, so this round only writes out their values.
@@ -84,7 +89,7 @@ fn edited(mut text: String, root: &Node, emitter: &Emitter, left_out: &[&str]) -
 }
 
 /// Writes the tree anew, below the comments of the text.
-fn rewritten(text: &str, root: &Node, emitter: &Emitter) -> String {
+fn rewritten(text: &str, root: &Node, emitter: &YamlEmitter) -> String {
     let comments = yaml::parse(SourceId::default(), text).comments;
     let comments = comments.iter().map(|it| text[it.span.range()].to_owned() + "\n");
     let entries = tree::entries(root).iter().map(|it| emitter.entry(&it.key.text, "", &it.node, 0));

@@ -10,7 +10,7 @@ use swarm_plan_core::yaml;
 use toml::de::{DeTable, DeValue};
 
 use crate::models::calls::config::traefik::tree::{
-    FilePart, Location, MAX_DEPTH, Node, Origin, Value,
+    MAX_DEPTH, TraefikFileRange, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue,
 };
 
 /// Stands for a text that a template or a conversion decides.
@@ -21,8 +21,8 @@ const SECTIONS: [&str; 5] = ["entryPoints", "http", "tcp", "tls", "udp"];
 
 /// As much of a file as could be read.
 #[derive(Default)]
-pub(crate) struct Parsed {
-    pub tree: Node,
+pub(crate) struct ParsedTraefikFile {
+    pub tree: TraefikNode,
     /// The byte offset of the first syntax error.
     pub error: Option<usize>,
     /// Whether that error is only a limit of our parser.
@@ -37,7 +37,7 @@ pub(crate) struct Parsed {
 
 /// Where a file comes from, and how it is read.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Source<'a> {
+pub(crate) struct TraefikFileSource<'a> {
     /// The absolute path in the repository.
     pub path: &'a str,
     /// Where a service mounts it.
@@ -51,14 +51,14 @@ pub(crate) struct Source<'a> {
 
 struct Reader<'a> {
     content: &'a str,
-    source: Source<'a>,
+    source: TraefikFileSource<'a>,
     path: Arc<str>,
     /// The offsets of the line breaks.
     breaks: Vec<usize>,
 }
 
 /// Parses the content of a file.
-pub(crate) fn parse(content: &str, source: Source) -> Parsed {
+pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFile {
     let sign = if content.contains('\n') { b'\n' } else { b'\r' };
     let breaks = memchr::memchr_iter(sign, content.as_bytes()).collect();
     let reader = Reader { content, source, path: source.path.into(), breaks };
@@ -72,7 +72,7 @@ pub(crate) fn parse(content: &str, source: Source) -> Parsed {
     let find = |is_wanted| {
         SECTIONS.iter().find_map(|it| first_in_yaml(document.root.get(it)?, is_wanted, 0))
     };
-    Parsed {
+    ParsedTraefikFile {
         tree: reader.yaml(&document.root, 0),
         error: error.map(|it| it.span.start()),
         is_beyond_limits: error.is_some_and(|it| !it.docker.starts_with("yaml:")),
@@ -187,25 +187,29 @@ fn without_actions(content: &str) -> Cow<'_, str> {
 }
 
 impl Reader<'_> {
-    fn parse_toml(&self, text: &str) -> Parsed {
+    fn parse_toml(&self, text: &str) -> ParsedTraefikFile {
         let (table, errors) = DeTable::parse_recoverable(text);
         let table = table.into_inner();
         let error = errors.first().map(|it| it.span().map_or(0, |it| it.start));
 
-        Parsed {
+        ParsedTraefikFile {
             date: SECTIONS.iter().find_map(|it| date_in_toml(table.get(*it)?, 0)),
             tree: self.toml(&DeValue::Table(table), 0..0, 0),
             error,
             is_beyond_limits: error.is_some() && only_reopens_tables(text),
-            ..Parsed::default()
+            ..ParsedTraefikFile::default()
         }
     }
 
-    fn location(&self, range: Range<usize>) -> Location {
+    fn location(&self, range: Range<usize>) -> TraefikLocation {
         let line = self.breaks.partition_point(|it| *it < range.start) + 1;
-        let part =
-            FilePart { path: Arc::clone(&self.path), line, range, is_final: self.source.is_final };
-        Location { place: self.source.place, origin: Origin::File(part) }
+        let part = TraefikFileRange {
+            path: Arc::clone(&self.path),
+            line,
+            range,
+            is_final: self.source.is_final,
+        };
+        TraefikLocation { place: self.source.place, origin: TraefikOrigin::File(part) }
     }
 
     /// Returns a text that was parsed from `range`, unless a template is written there.
@@ -219,13 +223,18 @@ impl Reader<'_> {
         }
     }
 
-    fn named(&self, name: &str, range: Range<usize>, node: Node) -> Node {
-        Node { name: self.known(name, &range).to_owned(), name_at: self.location(range), ..node }
+    fn named(&self, name: &str, range: Range<usize>, node: TraefikNode) -> TraefikNode {
+        TraefikNode {
+            name: self.known(name, &range).to_owned(),
+            name_at: self.location(range),
+            ..node
+        }
     }
 
-    fn yaml(&self, source: &yaml::Node, depth: usize) -> Node {
+    fn yaml(&self, source: &yaml::Node, depth: usize) -> TraefikNode {
         let range = source.span().range();
-        let mut node = Node { value_at: self.location(range.clone()), ..Node::default() };
+        let mut node =
+            TraefikNode { value_at: self.location(range.clone()), ..TraefikNode::default() };
         match &source.value {
             yaml::Value::Map(map) if depth < MAX_DEPTH => {
                 for yaml::Entry { key, node: value } in &map.entries {
@@ -236,17 +245,17 @@ impl Reader<'_> {
             yaml::Value::List(items) if depth < MAX_DEPTH => {
                 set_items(&mut node, items.iter().map(|it| self.yaml(it, depth + 1)).collect());
             }
-            yaml::Value::Null => node.value = Value::Null,
-            yaml::Value::Bool(it) => node.value = Value::Text(it.to_string()),
-            yaml::Value::Int(it) => node.value = Value::Text(it.to_string()),
-            yaml::Value::Text(it) => node.value = Value::of(self.known(it, &range)),
-            _ => node.value = Value::of(UNKNOWN),
+            yaml::Value::Null => node.value = TraefikValue::Null,
+            yaml::Value::Bool(it) => node.value = TraefikValue::Text(it.to_string()),
+            yaml::Value::Int(it) => node.value = TraefikValue::Text(it.to_string()),
+            yaml::Value::Text(it) => node.value = TraefikValue::of(self.known(it, &range)),
+            _ => node.value = TraefikValue::of(UNKNOWN),
         }
         node
     }
 
-    fn toml(&self, source: &DeValue, range: Range<usize>, depth: usize) -> Node {
-        let mut node = Node::default();
+    fn toml(&self, source: &DeValue, range: Range<usize>, depth: usize) -> TraefikNode {
+        let mut node = TraefikNode::default();
         match source {
             DeValue::Table(table) if depth < MAX_DEPTH => {
                 for (key, value) in table {
@@ -258,24 +267,24 @@ impl Reader<'_> {
                 let items = items.iter().map(|it| self.toml(it.get_ref(), it.span(), depth + 1));
                 set_items(&mut node, items.collect());
             }
-            DeValue::Boolean(it) => node.value = Value::Text(it.to_string()),
-            DeValue::Integer(it) if it.radix() == 10 => node.value = Value::of(it.as_str()),
-            DeValue::String(it) => node.value = Value::of(self.known(it, &range)),
-            _ => node.value = Value::of(UNKNOWN),
+            DeValue::Boolean(it) => node.value = TraefikValue::Text(it.to_string()),
+            DeValue::Integer(it) if it.radix() == 10 => node.value = TraefikValue::of(it.as_str()),
+            DeValue::String(it) => node.value = TraefikValue::of(self.known(it, &range)),
+            _ => node.value = TraefikValue::of(UNKNOWN),
         }
-        Node { value_at: self.location(range), ..node }
+        TraefikNode { value_at: self.location(range), ..node }
     }
 }
 
 /// Makes a node a list of texts, or else of sections.
-fn set_items(node: &mut Node, items: Vec<Node>) {
-    if items.iter().all(|it| it.value != Value::None) {
-        let texts = items.iter().filter(|it| it.value != Value::Null);
+fn set_items(node: &mut TraefikNode, items: Vec<TraefikNode>) {
+    if items.iter().all(|it| it.value != TraefikValue::None) {
+        let texts = items.iter().filter(|it| it.value != TraefikValue::Null);
         node.item_lines =
             texts.clone().filter_map(|it| it.value_at.file()).map(|it| it.line).collect();
-        node.value = Value::List(texts.map(|it| it.written().to_owned()).collect());
+        node.value = TraefikValue::List(texts.map(|it| it.written().to_owned()).collect());
     } else {
-        let named = |(at, it): (usize, Node)| Node {
+        let named = |(at, it): (usize, TraefikNode)| TraefikNode {
             name: format!("[{at}]"),
             name_at: it.value_at.clone(),
             ..it

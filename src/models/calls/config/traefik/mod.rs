@@ -3,15 +3,15 @@
 pub(crate) mod file;
 pub(crate) mod tree;
 
-use crate::models::calls::config::Reading;
-use crate::models::calls::config::traefik::file::{Parsed, Source, parse};
-use crate::models::calls::config::traefik::tree::{Node, Value};
+use crate::models::calls::config::ConfigReading;
+use crate::models::calls::config::traefik::file::{ParsedTraefikFile, TraefikFileSource, parse};
+use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikValue};
 
 /// Reads a file in TOML, or else in YAML.
-pub(super) fn read(content: &str, is_toml: bool) -> Reading<'_> {
-    let mut reading = Reading::default();
-    let source = Source { is_toml, is_template: true, ..Source::default() };
-    let Parsed { tree, error, .. } = parse(content, source);
+pub(super) fn read(content: &str, is_toml: bool) -> ConfigReading<'_> {
+    let mut reading = ConfigReading::default();
+    let source = TraefikFileSource { is_toml, is_template: true, ..TraefikFileSource::default() };
+    let ParsedTraefikFile { tree, error, .. } = parse(content, source);
     reading.given_up.extend(error.map(|at| content.get(at..).unwrap_or(content)));
 
     for setting in ["providers.docker.endpoint", "providers.swarm.endpoint"] {
@@ -31,14 +31,14 @@ pub(super) fn read(content: &str, is_toml: bool) -> Reading<'_> {
 }
 
 /// Adds the servers of a service.
-fn read_service<'a>(service: &Node, content: &'a str, reading: &mut Reading<'a>) {
+fn read_service<'a>(service: &TraefikNode, content: &'a str, reading: &mut ConfigReading<'a>) {
     let start = reading.upstreams.len();
     let servers = service.get("loadbalancer.servers");
     let items = servers.iter().flat_map(|it| &it.children).filter(|it| it.name.starts_with('['));
 
     for node in items.chain(servers).chain([service]) {
         // Traefik expects a table here.
-        if !matches!(node.value, Value::None | Value::Null) {
+        if !matches!(node.value, TraefikValue::None | TraefikValue::Null) {
             reading.given_up.extend(written(Some(node), content));
         }
         for setting in ["url", "address"] {
@@ -54,6 +54,6 @@ fn read_service<'a>(service: &Node, content: &'a str, reading: &mut Reading<'a>)
 }
 
 /// Returns the slice of a file that has the value of a node.
-fn written<'a>(node: Option<&Node>, content: &'a str) -> Option<&'a str> {
+fn written<'a>(node: Option<&TraefikNode>, content: &'a str) -> Option<&'a str> {
     content.get(node?.value_at.file()?.range.clone())
 }

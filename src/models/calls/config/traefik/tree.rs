@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use swarm_plan_core::image::traefik::{Key, Meaning, Type};
+use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType, TraefikValueKind};
 use swarm_plan_core::source::Place;
 use swarm_plan_core::value::duration;
 
@@ -15,27 +15,27 @@ pub(crate) const MAX_SETTINGS: usize = 4000;
 
 /// Where a key or a value is written.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Location {
+pub(crate) struct TraefikLocation {
     /// The place in the stack file. For a file, that of its config or mount.
     pub place: Place,
-    pub origin: Origin,
+    pub origin: TraefikOrigin,
 }
 
 /// The kind of text that has a key or a value.
 #[derive(Clone, Debug, Default)]
-pub(crate) enum Origin {
+pub(crate) enum TraefikOrigin {
     #[default]
     Whole,
     /// A word in the name of a label, at this byte offset.
     Label(usize),
     /// This word of a command.
     Flag(Arc<str>),
-    File(FilePart),
+    File(TraefikFileRange),
 }
 
 /// A piece of one of Traefik's files.
 #[derive(Clone, Debug)]
-pub(crate) struct FilePart {
+pub(crate) struct TraefikFileRange {
     /// The absolute path in the repository.
     pub path: Arc<str>,
     /// Starts at 1.
@@ -46,25 +46,25 @@ pub(crate) struct FilePart {
     pub is_final: bool,
 }
 
-impl FilePart {
+impl TraefikFileRange {
     /// Returns the name of the file, without its directory.
     pub(crate) fn name(&self) -> &str {
         self.path.rsplit(['/', '\\']).next().unwrap_or_default()
     }
 }
 
-impl Location {
+impl TraefikLocation {
     pub(crate) fn at(place: Place) -> Self {
-        Self { place, origin: Origin::Whole }
+        Self { place, origin: TraefikOrigin::Whole }
     }
 
-    pub(crate) fn file(&self) -> Option<&FilePart> {
-        if let Origin::File(part) = &self.origin { Some(part) } else { None }
+    pub(crate) fn file(&self) -> Option<&TraefikFileRange> {
+        if let TraefikOrigin::File(part) = &self.origin { Some(part) } else { None }
     }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Value {
+pub(crate) enum TraefikValue {
     /// The key only has other keys, or is `{}`.
     #[default]
     None,
@@ -77,7 +77,7 @@ pub(crate) enum Value {
     Unknown(String),
 }
 
-impl Value {
+impl TraefikValue {
     pub(crate) fn of(text: &str) -> Self {
         if has_unknown_part(text) {
             Self::Unknown(text.to_owned())
@@ -130,28 +130,28 @@ pub(crate) fn nanoseconds(text: &str) -> Option<i64> {
 
 /// A key with its value, or with the keys below it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Node {
+pub(crate) struct TraefikNode {
     /// As written. An item of a list of sections is called `[0]`.
     pub name: String,
-    pub value: Value,
-    pub children: Vec<Node>,
+    pub value: TraefikValue,
+    pub children: Vec<TraefikNode>,
     /// The first mention of the key.
-    pub name_at: Location,
-    pub value_at: Location,
+    pub name_at: TraefikLocation,
+    pub value_at: TraefikLocation,
     /// The line of each item, if the value is a list in a file.
     pub item_lines: Vec<usize>,
     /// Its row in the table, once it is decoded.
-    pub key: Option<&'static Key>,
+    pub key: Option<&'static TraefikKey>,
 }
 
-impl Node {
+impl TraefikNode {
     /// Returns the node at a path with dots, and adds it if it is missing.
-    pub(crate) fn insert(&mut self, path: &str, at: &Location) -> &mut Self {
+    pub(crate) fn insert(&mut self, path: &str, at: &TraefikLocation) -> &mut Self {
         let mut node = self;
         let mut offset = 0;
         for word in path.splitn(MAX_DEPTH, '.') {
             let mut at = at.clone();
-            if let Origin::Label(start) = &mut at.origin {
+            if let TraefikOrigin::Label(start) = &mut at.origin {
                 *start += offset;
             }
             offset += word.len() + 1;
@@ -167,7 +167,7 @@ impl Node {
         node
     }
 
-    fn entry(&mut self, name: &str, name_at: Location) -> &mut Self {
+    fn entry(&mut self, name: &str, name_at: TraefikLocation) -> &mut Self {
         let known = self.children.iter().rposition(|it| it.is(name));
         let index = known.unwrap_or_else(|| {
             let value_at = name_at.clone();
@@ -218,12 +218,16 @@ impl Node {
 
     /// Returns the value, if it is one known text.
     pub(crate) fn text(&self) -> Option<&str> {
-        if let Value::Text(text) = &self.value { Some(text) } else { None }
+        if let TraefikValue::Text(text) = &self.value { Some(text) } else { None }
     }
 
     /// Like [`Self::text`], with the unknown parts.
     pub(crate) fn written(&self) -> &str {
-        if let Value::Text(text) | Value::Unknown(text) = &self.value { text } else { "" }
+        if let TraefikValue::Text(text) | TraefikValue::Unknown(text) = &self.value {
+            text
+        } else {
+            ""
+        }
     }
 
     pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
@@ -243,19 +247,19 @@ impl Node {
     }
 
     pub(crate) fn is_unknown(&self) -> bool {
-        matches!(self.value, Value::Unknown(_))
+        matches!(self.value, TraefikValue::Unknown(_))
     }
 
-    pub(crate) fn meaning(&self) -> Option<Meaning> {
+    pub(crate) fn meaning(&self) -> Option<TraefikValueKind> {
         self.key?.meaning
     }
 
     /// Returns the items of a list, or else the value unless it is empty. They can have unknown parts.
     pub(crate) fn items(&self) -> Vec<&str> {
         match (&self.value, self.written()) {
-            (Value::List(items), _) => items.iter().map(String::as_str).collect(),
+            (TraefikValue::List(items), _) => items.iter().map(String::as_str).collect(),
             (_, "") => Vec::new(),
-            (_, text) if self.key.is_some_and(|it| it.kind == Type::List) => {
+            (_, text) if self.key.is_some_and(|it| it.kind == TraefikKeyType::List) => {
                 text.split(',').map(str::trim).collect()
             }
             (_, text) => vec![text],

@@ -7,17 +7,17 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab::{inputs, one_or_more, size};
 use crate::repository::discovery::script::read_script;
-use crate::repository::discovery::world::{Among, World};
+use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
 
 /// GitLab's limit for the included files of a pipeline.
 const MAX_FILES: usize = 150;
 
 /// The files of a pipeline as one tree.
 #[derive(Default)]
-pub(super) struct Files {
+pub(super) struct PipelineFiles {
     /// The main file comes first. Each is named by its path.
     pub(super) sources: Sources,
     pub(super) root: Map,
@@ -25,9 +25,14 @@ pub(super) struct Files {
     pub(super) conditional: BTreeSet<String>,
 }
 
-impl Files {
+impl PipelineFiles {
     /// Reads the pipeline whose main file has this path and text.
-    pub(super) fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Self {
+    pub(super) fn read(
+        world: &DiscoveryFiles,
+        path: &str,
+        text: &str,
+        budget: &ScriptBudget,
+    ) -> Self {
         let mut files = Self::default();
         if let Value::Map(root) =
             files.add(world, path, &inputs::with_inputs(text, None), budget).value
@@ -38,7 +43,7 @@ impl Files {
     }
 
     /// Reads the child pipeline that the `include` of a `trigger` describes.
-    pub(super) fn of_child(world: &World, includes: &Node, budget: &Budget) -> Self {
+    pub(super) fn of_child(world: &DiscoveryFiles, includes: &Node, budget: &ScriptBudget) -> Self {
         let mut files = Self::default();
         if let Value::Map(root) = files.include(world, Some(includes), budget).value {
             files.root = root;
@@ -47,7 +52,13 @@ impl Files {
     }
 
     /// Returns the tree of a file, merged into those that it includes.
-    fn add(&mut self, world: &World, path: &str, text: &str, budget: &Budget) -> Node {
+    fn add(
+        &mut self,
+        world: &DiscoveryFiles,
+        path: &str,
+        text: &str,
+        budget: &ScriptBudget,
+    ) -> Node {
         let own = inputs::parse(self.sources.add(path, text), text);
         if own.as_map().is_none() || !budget.spend(size(&own)) {
             return Node::default();
@@ -58,7 +69,12 @@ impl Files {
     }
 
     /// Returns the merged trees of the local files under an `include`. A file counts once for each set of inputs.
-    fn include(&mut self, world: &World, includes: Option<&Node>, budget: &Budget) -> Node {
+    fn include(
+        &mut self,
+        world: &DiscoveryFiles,
+        includes: Option<&Node>,
+        budget: &ScriptBudget,
+    ) -> Node {
         let mut all = Node::default();
         let patterns = one_or_more(includes)
             .iter()
@@ -70,7 +86,7 @@ impl Files {
                 break;
             }
 
-            for file in world.matching(&pattern, Among::Files) {
+            for file in world.matching(&pattern, SearchAmong::Files) {
                 if let Some(tree) = self.include_file(world, &file.path, include, budget) {
                     merge(&mut all, tree);
                 }
@@ -82,10 +98,10 @@ impl Files {
     /// Returns the tree of one file that an entry of `include` names, or `None` if it adds nothing.
     fn include_file(
         &mut self,
-        world: &World,
+        world: &DiscoveryFiles,
         path: &str,
         include: &Node,
-        budget: &Budget,
+        budget: &ScriptBudget,
     ) -> Option<Node> {
         if self.sources.all().count() > MAX_FILES {
             return None;

@@ -9,11 +9,11 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::gitlab::files::{Files, merge};
-use crate::repository::discovery::script::gitlab::variables::{Overrides, Variables};
-use crate::repository::discovery::script::{Script, read_script};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::gitlab::files::{PipelineFiles, merge};
+use crate::repository::discovery::script::gitlab::variables::{JobVariables, VariableOverrides};
+use crate::repository::discovery::script::{ScriptFile, read_script};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The path of a project's pipeline.
 pub(in crate::repository::discovery) const PIPELINE: &str = ".gitlab-ci.yml";
@@ -40,7 +40,7 @@ const KEYWORDS: [&str; 11] = [
 ];
 
 /// The jobs of a pipeline, and the files that their spans refer to.
-pub(super) struct Pipeline {
+pub(super) struct GitLabPipeline {
     pub(super) sources: Sources,
     pub(super) jobs: Vec<Job>,
 }
@@ -53,7 +53,7 @@ pub(super) struct Job {
     /// The name of its environment, which can refer to variables.
     pub(super) environment: Option<String>,
     /// Its variables, for each of its rules and each combination of its matrix.
-    pub(super) variants: Vec<Variables>,
+    pub(super) variants: Vec<JobVariables>,
 }
 
 /// Returns whether a file is a pipeline of GitLab.
@@ -62,8 +62,8 @@ pub(super) fn is_pipeline(file: &str) -> bool {
 }
 
 /// Returns the paths of the files that the project's pipeline includes or triggers.
-pub(in crate::repository::discovery) fn included_files(world: &World) -> Vec<String> {
-    let budget = Budget::default();
+pub(in crate::repository::discovery) fn included_files(world: &DiscoveryFiles) -> Vec<String> {
+    let budget = ScriptBudget::default();
     let Some(files) = main_files(world, &budget) else { return Vec::new() };
 
     let has_children = files.sources.all().any(|(_, file)| file.text.contains("trigger"));
@@ -84,12 +84,12 @@ pub(in crate::repository::discovery) fn included_files(world: &World) -> Vec<Str
         .collect()
 }
 
-fn main_files(world: &World, budget: &Budget) -> Option<Files> {
+fn main_files(world: &DiscoveryFiles, budget: &ScriptBudget) -> Option<PipelineFiles> {
     if !world.has_file(PIPELINE) {
         return None;
     }
     let text = read_script(world.tree, PIPELINE)?;
-    Some(Files::read(world, PIPELINE, &text, budget))
+    Some(PipelineFiles::read(world, PIPELINE, &text, budget))
 }
 
 /// What starts a pipeline.
@@ -107,19 +107,28 @@ enum Parent<'a> {
 }
 
 /// Builds the pipeline that starts in `script`, and its child pipelines.
-pub(super) fn build(world: &World, script: &Script, budget: &Budget) -> Vec<Pipeline> {
-    let files = Files::read(world, &script.path, &script.text, budget);
+pub(super) fn build(
+    world: &DiscoveryFiles,
+    script: &ScriptFile,
+    budget: &ScriptBudget,
+) -> Vec<GitLabPipeline> {
+    let files = PipelineFiles::read(world, &script.path, &script.text, budget);
     let main = if script.path == PIPELINE { None } else { main_files(world, budget) };
     let parent = main.as_ref().map_or(Parent::None, |it| Parent::Possible(&it.root));
     with_children(world, files, parent, budget)
 }
 
 /// Returns the pipeline of some files, followed by those that its jobs trigger.
-fn with_children(world: &World, files: Files, parent: Parent, budget: &Budget) -> Vec<Pipeline> {
+fn with_children(
+    world: &DiscoveryFiles,
+    files: PipelineFiles,
+    parent: Parent,
+    budget: &ScriptBudget,
+) -> Vec<GitLabPipeline> {
     let mut builder = Builder { files: &files, budget, is_incomplete: false };
     let definitions = builder.definitions();
 
-    let mut overrides = Overrides::of(&files, definitions.iter().map(|it| &it.keys));
+    let mut overrides = VariableOverrides::of(&files, definitions.iter().map(|it| &it.keys));
     if let Parent::Possible(root) = parent {
         overrides.add_parent(root);
     }
@@ -144,22 +153,22 @@ fn with_children(world: &World, files: Files, parent: Parent, budget: &Budget) -
         }
     }
 
-    pipelines.insert(0, Pipeline { sources: files.sources, jobs });
+    pipelines.insert(0, GitLabPipeline { sources: files.sources, jobs });
     pipelines
 }
 
 /// Returns the child pipelines that the `trigger` of a job starts.
 fn triggered(
-    world: &World,
+    world: &DiscoveryFiles,
     job: &Job,
     trigger: &Node,
     depth: usize,
-    budget: &Budget,
-) -> Vec<Pipeline> {
+    budget: &ScriptBudget,
+) -> Vec<GitLabPipeline> {
     let Some(includes) = trigger.get("include") else { return Vec::new() };
     let forwards = trigger.get("forward").and_then(|it| it.get("yaml_variables")?.as_bool());
     let parent = Parent::Job { job, forwards: forwards.unwrap_or(true), depth };
-    with_children(world, Files::of_child(world, includes, budget), parent, budget)
+    with_children(world, PipelineFiles::of_child(world, includes, budget), parent, budget)
 }
 
 /// The keys of a job, with all that it inherits.
@@ -171,7 +180,7 @@ struct Definition<'a> {
 }
 
 impl Definition<'_> {
-    fn job(&self, globals: &Node, overrides: &Overrides, budget: &Budget) -> Job {
+    fn job(&self, globals: &Node, overrides: &VariableOverrides, budget: &ScriptBudget) -> Job {
         let keys = &self.keys;
         let environment = keys.get("environment").map(|it| it.get("name").unwrap_or(it));
         Job {
@@ -184,8 +193,8 @@ impl Definition<'_> {
 }
 
 struct Builder<'a> {
-    files: &'a Files,
-    budget: &'a Budget,
+    files: &'a PipelineFiles,
+    budget: &'a ScriptBudget,
     /// Whether the last job uses a part that is not in the repository.
     is_incomplete: bool,
 }

@@ -6,12 +6,12 @@ use std::sync::LazyLock;
 use regex::{Captures, Regex};
 use swarm_plan_core::yaml::{Entry, Map, Node};
 
-use crate::repository::discovery::script::budget::Budget;
-use crate::repository::discovery::script::gitlab::files::Files;
+use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::gitlab::files::PipelineFiles;
 use crate::repository::discovery::script::gitlab::{flattened, inherits, lines, one_or_more};
-use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{entries, scalar};
-use crate::repository::discovery::shell::State;
+use crate::repository::discovery::shell::ShellState;
 use crate::repository::discovery::{path, placeholder};
 
 /// The most sets of variables with which one job is read.
@@ -22,7 +22,7 @@ const MAX_CHAIN: usize = 4;
 
 /// The variables of one run of a job.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(in crate::repository::discovery::script) struct Variables {
+pub(in crate::repository::discovery::script) struct JobVariables {
     /// The values as they are written, or `None` for those that are unknown.
     values: BTreeMap<String, Option<String>>,
     /// The variables that a part which is not followed may replace. Their values still help to find files.
@@ -31,21 +31,21 @@ pub(in crate::repository::discovery::script) struct Variables {
 
 /// The variables that a pipeline also sets in places that are not followed.
 #[derive(Default)]
-pub(super) struct Overrides {
+pub(super) struct VariableOverrides {
     /// Those that replace a global value.
     global: BTreeSet<String>,
     /// Those that replace the value of a job too.
-    all: Written,
+    all: OverwrittenVariables,
 }
 
-impl Overrides {
+impl VariableOverrides {
     /// Collects them from `workflow:rules`, conditional includes and the `dotenv` reports of the jobs.
-    pub(super) fn of<'a>(files: &Files, jobs: impl Iterator<Item = &'a Map>) -> Self {
+    pub(super) fn of<'a>(files: &PipelineFiles, jobs: impl Iterator<Item = &'a Map>) -> Self {
         let rules = flattened(files.root.get("workflow").and_then(|it| it.get("rules")));
         let mut global = files.conditional.clone();
         global.extend(rules.iter().flat_map(|it| names(it.get("variables"))));
 
-        let mut all = Written::default();
+        let mut all = OverwrittenVariables::default();
         for job in jobs {
             let reports = job.get("artifacts").and_then(|it| it.get("reports")?.get("dotenv"));
             for file in one_or_more(reports).iter().filter_map(Node::as_text) {
@@ -73,12 +73,12 @@ fn names(node: Option<&Node>) -> impl Iterator<Item = String> {
 pub(super) fn of_job(
     job: &Map,
     globals: &Node,
-    overrides: &Overrides,
+    overrides: &VariableOverrides,
     is_incomplete: bool,
-    budget: &Budget,
-) -> Vec<Variables> {
+    budget: &ScriptBudget,
+) -> Vec<JobVariables> {
     // Later sources override earlier ones: the pipeline, the job, its matrix, its rules. `None` is an unknown value.
-    let mut base = Variables::default();
+    let mut base = JobVariables::default();
     base.set_all(Some(globals));
     base.values.retain(|name, _| inherits(job, "variables", name));
     base.values.extend(overrides.global.iter().map(|it| (it.clone(), None)));
@@ -124,7 +124,11 @@ fn variables_of_rules(job: &Map) -> Vec<Option<&Node>> {
 }
 
 /// Returns the variables of a job in a child pipeline. Those of the job that triggers it take precedence.
-pub(super) fn below(own: &[Variables], trigger: &[Variables], budget: &Budget) -> Vec<Variables> {
+pub(super) fn below(
+    own: &[JobVariables],
+    trigger: &[JobVariables],
+    budget: &ScriptBudget,
+) -> Vec<JobVariables> {
     let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
     let pairs = pairs
         .take(MAX_VARIANTS)
@@ -173,7 +177,7 @@ fn combinations_of_row(row: &Node) -> Vec<Vec<(&str, Option<String>)>> {
     partial
 }
 
-impl Variables {
+impl JobVariables {
     fn set(&mut self, name: &str, value: Option<String>) {
         self.values.insert(name.to_owned(), value);
         self.doubtful.remove(name);
@@ -193,7 +197,13 @@ impl Variables {
 
     /// Replaces the variables in a value. Unknown ones become placeholders, and so do doubtful ones if the result
     /// `must_be_certain`.
-    fn expand(&self, text: &str, must_be_certain: bool, depth: usize, budget: &Budget) -> String {
+    fn expand(
+        &self,
+        text: &str,
+        must_be_certain: bool,
+        depth: usize,
+        budget: &ScriptBudget,
+    ) -> String {
         static VARIABLE: LazyLock<Option<Regex>> =
             LazyLock::new(|| Regex::new(r"\$(?:\$|(?-u:(\w+)|\{(\w+)\}))").ok());
 
@@ -216,7 +226,7 @@ impl Variables {
         name: &str,
         must_be_certain: bool,
         depth: usize,
-        budget: &Budget,
+        budget: &ScriptBudget,
     ) -> String {
         let is_too_doubtful = must_be_certain && self.doubtful.contains(name);
         let is_usable = depth < MAX_CHAIN && !is_too_doubtful;
@@ -233,8 +243,8 @@ impl Variables {
     pub(in crate::repository::discovery::script) fn apply(
         &self,
         environment: Option<&str>,
-        state: &mut State,
-        budget: &Budget,
+        state: &mut ShellState,
+        budget: &ScriptBudget,
     ) {
         for (name, value) in &self.values {
             state.forget(name);

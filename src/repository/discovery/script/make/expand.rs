@@ -1,13 +1,13 @@
 //! Expands the variables and functions of Make.
 
-use crate::repository::discovery::script::budget::{Budget, MAX_VALUE, SEARCH};
-use crate::repository::discovery::script::make::{DEPTH, Included, Scope, TARGETS};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts};
-use crate::repository::discovery::shell::{Runner, is_name};
-use crate::repository::discovery::world::Among;
+use crate::repository::discovery::script::budget::{MAX_VALUE, SEARCH, ScriptBudget};
+use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope, TARGETS};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::{ShellInterpreter, is_name};
+use crate::repository::discovery::world::SearchAmong;
 use crate::repository::discovery::{path, placeholder};
 
-impl Scope<'_, '_> {
+impl MakeScope<'_, '_> {
     /// Replaces the variables and functions in a text.
     pub(super) fn expand(&mut self, text: &str, depth: usize) -> String {
         if !self.budget.spend(64 + 8 * text.len()) {
@@ -92,7 +92,7 @@ impl Scope<'_, '_> {
             return self.expand_nested(value, depth);
         }
 
-        if let Some(Included { value, is_exact, .. }) = self.included.get(name).cloned() {
+        if let Some(IncludedAssignment { value, is_exact, .. }) = self.included.get(name).cloned() {
             self.is_exact &= is_exact;
             return self.expand_nested(&value, depth);
         }
@@ -125,7 +125,7 @@ impl Scope<'_, '_> {
         self.is_exact &=
             matches!(function, "addsuffix" | "addprefix" | "patsubst" | "subst" | "notdir");
 
-        let budget: &Budget = self.budget;
+        let budget: &ScriptBudget = self.budget;
         let each = |list: &str, change: &dyn Fn(&str) -> String| each(list, change, budget);
         let parts: Vec<&str> = words.splitn(3, ',').collect();
         let mut part = |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
@@ -181,7 +181,9 @@ impl Scope<'_, '_> {
         let paths: Vec<_> = patterns
             .split_whitespace()
             .take_while(|it| self.budget.spend(SEARCH + 64 * it.len() + self.world.search_cost()))
-            .flat_map(|pattern| self.world.matching(&path::join(folder, pattern), Among::Files))
+            .flat_map(|pattern| {
+                self.world.matching(&path::join(folder, pattern), SearchAmong::Files)
+            })
             .take_while(|file| self.budget.spend(64 + file.path.len()))
             .map(|file| path::rooted(&file.path))
             .collect();
@@ -211,15 +213,16 @@ impl Scope<'_, '_> {
     /// Evaluates `$(shell script)`. Only its output counts.
     fn shell(&mut self, script: &str, depth: usize) -> String {
         let script = self.expand(script, depth);
-        let place = Place::default();
+        let place = ScriptSource::default();
         let mut facts = ScriptFacts::with_budget(self.budget.clone());
-        let printed = Runner::new(self.world, &place, &mut facts).printed(&self.state, &script);
+        let printed =
+            ShellInterpreter::new(self.world, &place, &mut facts).printed(&self.state, &script);
         printed.text.map_or_else(placeholder::unknown, |it| each(&it, &str::to_owned, self.budget))
     }
 }
 
 /// Applies `change` to each word of a whitespace-separated list.
-fn each(list: &str, change: &dyn Fn(&str) -> String, budget: &Budget) -> String {
+fn each(list: &str, change: &dyn Fn(&str) -> String, budget: &ScriptBudget) -> String {
     let changed = list.split_whitespace().map(change).take_while(|it| budget.spend(32 + it.len()));
     changed.collect::<Vec<_>>().join(" ")
 }

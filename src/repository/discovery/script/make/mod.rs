@@ -3,23 +3,23 @@
 mod expand;
 mod parse;
 
-pub(crate) use parse::Rule;
+pub(crate) use parse::MakeRule;
 pub(super) use parse::rules;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::deployers::loaded::{LoadedFile, Syntax};
-use crate::deployers::shell_file::Formula;
+use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deployers::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::mentions_renderer;
-use crate::repository::discovery::script::budget::{Budget, COMMAND, SEARCH};
-use crate::repository::discovery::script::make::parse::{Makefile, Variables, read};
-use crate::repository::discovery::script::{Script, read_script, start, starts};
-use crate::repository::discovery::script_facts::{Place, ScriptFacts};
-use crate::repository::discovery::shell::{Runner, State, is_name};
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget};
+use crate::repository::discovery::script::make::parse::{MakeVariables, Makefile, read};
+use crate::repository::discovery::script::{ScriptFile, read_script, start, starts};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_name};
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of variables that refer to each other.
 const DEPTH: usize = 12;
@@ -29,7 +29,7 @@ const TARGETS: usize = 300;
 
 /// An assignment in an included env file.
 #[derive(Clone)]
-struct Included {
+struct IncludedAssignment {
     path: String,
     /// The unexpanded value. Make keeps its quotes, and the spaces before a comment.
     value: String,
@@ -38,19 +38,19 @@ struct Included {
 }
 
 /// The arguments of a `make` command in another script.
-pub(in crate::repository::discovery) struct Call<'c> {
+pub(in crate::repository::discovery) struct MakeCall<'c> {
     /// The targets and the assignments.
     pub(in crate::repository::discovery) words: Vec<&'c String>,
     /// The number of commands that enclose the call.
     pub(in crate::repository::discovery) nesting: usize,
 }
 
-pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let budget = facts.budget.clone();
     let make = read(world, &script.path, &script.text, &budget);
-    let arguments = Variables::default();
+    let arguments = MakeVariables::default();
     let mut scope =
-        Scope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
+        MakeScope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
 
     let trail = scope.base.trail.clone();
     for target in scope.targets.clone() {
@@ -63,17 +63,17 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 
 /// Follows a `make` command whose environment is `state`, and returns the state after it.
 pub(in crate::repository::discovery) fn call(
-    world: &World,
+    world: &DiscoveryFiles,
     path: &str,
     text: &str,
-    state: State,
-    call: &Call,
+    state: ShellState,
+    call: &MakeCall,
     facts: &mut ScriptFacts,
-) -> State {
+) -> ShellState {
     let budget = facts.budget.clone();
     let make = read(world, path, text, &budget);
 
-    let mut arguments = Variables::default();
+    let mut arguments = MakeVariables::default();
     let mut goals = Vec::new();
     for &word in &call.words {
         // Make exports the variables of its command line, and no condition applies to them.
@@ -84,7 +84,7 @@ pub(in crate::repository::discovery) fn call(
         }
     }
 
-    let mut scope = Scope::new(world, &budget, &make, path, &arguments, state);
+    let mut scope = MakeScope::new(world, &budget, &make, path, &arguments, state);
     scope.nesting = call.nesting;
     if goals.is_empty() {
         let named = make.global.values.get(".DEFAULT_GOAL");
@@ -97,29 +97,29 @@ pub(in crate::repository::discovery) fn call(
     scope.base
 }
 
-struct Scope<'s, 't> {
-    world: &'s World<'t>,
-    budget: &'s Rc<Budget>,
+struct MakeScope<'s, 't> {
+    world: &'s DiscoveryFiles<'t>,
+    budget: &'s Rc<ScriptBudget>,
     make: &'s Makefile,
     path: &'s str,
     /// The targets that can be run, in the order of the file.
     targets: Vec<String>,
-    rules: BTreeMap<String, Vec<&'s Rule>>,
+    rules: BTreeMap<String, Vec<&'s MakeRule>>,
     /// The targets that the current run has reached.
     built: BTreeSet<String>,
     /// The targets that neither deploy nor change the trail, which other runs need not follow again.
     idle: BTreeSet<String>,
     /// The variables on the command line.
-    arguments: &'s Variables,
+    arguments: &'s MakeVariables,
     /// The target-specific variables that apply, those of the current target last.
-    specific: Vec<&'s Variables>,
+    specific: Vec<&'s MakeVariables>,
     /// `$@` and the other automatic variables.
     automatic: BTreeMap<String, String>,
     /// The state in which each command starts.
-    base: State,
-    state: State,
+    base: ShellState,
+    state: ShellState,
     /// The variables that get their values from included env files.
-    included: BTreeMap<String, Included>,
+    included: BTreeMap<String, IncludedAssignment>,
     /// Whether one of these files is missing.
     lacks_include: bool,
     /// Cleared when an expansion uses a value that is only approximated.
@@ -129,15 +129,15 @@ struct Scope<'s, 't> {
     nesting: usize,
 }
 
-impl<'s, 't> Scope<'s, 't> {
+impl<'s, 't> MakeScope<'s, 't> {
     /// Prepares a run of a Makefile: reads the env files that it includes, and indexes its rules.
     fn new(
-        world: &'s World<'t>,
-        budget: &'s Rc<Budget>,
+        world: &'s DiscoveryFiles<'t>,
+        budget: &'s Rc<ScriptBudget>,
         make: &'s Makefile,
         path: &'s str,
-        arguments: &'s Variables,
-        state: State,
+        arguments: &'s MakeVariables,
+        state: ShellState,
     ) -> Self {
         let mut scope = Self {
             world,
@@ -151,7 +151,7 @@ impl<'s, 't> Scope<'s, 't> {
             arguments,
             specific: Vec::new(),
             automatic: BTreeMap::new(),
-            base: State::default(),
+            base: ShellState::default(),
             state,
             included: BTreeMap::new(),
             lacks_include: false,
@@ -184,7 +184,7 @@ impl<'s, 't> Scope<'s, 't> {
     }
 
     /// Returns the rules for a target, and the text that `%` stands for in them.
-    fn rules_for(&self, target: &str) -> (Vec<&'s Rule>, String) {
+    fn rules_for(&self, target: &str) -> (Vec<&'s MakeRule>, String) {
         let mut rules = self.rules.get(target).cloned().unwrap_or_default();
         let mut stem = placeholder::variable("*", None);
 
@@ -249,7 +249,7 @@ impl<'s, 't> Scope<'s, 't> {
     }
 
     /// Returns the expanded prerequisites of some rules, separated by spaces.
-    fn prerequisites(&mut self, rules: &[&Rule], stem: &str) -> String {
+    fn prerequisites(&mut self, rules: &[&MakeRule], stem: &str) -> String {
         let mut needs = Vec::new();
         for rule in rules {
             // A static pattern rule has its prerequisites after a second colon.
@@ -299,7 +299,7 @@ impl<'s, 't> Scope<'s, 't> {
             let value = self.value(&name, 0);
             let is_known =
                 self.is_exact && placeholder::is_known(&value) && !value.contains(path::ROOTED);
-            let formula = is_known.then(|| Formula::literal(&value));
+            let formula = is_known.then(|| UnexpandedValue::literal(&value));
             self.state.export_from_file(&name, &included.path, formula.as_ref());
         }
 
@@ -328,7 +328,7 @@ impl<'s, 't> Scope<'s, 't> {
             let has_rival = self.included.get(name).is_some_and(|it| it.value != value);
             let may_keep_other_value = has_rival && is_conditional;
             let is_plain_assignment = !left.ends_with(['?', '+', '!']) && !value.ends_with('\\');
-            let included = Included {
+            let included = IncludedAssignment {
                 path: path.to_owned(),
                 value,
                 is_exact: is_plain_assignment && !may_keep_other_value,
@@ -337,17 +337,17 @@ impl<'s, 't> Scope<'s, 't> {
             self.included.insert(name.to_owned(), included);
         }
 
-        self.state.note_file(LoadedFile::new(path, Syntax::Lines), *exports_all);
+        self.state.note_file(LoadedFile::new(path, EnvFileSyntax::Lines), *exports_all);
     }
 
     /// Returns the sets of variables that apply, in order of precedence.
-    fn layers(&self) -> Vec<&'s Variables> {
+    fn layers(&self) -> Vec<&'s MakeVariables> {
         let specific = self.specific.iter().rev().copied();
         [self.arguments].into_iter().chain(specific).chain([&self.make.global]).collect()
     }
 
     /// Returns the set of variables that decides the value of `name`, or `None` if the environment or an env file does.
-    fn layer_of(&self, name: &str) -> Option<&'s Variables> {
+    fn layer_of(&self, name: &str) -> Option<&'s MakeVariables> {
         let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
         let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
         let is_included =
@@ -371,8 +371,8 @@ impl<'s, 't> Scope<'s, 't> {
         let mut state = std::mem::take(&mut self.state);
         state.given.extend(self.inputs.drain(..));
         let lines = (line..line + text.split('\n').count()).collect();
-        let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
-        let mut runner = Runner::new(self.world, &place, facts);
+        let place = ScriptSource { path: self.path.to_owned(), is_document: false, text, lines };
+        let mut runner = ShellInterpreter::new(self.world, &place, facts);
         runner.nesting = self.nesting;
         self.base.resume(&runner.script(state, &place.text));
     }

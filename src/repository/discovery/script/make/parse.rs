@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::repository::discovery::path;
-use crate::repository::discovery::script::budget::{Budget, COMMAND, SEARCH};
+use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::read_script;
-use crate::repository::discovery::world::World;
+use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of Makefiles that include each other.
 const MAX_INCLUDE_DEPTH: usize = 4;
 
 #[derive(Default)]
 pub(super) struct Makefile {
-    pub(super) global: Variables,
+    pub(super) global: MakeVariables,
     /// The target-specific variables, by target.
-    pub(super) specific: BTreeMap<String, Variables>,
-    pub(super) rules: Vec<Rule>,
+    pub(super) specific: BTreeMap<String, MakeVariables>,
+    pub(super) rules: Vec<MakeRule>,
     pub(super) exports_all: bool,
     /// The included files that are not Makefiles, each with whether a conditional encloses it.
     pub(super) env_files: Vec<(String, bool)>,
@@ -26,7 +26,7 @@ pub(super) struct Makefile {
 }
 
 #[derive(Default)]
-pub(super) struct Variables {
+pub(super) struct MakeVariables {
     /// The unexpanded values.
     pub(super) values: BTreeMap<String, String>,
     /// The variables that are marked `export`.
@@ -38,7 +38,7 @@ pub(super) struct Variables {
 }
 
 /// A rule as it is written.
-pub(crate) struct Rule {
+pub(crate) struct MakeRule {
     pub targets: String,
     pub needs: String,
     /// The commands of the recipe, each with its 1-based line number.
@@ -46,14 +46,19 @@ pub(crate) struct Rule {
 }
 
 /// Returns the rules of a Makefile, without those that it includes.
-pub(in crate::repository::discovery::script) fn rules(text: &str) -> Vec<Rule> {
+pub(in crate::repository::discovery::script) fn rules(text: &str) -> Vec<MakeRule> {
     let mut make = Makefile::default();
-    read_into(&mut make, text, 0, &|_| None, &Budget::default());
+    read_into(&mut make, text, 0, &|_| None, &ScriptBudget::default());
     make.rules
 }
 
 /// Reads a Makefile with those that it includes.
-pub(super) fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Makefile {
+pub(super) fn read(
+    world: &DiscoveryFiles,
+    path: &str,
+    text: &str,
+    budget: &ScriptBudget,
+) -> Makefile {
     let mut make = Makefile::default();
     let included = |file: &str| {
         let file = path::join(path::folder(path), file);
@@ -73,7 +78,7 @@ fn read_into(
     text: &str,
     depth: usize,
     included: &dyn Fn(&str) -> Option<String>,
-    budget: &Budget,
+    budget: &ScriptBudget,
 ) {
     let mut is_defining = false;
     let mut conditionals = 0_usize;
@@ -125,7 +130,7 @@ fn read_include(
     is_conditional: bool,
     depth: usize,
     included: &dyn Fn(&str) -> Option<String>,
-    budget: &Budget,
+    budget: &ScriptBudget,
 ) {
     match included(file) {
         Some(text) if depth < MAX_INCLUDE_DEPTH && !is_conditional => {
@@ -148,7 +153,13 @@ fn exports_all(word: &str, line: &str) -> bool {
 
 impl Makefile {
     /// Adds a line that starts with a tab. Before the first rule, it can be an assignment.
-    fn add_indented(&mut self, line: usize, text: &str, is_conditional: bool, budget: &Budget) {
+    fn add_indented(
+        &mut self,
+        line: usize,
+        text: &str,
+        is_conditional: bool,
+        budget: &ScriptBudget,
+    ) {
         if let Some(rule) = self.rules.last_mut() {
             rule.commands.push((line, text.to_owned()));
         } else {
@@ -157,7 +168,7 @@ impl Makefile {
     }
 
     /// Notes an included file, if it has the name of an env file.
-    fn note_env_file(&mut self, file: &str, is_conditional: bool, budget: &Budget) {
+    fn note_env_file(&mut self, file: &str, is_conditional: bool, budget: &ScriptBudget) {
         if file.to_ascii_lowercase().contains("env") && budget.spend(64 * self.global.values.len())
         {
             self.env_files.push((file.to_owned(), is_conditional));
@@ -166,7 +177,7 @@ impl Makefile {
     }
 }
 
-impl Variables {
+impl MakeVariables {
     /// Reads an assignment or an `export`, and returns whether the text is one. `outer` has the global
     /// variables if these are specific to a target.
     pub(super) fn define(
@@ -174,7 +185,7 @@ impl Variables {
         text: &str,
         is_conditional: bool,
         outer: Option<&Self>,
-        budget: &Budget,
+        budget: &ScriptBudget,
     ) -> bool {
         let text =
             text.split(" #").next().unwrap_or_default().trim().trim_start_matches("override ");
@@ -221,7 +232,7 @@ impl Variables {
 }
 
 /// Reads a rule, or a target-specific variable.
-fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budget: &Budget) {
+fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budget: &ScriptBudget) {
     let Some((targets, rest)) = text.split_once(':') else { return };
     let (needs, command) =
         rest.split_once(';').map_or((rest, None), |(needs, command)| (needs, Some(command)));
@@ -238,7 +249,7 @@ fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budg
     }
 
     let commands = command.map(|it| (line, it.to_owned())).into_iter().collect();
-    make.rules.push(Rule { targets: targets.to_owned(), needs: needs.to_owned(), commands });
+    make.rules.push(MakeRule { targets: targets.to_owned(), needs: needs.to_owned(), commands });
 }
 
 /// Returns the logical lines with their 1-based numbers, joining those that end in a backslash.
