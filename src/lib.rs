@@ -131,9 +131,9 @@ pub use swarm_plan_core::{
     swarm, unused, value, watch, yaml,
 };
 
-mod secrecy;
+mod masking;
 
-mod deployers;
+mod deploy_tools;
 
 mod models;
 

@@ -10,7 +10,7 @@ use swarm_plan_core::swarm::images::{self, with_tag};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::prepare::DeployContext;
-use crate::deployers::DeployFlags;
+use crate::deploy_tools::DeployFlags;
 
 /// Adapts the specs, and adds the facts that they have no fields for.
 pub(super) fn adapt(

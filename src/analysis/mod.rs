@@ -111,9 +111,15 @@ pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) 
     let mut stack =
         stack::load(sources, &Input { files, working_dir, environment, interpolate, disk });
     if let Some(pattern) = request.levels.object_names() {
-        crate::deployers::names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
+        crate::deploy_tools::names::give(
+            &mut stack,
+            pattern,
+            request.stack_name,
+            working_dir,
+            disk,
+        );
     }
-    crate::secrecy::mask::stream::add_names(request.stack_name, &stack, environment);
+    crate::masking::mask::stream::add_names(request.stack_name, &stack, environment);
     stack
 }
 

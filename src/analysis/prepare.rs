@@ -25,8 +25,8 @@ use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt, clearance, defaults};
-use crate::deployers::command::SwarmSelection;
-use crate::deployers::{DeployFlags, DeployMethod};
+use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::models::calls::{self, ServiceCalls};
 use crate::rules;
 
@@ -42,7 +42,7 @@ pub(crate) struct DeployContext<'a> {
     /// The place of the stack among the others of its swarm, if there are any and the nodes are known.
     pub in_swarm: Option<&'a StackInSwarm>,
     /// Whether the cluster of the request is the one that `in_swarm` was made for.
-    pub is_swarm_current: bool,
+    pub can_reuse_simulation: bool,
     /// Whether the inventory says something that was not understood, so that no finding about its nodes is certain.
     pub is_inventory_half_read: bool,
     /// The signs of a second node in the repository.
@@ -316,7 +316,7 @@ impl<'a> DeployContext<'a> {
             contents: ContentLoading::IfCompared,
             earlier: SpecFacts::NONE,
             in_swarm: None,
-            is_swarm_current: false,
+            can_reuse_simulation: false,
             is_inventory_half_read: request.inventory.iter().any(|it| it.kind.loses_value()),
             node_signs: NodeSigns::default(),
             loaded: None,
@@ -350,9 +350,14 @@ impl PreparedDeploy<'_> {
 
     /// Returns the place of the stack in its swarm, or `None` if the nodes are only assumed.
     pub(super) fn in_swarm(&self, sources: &Sources) -> Option<&StackInSwarm> {
-        let DeployContext { in_swarm, is_swarm_current, .. } = self.context;
+        let DeployContext { in_swarm, can_reuse_simulation, .. } = self.context;
         let of = |cluster| {
-            StackInSwarm::of(SwarmMember::of(self, sources), cluster, in_swarm, is_swarm_current)
+            StackInSwarm::of(
+                SwarmMember::of(self, sources),
+                cluster,
+                in_swarm,
+                can_reuse_simulation,
+            )
         };
         self.in_swarm.get_or_init(|| self.context.inventory().known().map(of)).as_ref()
     }

@@ -338,7 +338,7 @@ impl StackDeploy {
             self.strict |= new.strict;
         }
         self.is_named = new.is_named;
-        self.is_stray = new.is_stray;
+        self.is_unrelated_to_repository = new.is_unrelated_to_repository;
 
         // No command deploys either version, so an edit to some script must not make old faults look new.
         let stays_guessed =

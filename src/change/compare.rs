@@ -142,7 +142,7 @@ fn context_after<'a>(
     scope: JudgmentScope,
 ) -> DeployContext<'a> {
     // The shared simulation of the swarm can be used if it starts from this old state, or from the real swarm.
-    let is_swarm_current =
+    let can_reuse_simulation =
         in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
     let depth = if scope.rules == RulesToRun::AssumedChange {
@@ -153,7 +153,7 @@ fn context_after<'a>(
     DeployContext {
         earlier: old.facts(),
         in_swarm: in_swarm.or(inputs.deploy.in_swarm.as_ref()),
-        is_swarm_current,
+        can_reuse_simulation,
         depth,
         ..inputs.context_on(old.on(inputs))
     }
@@ -219,7 +219,7 @@ fn observe(
 ) -> ChangeFacts {
     let stack = &prepared.stack;
     // If the whole repository was compared with a commit, that has already found the changed routes and lost inputs.
-    let of_repository = old.effect.as_ref().map(|it| &it.facts);
+    let of_repository = old.impact.as_ref().map(|it| &it.facts);
     let mut facts = of_repository.cloned().unwrap_or_default();
     // This tells the rules that the change itself is under review. `check --live` also has a diff, but leaves it unset.
     facts.is_asked = true;

@@ -147,8 +147,8 @@ impl RepositoryChange {
     ) -> Option<Consequences> {
         let after = |base: &ChangeBase, history| {
             let facts = facts.cloned().unwrap_or_default();
-            let effect = StackImpact { facts, history, ..StackImpact::default() };
-            base.consequences(index, &today.chosen[index], effect, &today.workspace)
+            let impact = StackImpact { facts, history, ..StackImpact::default() };
+            base.consequences(index, &today.chosen[index], impact, &today.workspace)
         };
 
         let (first, others) = self.bases.split_first()?;
@@ -184,13 +184,13 @@ impl ChangeBase {
     }
 
     /// Checks the update from this base to today's stack `new` with this index, for problems such as a removed route or a
-    /// renamed volume. `effect` is what comparing the two repositories has already found out about the stack.
+    /// renamed volume. `impact` is what comparing the two repositories has already found out about the stack.
     /// Returns `None` if a version cannot be read.
     fn consequences(
         &self,
         index: usize,
         new: &StackDeploy,
-        effect: StackImpact,
+        impact: StackImpact,
         today: &Workspace,
     ) -> Option<Consequences> {
         // Read the old stack files with today's inventory, so that both versions run on the same nodes.
@@ -204,7 +204,7 @@ impl ChangeBase {
             }
             None => OldState::absent("HEAD"),
         };
-        old.effect = Some(effect);
+        old.impact = Some(impact);
 
         let LoadedStack { inputs, sources, stack } = LoadedStack::read(new.clone(), today)
             .or_log("the update from the base is not checked")?;

@@ -1,7 +1,7 @@
 //! Finds a deploy that goes to another swarm than before.
 
 use crate::deploy::{StackDeploy, relative};
-use crate::deployers::Tool;
+use crate::deploy_tools::Tool;
 use crate::repository::discovery::DeployRoute;
 use crate::rules::framework::change::NewDestination;
 

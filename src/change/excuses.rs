@@ -50,7 +50,7 @@ fn stacks_with_disputed_ports(
     }
 
     let published_ports = |deploy: &StackDeploy, workspace: &Workspace| {
-        let (footprint, ..) = Footprint::load(deploy, LoadPurpose::None, workspace);
+        let (footprint, ..) = Footprint::load(deploy, LoadPurpose::FootprintOnly, workspace);
         ingress_ports(&footprint.stack)
     };
     let touched =

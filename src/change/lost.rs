@@ -241,7 +241,7 @@ pub(super) fn inputs(
 
     // Files that the user names with `-c` say nothing about what the script deploys.
     if let (Some(script), None) = (old.deploy.script(), new.deploy.script())
-        && !new.deploy.is_stray
+        && !new.deploy.is_unrelated_to_repository
     {
         return vec![LostInput::Command(display_path(&new.deploy.root.join(script)))];
     }

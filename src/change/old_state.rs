@@ -38,8 +38,8 @@ pub(crate) struct OldState {
     /// The stack files that `running` was derived from; `None` for a real swarm.
     pub stack: Option<OldStack>,
     /// The new findings and lost inputs of the stack, if the state is a revision of its repository.
-    pub effect: Option<StackImpact>,
-    /// The other stacks of the revision. Set only if they may also have changed and `effect` is `None`.
+    pub impact: Option<StackImpact>,
+    /// The other stacks of the revision. Set only if they may also have changed and `impact` is `None`.
     pub others: Option<OtherStacks>,
     /// Set if Docker rejects the base of a change, but not the new version.
     pub fixed_rejection: Option<FixedRejection>,
@@ -122,7 +122,7 @@ impl OldState {
         Self {
             running,
             stack: None,
-            effect: None,
+            impact: None,
             others: None,
             fixed_rejection: None,
             swarm: OnceLock::new(),
@@ -184,7 +184,7 @@ impl OldState {
         let has_docker_error = prepared.verdict.is_some();
         let may_be_rejected = has_docker_error || object_names.keys().any(is_missing);
 
-        let load_error = RejectedFiles::unless(prepared, &sources).err();
+        let load_error = RejectedFiles::require_loadable(prepared, &sources).err();
         let is_refused = load_error.is_some();
         let inputs = Some(inputs.clone());
         let findings = OnceLock::new();
@@ -235,7 +235,7 @@ impl OldState {
             stack.inputs.clone_from(&own.inputs);
         }
         Self {
-            effect: self.effect.clone(),
+            impact: self.impact.clone(),
             fixed_rejection: self.fixed_rejection.clone(),
             ..Self::of_files(&self.running.name, stack)
         }

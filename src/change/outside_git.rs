@@ -17,7 +17,7 @@ use crate::change::read;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::report::StackReport;
 use crate::deploy::{DeployInputs, StackDeploy, full_path, variables};
-use crate::deployers::shell_file;
+use crate::deploy_tools::shell_file;
 use crate::repository::disk::{Disk, is_in_index};
 
 impl DeployInputs {

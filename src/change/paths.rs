@@ -157,7 +157,7 @@ impl ChangedPaths {
                 context.changed_files = Some(Arc::clone(&changed_files));
             });
         }
-        self.reach.as_ref().map(|it| it.of_gaps(project)).unwrap_or_default()
+        self.reach.as_ref().map(|it| it.changes_to_unfollowed_deploys(project)).unwrap_or_default()
     }
 
     fn is_only_prose(&self) -> bool {

@@ -38,7 +38,7 @@ impl TrialDeploy<'_> {
         let mut prepared =
             analysis::prepare(&mut sources, DeployContext { loaded: Some(&stack), ..self.context });
         if !self.allows_rejection {
-            prepared = RejectedFiles::unless(prepared, &sources)?;
+            prepared = RejectedFiles::require_loadable(prepared, &sources)?;
         }
 
         let outcome =

@@ -19,7 +19,7 @@ use crate::change::debug_log;
 use crate::change::reach::{DeployUnknowns, ScriptedReloads};
 use crate::change::read;
 use crate::deploy::DeployInputs;
-use crate::deployers::jinja;
+use crate::deploy_tools::jinja;
 use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;

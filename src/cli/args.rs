@@ -6,7 +6,7 @@ use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Release;
 
-use crate::deployers::{DeployFlags, ResolveImage};
+use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::output::{self, CheckFormat};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule;

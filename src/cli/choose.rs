@@ -302,12 +302,12 @@ pub(super) fn of_files(args: &Stack, projects: &mut OpenProjects) -> Result<Stac
         None => projects.deploy(&root, &Deployment { files, ..Deployment::default() })?,
     };
 
-    let is_stray = known.is_none();
+    let is_unrelated_to_repository = known.is_none();
     // The options can give the stack other variables than any of its environments has.
     Ok(StackDeploy {
         files: given,
         strict: true,
-        is_stray,
+        is_unrelated_to_repository,
         qualifier: None,
         ..deploy.with_known_inputs()
     })

@@ -22,7 +22,7 @@ use crate::cli::snapshot;
 use crate::cli::specs;
 use crate::cli::unused;
 use crate::cli::watch;
-use crate::deployers::command::Invocation;
+use crate::deploy_tools::command::Invocation;
 
 /// Check Docker Swarm stacks before you deploy them.
 #[derive(Debug, Parser)]

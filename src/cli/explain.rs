@@ -13,7 +13,7 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::explain::{Explanation, ExplanationMatch, matches};
 use crate::output::{escaped, wrap_to};
 use crate::repository::disk;

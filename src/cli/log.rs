@@ -5,7 +5,7 @@ use std::env;
 use log::{LevelFilter, Log, Metadata, Record};
 
 use crate::cli::{terminal, version};
-use crate::secrecy::escape::escaped;
+use crate::masking::escape::escaped;
 
 /// Turns the log on if the variable asks for it.
 pub(super) fn start() {

@@ -5,7 +5,7 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::{MaintenanceReport, ManagerFacts, PlanExtras, PlanFormat};
 use crate::remote::engine::Session;
 

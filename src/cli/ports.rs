@@ -21,7 +21,7 @@ use crate::cli::{check, choose, running_stacks, swarm};
 use crate::deploy::StackDeploy;
 use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::exposed::{ExposedPort, exposed_ports};
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, fold};
 use crate::output::views::planned::PlannedSwarm;
 use crate::output::{self, Clients, Peers, PortFindings, PortsExtras, PortsView};
@@ -409,7 +409,9 @@ fn published_on_nodes(
         )));
     }
 
-    if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.is_stray) && !args.live.live {
+    if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.is_unrelated_to_repository)
+        && !args.live.live
+    {
         terminal::complain(
             "the rules cover only these files; without `-c`, they cover all stacks of the swarm",
         );

@@ -14,9 +14,9 @@ use crate::cli::{args, terminal};
 use crate::deploy::DeployInputs;
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::refused::RejectedFiles;
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
-use crate::output::views::concerns;
+use crate::output::views::status_findings;
 use crate::output::{self, Checked};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
@@ -35,7 +35,7 @@ const MAX_ERRORS: usize = 10;
 
 /// Like [`report`], with the findings of `check` instead of Docker's first error.
 pub(super) fn report_findings(rejected: RejectedStack, args: &args::Stack) -> io::Result<()> {
-    let errors = concerns::of_rejected(&rejected, args.show_secrets);
+    let errors = status_findings::of_rejected(&rejected, args.show_secrets);
     if !errors.iter().any(|it| it.stops == Stops::Deploy) {
         report(&rejected.inputs, rejected.refused, args);
         return Ok(());

@@ -10,7 +10,7 @@ use crate::cli::swarm_args::Engine;
 use crate::cli::{live, terminal};
 use crate::deploy::StackDeploy;
 use crate::deploy::export::Exporter;
-use crate::deployers::ResolveImage;
+use crate::deploy_tools::ResolveImage;
 use crate::output::few;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.

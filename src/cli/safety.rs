@@ -11,10 +11,10 @@ use clap::CommandFactory;
 use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
+use crate::masking::mask::stream;
 use crate::output::{VOCABULARY, shortened};
 use crate::repository::disk::boundary::{self, NamedPaths};
 use crate::repository::disk::shown;
-use crate::secrecy::mask::stream;
 
 /// The options that name a stack or its settings, as positional arguments do.
 const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];

@@ -17,9 +17,9 @@ use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
 use crate::deploy::chosen::{JudgedStack, SwarmDeploys};
 use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, together};
+use crate::masking::escape::write_json;
 use crate::output::escaped;
 use crate::output::views::planned::PlannedSwarm;
-use crate::secrecy::escape::write_json;
 
 /// Where the nodes of a swarm come from.
 pub(super) enum NodeSource {
@@ -67,7 +67,7 @@ pub(super) fn group(
     }
 
     let mut swarms = neighbors::swarms(&mut chosen, &others, &workspace);
-    let omits_others = live.live || chosen.iter().any(|it| it.is_stray);
+    let omits_others = live.live || chosen.iter().any(|it| it.is_unrelated_to_repository);
 
     // The indexes in `swarms` count the chosen stacks first, and then the others.
     let chosen_count = chosen.len();

@@ -10,8 +10,8 @@ use terminal_size::Width;
 use crate::cli::args::ColorArg;
 use crate::cli::error::Error;
 use crate::cli::version;
+use crate::masking::mask::stream::{self, MaskedWriter};
 use crate::output::{self, Signs, escaped, wrap_to};
-use crate::secrecy::mask::stream::{self, MaskedWriter};
 
 /// Standard output, with or without colors.
 pub(super) struct Terminal {

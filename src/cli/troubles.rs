@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
 use crate::rules::advice::{SuggestedAction, Workload, try_again};
 

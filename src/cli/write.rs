@@ -15,9 +15,9 @@ use tempfile::{Builder, NamedTempFile};
 
 use crate::cli::error::{Error, shown};
 use crate::deploy;
+use crate::masking::mask::stream;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, boundary};
-use crate::secrecy::mask::stream;
 
 /// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.
 ///

@@ -7,7 +7,7 @@ pub use crate::analysis::prepare::refusal;
 
 /// Configs and secrets that are named after their content.
 pub mod object_names {
-    pub use crate::deployers::names::give;
+    pub use crate::deploy_tools::names::give;
 }
 
 use swarm_plan_core::source::Files;

@@ -151,7 +151,7 @@ impl SwarmDeploys {
             loaded: Some(&stack),
             in_swarm: Some(&in_swarm),
             // `swarm` was built for these same nodes, so its simulation can be reused.
-            is_swarm_current: true,
+            can_reuse_simulation: true,
             ..self.context(inputs, known_cluster)
         };
         let prepared = &analysis::prepare(&mut sources, context);

@@ -124,7 +124,7 @@ pub(crate) struct Footprint {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LoadPurpose {
     /// Only its footprint is needed.
-    None,
+    FootprintOnly,
     /// It takes room on the nodes of its inventory.
     Simulation,
     /// It is judged itself.
@@ -209,7 +209,7 @@ impl Footprint {
 
         // A simulation or check needs the stack together with its node inventory. That is not loaded ahead of
         // time if the inventory is a pipe, or if loading would look up images over the network.
-        let wants_nodes = purpose != LoadPurpose::None && deploy.can_load_ahead();
+        let wants_nodes = purpose != LoadPurpose::FootprintOnly && deploy.can_load_ahead();
         let read = |deploy: StackDeploy, consequence: &str| {
             LoadedStack::read(deploy, workspace).inspect_err(|error| error.log(consequence)).ok()
         };

@@ -16,8 +16,8 @@ use crate::analysis::PreparationDepth;
 use crate::analysis::not_checked::UnreadFilePart;
 use crate::analysis::{self, Analysis, AnalyzedDeploy, ContentLoading, DeployContext, Request};
 use crate::deploy::{SharedFileSource, StackDeploy};
+use crate::masking::mask::stream;
 use crate::repository::disk::{self, Disk, clean};
-use crate::secrecy::mask::stream;
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
 #[derive(Clone)]
@@ -123,7 +123,7 @@ impl DeployInputs {
             contents: ContentLoading::IfCompared,
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
             in_swarm: deploy.in_swarm.as_ref(),
-            is_swarm_current: true,
+            can_reuse_simulation: true,
             is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
             node_signs: deploy.node_signs,
             loaded: None,
@@ -136,7 +136,7 @@ impl DeployInputs {
     /// Like [`DeployInputs::context`], for a deploy to another swarm than the one that was read.
     pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> DeployContext<'a> {
         let request = Request { cluster: Some(cluster), ..self.request() };
-        DeployContext { request, is_swarm_current: false, ..self.context() }
+        DeployContext { request, can_reuse_simulation: false, ..self.context() }
     }
 
     /// Returns the sources to prepare this deploy with, and the value for [`DeployContext::loaded`]. `parsed` is the

@@ -10,11 +10,11 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::Gap;
 use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace, is_stdin};
-use crate::deployers::ResolveImage;
+use crate::deploy_tools::ResolveImage;
+use crate::masking::confidential::ConfidentialValues;
 use crate::remote::engine::Target;
 use crate::remote::images::{self, ImageLookupRequest};
 use crate::repository::disk;
-use crate::secrecy::confidential::ConfidentialValues;
 
 /// The lookups that are made when a deploy is read. By default there are none.
 #[derive(Clone, Debug, Default)]

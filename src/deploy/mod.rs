@@ -51,8 +51,8 @@ use crate::analysis::settings::{Levels, RenderingSettings};
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::lookups::ImageLookups;
-use crate::deployers::command::SwarmSelection;
-use crate::deployers::{DeployFlags, DeployMethod};
+use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::repository::discovery::{
     DeployEvidence, DeployId, DeployRoute, Deployment, Inventories, Origin, Project,
     ProjectSettings, ScriptReads, SettingsFile, SkippedInventory, default_stack_name, deployed_by,
@@ -132,7 +132,7 @@ pub(crate) struct StackDeploy {
     pub has_known_inputs: bool,
     /// Whether `-c` names files that are no stack of their repository. Nothing then says that the
     /// repository's stacks take room on its nodes.
-    pub is_stray: bool,
+    pub is_unrelated_to_repository: bool,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<DeployRoute>,
     /// The files that the scripts of its repository read.

@@ -120,14 +120,14 @@ fn assign_neighbors(
         chosen.iter().filter_map(|deploy| deploy.nodes.as_ref()).collect();
     let is_chosen = |index: usize| index < chosen.len();
     let purpose_of = |index: usize| match &candidates[index].nodes {
-        _ if only_lists_swarms => LoadPurpose::None,
+        _ if only_lists_swarms => LoadPurpose::FootprintOnly,
         // An editor caches only footprints between edits, so it keeps no stack for the check.
         _ if is_chosen(index) && workspace.editor.is_none() => LoadPurpose::Check,
         // This stack takes up room on the nodes of a chosen one. A live swarm already shows its tasks.
         Some(inventory) if !is_live && chosen_inventories.contains(inventory) => {
             LoadPurpose::Simulation
         }
-        _ => LoadPurpose::None,
+        _ => LoadPurpose::FootprintOnly,
     };
     let load = |index: usize| load_footprint(candidates[index], purpose_of(index), workspace);
 

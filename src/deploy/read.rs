@@ -16,10 +16,10 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::memory::{ParseCache, ParsedNodes};
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
+use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{self, Disk};
-use crate::secrecy::mask::stream;
 
 /// A source of files that threads can share.
 pub(crate) type SharedFileSource = Arc<dyn Files + Send + Sync>;

@@ -15,7 +15,7 @@ pub(crate) struct RejectedFiles {
 
 impl RejectedFiles {
     /// Returns a prepared deploy, unless Docker refuses its files.
-    pub(crate) fn unless<'a>(
+    pub(crate) fn require_loadable<'a>(
         prepared: PreparedDeploy<'a>,
         sources: &Sources,
     ) -> Result<PreparedDeploy<'a>, Box<Self>> {

@@ -11,7 +11,7 @@ use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::memory::{ParseCache, ParsedNodes};
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 
 /// The state of a running swarm.
 #[derive(Debug)]

@@ -99,7 +99,7 @@ pub(super) fn join_swarm(
         return no_places();
     };
     // With `-c experiment.yml`, nothing says that the repository's stacks run on the same nodes as that file.
-    let is_unrelated_to_repository = chosen.is_stray;
+    let is_unrelated_to_repository = chosen.is_unrelated_to_repository;
     // A pipe can be read only once, so it is left for the stack's own check.
     if deploys.len() < 2 || chosen.has_piped_inventory() || is_unrelated_to_repository {
         return no_places();

@@ -21,13 +21,13 @@ use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
 use crate::deploy::{InputError, StackDeploy, Workspace, relative};
-use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
-use crate::deployers::shell_file::misread::MisreadFile;
-use crate::deployers::{env_file, jinja, shell_file};
+use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::shell_file::misread::MisreadFile;
+use crate::deploy_tools::{env_file, jinja, shell_file};
+use crate::masking::mask::stream;
 use crate::repository::discovery::{Origin, is_template, template_marks};
 use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::{self, Disk, shown};
-use crate::secrecy::mask::stream;
 
 /// The most variables of env files that refer to each other in a chain.
 const MAX_REFERENCE_CHAIN: usize = 4;

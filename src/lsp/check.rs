@@ -17,13 +17,13 @@ use crate::lsp::files::EditorFiles;
 use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::project::{CheckJob, ProjectCache};
+use crate::masking::mask::Mask;
 use crate::output::VOCABULARY;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Check;
-use crate::secrecy::mask::Mask;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
 #[derive(Debug)]

@@ -12,7 +12,7 @@ use crate::analysis;
 use crate::analysis::PlanRequest;
 use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::commit::SinceLastCommit;
 use crate::lsp::placement::{self, PlacementSummary};

@@ -9,7 +9,7 @@ use swarm_plan_core::source::{SourceId, Span, clean};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::deployers::Tool;
+use crate::deploy_tools::Tool;
 use crate::output::FindingMetadata;
 use crate::output::{ChangeOmissions, Corrections, QuotableFindings};
 use crate::output::{

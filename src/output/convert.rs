@@ -9,12 +9,12 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Sources;
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::deployers::convert::{Conversion, ConversionNote, ConversionNoteKind};
+use crate::deploy_tools::convert::{Conversion, ConversionNote, ConversionNoteKind};
+use crate::masking::escape::write_json;
 use crate::output::json::{RangeJson, range};
 use crate::output::{escaped, place, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::diagnostic::help_lines;
-use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/convert/1";
 

@@ -9,7 +9,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::matches;
 use crate::output::plan::{NodeRefusal, TerminalPage};
 use crate::output::text::{column, listed};

@@ -7,8 +7,8 @@ use similar::{DiffOp, DiffTag};
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use termcolor::{Color, ColorSpec, WriteColor};
 
+use crate::masking::escape;
 use crate::rules::framework::edit::lines::{lines, steps};
-use crate::secrecy::escape;
 
 /// The number of unchanged lines around each change.
 const CONTEXT: usize = 3;

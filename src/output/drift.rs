@@ -10,10 +10,10 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
 pub use crate::change::history::Origin;
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::output::watch::NO_NETWORKS;
 

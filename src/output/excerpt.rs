@@ -6,8 +6,8 @@ use std::ops::Range;
 use swarm_plan_core::source::{Source, Span};
 use unicode_width::UnicodeWidthChar;
 
-use crate::secrecy::escape;
-use crate::secrecy::mask::stream;
+use crate::masking::escape;
+use crate::masking::mask::stream;
 
 /// A source line that is ready to be printed.
 #[derive(Debug)]

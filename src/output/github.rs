@@ -5,12 +5,12 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::masking::mask::stream;
 use crate::output::CheckExtras;
 use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::is_doubt;
-use crate::secrecy::mask::stream;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
 pub(super) fn write(

@@ -6,12 +6,12 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::masking::escape::write_json;
 use crate::output::fingerprint::fingerprints;
 use crate::output::{CheckView, Checked, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
-use crate::secrecy::escape::write_json;
 
 #[derive(Serialize)]
 struct Issue<'a> {

@@ -19,9 +19,9 @@ use crate::rules::framework::rule::Stops;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
+use crate::masking::escape::write_json;
 use crate::output::{About, CheckView, Checked, place};
 use crate::repository::discovery::DeployEvidence;
-use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/check/1";
 

@@ -8,13 +8,13 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Span};
 
+use crate::masking::mask::Mask;
 use crate::output::Comparison;
 use crate::output::{Checked, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
-use crate::secrecy::mask::Mask;
 
 /// The words of our own messages: the pages of all rules, and the words of reports that no page has.
 pub(crate) static VOCABULARY: LazyLock<String> = LazyLock::new(|| {

@@ -41,10 +41,10 @@ use swarm_plan_core::stack::environment::Environment;
 use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 
 use crate::analysis::Analysis;
+use crate::masking::escape;
 use crate::output::{Checked, escaped, without_secrets};
 use crate::rules;
 use crate::rules::framework::diagnostic;
-use crate::secrecy::escape;
 
 /// The text of a file, with stars for its secrets.
 type Text = NamedSource<Arc<str>>;

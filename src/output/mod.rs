@@ -3,8 +3,8 @@
 mod changes;
 mod check;
 mod checkstyle;
-mod concern;
-mod concern_json;
+mod finding_json;
+mod reported_finding;
 
 mod connections;
 mod convert;
@@ -37,7 +37,7 @@ mod sarif;
 mod schema;
 mod service_note;
 mod short;
-mod signs;
+mod status_symbols;
 mod style;
 mod summary;
 mod text;
@@ -63,13 +63,12 @@ use crate::rules::framework::suppression::Silenced;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
-pub use crate::secrecy::escape::escaped;
+pub use crate::masking::escape::escaped;
 pub(crate) use changes::GateReport;
 pub use changes::{Comparison, Overview, StackChange, View, service_lines};
 pub(crate) use changes::{DiffReview, RejectionSummary, ReviewedComparison};
 pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
-pub(crate) use concern::ReportedFinding;
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
@@ -86,8 +85,9 @@ pub(crate) use plan::{MaintenanceReport, ManagerFacts, NodeRefusal, PlanExtras, 
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
 pub(crate) use ports::{PortFindings, PortsExtras};
+pub(crate) use reported_finding::ReportedFinding;
 pub(crate) use service_note::missing_tasks;
-pub use signs::{Sign, Signs};
+pub use status_symbols::{Sign, Signs};
 pub(crate) use summary::{
     ChangeOmissions, Corrections, MAX_HIGHLIGHTS, OldFailure, is_highlighted,
 };

@@ -8,6 +8,7 @@ use serde_json::{Map, Value, json};
 use swarm_plan_core::source::{Columns, SourceId, Span};
 use termcolor::WriteColor;
 
+use crate::masking::escape::write_json;
 use crate::output::fingerprint::fingerprints;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
@@ -16,7 +17,6 @@ use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
 use crate::rules::framework::rule::Group;
 use crate::rules::framework::suppression::Silenced;
-use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 

@@ -7,7 +7,7 @@ use std::io;
 
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 /// The role of a piece of text in a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

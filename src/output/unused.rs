@@ -6,7 +6,7 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::TerminalPage;
 #[cfg(test)]
 use crate::output::schema;
@@ -15,9 +15,9 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::unused::{ObjectUsers, Unused};
 
-use crate::output::signs::Sign;
+use crate::masking::escape::write_json;
+use crate::output::status_symbols::Sign;
 use crate::output::text::{either, few, listed};
-use crate::secrecy::escape::write_json;
 
 /// The unused objects of a swarm, with the context that the output needs.
 #[derive(Clone, Copy, Debug)]

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::moved::MovedTask;
 
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 
 /// A remark that does not change the exit code.

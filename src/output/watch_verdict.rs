@@ -7,10 +7,10 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::watch::{Progress, State};
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
 use crate::output::plan::TerminalPage;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::output::watch::{NO_NETWORKS, WatchEnd, WatchView, with_current_error};
 use crate::output::watch_note::WatchNote;

@@ -61,7 +61,7 @@ impl<'a> Walk<'a> {
             match other {
                 Some(other) => self.inside(step, |it| it.node(&entry.node, &other.node)),
                 None => {
-                    self.inside(step, |it| it.note(TreeDifferenceKind::Removed(entry.key.span)))
+                    self.inside(step, |it| it.note(TreeDifferenceKind::Removed(entry.key.span)));
                 }
             }
         }
@@ -69,7 +69,7 @@ impl<'a> Walk<'a> {
         for (entry, _) in matched(new, old).into_iter().filter(|(_, other)| other.is_none()) {
             let key = entry.key.text.as_str();
             self.inside(TreePathStep::Key(key), |it| {
-                it.note(TreeDifferenceKind::Added(node.span(), key))
+                it.note(TreeDifferenceKind::Added(node.span(), key));
             });
         }
     }

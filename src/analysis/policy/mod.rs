@@ -18,10 +18,10 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Service, Stack};
 use swarm_plan_core::yaml::{self, Node, Value};
 
+use crate::masking::confidential::ConfidentialValues;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::secrecy::confidential::ConfidentialValues;
 
 use declaration::PolicyDeclaration;
 pub(crate) use declaration::{PolicyError, declarations};

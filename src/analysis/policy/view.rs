@@ -13,7 +13,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::policy::schema::segment;
-use crate::secrecy::confidential::ConfidentialValues;
+use crate::masking::confidential::ConfidentialValues;
 
 /// The part of a value that is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::settings::PlaceholderPattern;
-use crate::deployers::{DeployFlags, Tool};
+use crate::deploy_tools::{DeployFlags, Tool};
 
 /// In the name and the paths of an entry, stands for a part of each file that matches.
 pub(crate) const WILDCARD: char = '*';

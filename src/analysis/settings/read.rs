@@ -14,7 +14,7 @@ use crate::analysis::settings::{
     DeploySettings, Level, Mistake, Override, PlaceholderPattern, Policy, RuleSetting, Settings,
     StackSetting, WILDCARD,
 };
-use crate::deployers::{DeployFlags, ResolveImage, Tool};
+use crate::deploy_tools::{DeployFlags, ResolveImage, Tool};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::rule::Preset;

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::value::release::Release;
 
-use crate::deployers::Tool;
+use crate::deploy_tools::Tool;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Preset;

@@ -25,7 +25,7 @@ pub(in crate::change) fn set_ages(
 
     if let Some(old_files) = &old.stack {
         // `Change::compare` has already decided on the findings that `check` reports for this stack.
-        let decided = old.effect.as_ref().map_or(&[][..], |it| &it.findings);
+        let decided = old.impact.as_ref().map_or(&[][..], |it| &it.findings);
         compare_remaining(findings, decided, old_files, least);
         adopt_new_findings(findings, decided, &report.silenced);
     } else {

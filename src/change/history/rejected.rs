@@ -134,7 +134,7 @@ impl OldState {
         {
             // Keep what we know about the change, but let further searches start at the new base.
             let history = Some(Arc::new(timeline.history_from(index)));
-            state.effect = self.effect.take().map(|it| StackImpact { history, ..it });
+            state.impact = self.impact.take().map(|it| StackImpact { history, ..it });
             state.fixed_rejection = Some(FixedRejection::ComparedWith(state.running.name.clone()));
             debug_log::stack(
                 &new.deploy,
@@ -155,7 +155,7 @@ impl OldState {
 
     /// Returns the earlier versions, if the state is the base of a change to its stack.
     pub(super) fn edited_history(&self) -> Option<&Arc<StackHistory>> {
-        self.effect.as_ref()?.history.as_ref().filter(|it| it.is_edited)
+        self.impact.as_ref()?.history.as_ref().filter(|it| it.is_edited)
     }
 
     /// Whether `new` renames a config or secret without editing its file. That is how people fix a commit that Docker

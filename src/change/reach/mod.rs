@@ -21,16 +21,16 @@
 //! *Discovery* is the earlier search of the repository for stacks and deploy commands. A *run* is an entry point that
 //! it found: a file with an optional job or target, such as `deploy.sh` or `Makefile release`.
 
+mod call_chain;
 mod calls;
 mod names;
 mod outline;
 mod purpose;
-mod refused;
 mod reloads;
 pub(super) mod required;
+mod script_errors;
 mod trace;
 mod versions;
-mod way;
 
 pub(super) use outline::command::deploy_start;
 pub(super) use reloads::ScriptedReloads;
@@ -43,10 +43,10 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::{Files, decode};
 
+use crate::change::reach::call_chain::{CallChain, FileCall};
 use crate::change::reach::names::referenced_variables;
 use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::FileVersions;
-use crate::change::reach::way::{CallChain, FileCall};
 use crate::change::read;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::kind::{ScriptFormat, kind};
@@ -182,7 +182,7 @@ impl ChangeReach {
 
     /// Returns the absolute paths of the changed files that might affect a deploy that discovery could not follow, such
     /// as `render | docker stack deploy -c - shop`. Logs the reason for each file.
-    pub(super) fn of_gaps(&self, project: &Project) -> BTreeSet<PathBuf> {
+    pub(super) fn changes_to_unfollowed_deploys(&self, project: &Project) -> BTreeSet<PathBuf> {
         let unresolved_deploys = &self.overview.gaps;
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
         // the files that unresolved deploy commands read.

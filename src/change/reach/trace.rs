@@ -15,12 +15,12 @@ use std::sync::Arc;
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 
+use crate::change::reach::call_chain::{CallChain, ChainFile, FileCall};
 use crate::change::reach::names::{is_distinctive_name, paths, referenced_variables, words};
 use crate::change::reach::outline::command::{ParsedCommand, deploy_start};
 use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::FileVersions;
-use crate::change::reach::way::{CallChain, ChainFile, FileCall};
 use crate::change::reach::{ChangeReach, DeployUnknowns};
 use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::{EnvironmentSet, path};

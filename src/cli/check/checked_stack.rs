@@ -2,7 +2,7 @@
 
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
-use crate::deployers::Tool;
+use crate::deploy_tools::Tool;
 use crate::output::{About, Checked, FindingMetadata};
 use crate::repository::discovery::{DeployEvidence, is_repository};
 use crate::repository::disk::Disk;

@@ -21,7 +21,7 @@ use crate::cli::check::patch::{self, FixPatch, PatchText};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::Error;
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules;
 
 use crate::cli::terminal::{self, Terminal};

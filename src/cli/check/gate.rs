@@ -16,10 +16,10 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::read_text;
+use crate::masking::mask::stream;
 use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
-use crate::secrecy::mask::stream;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
 pub(in crate::cli) type AddDiffToReport =

@@ -15,7 +15,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
 use crate::deploy::StackDeploy;
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
-use crate::output::views::concerns::located;
+use crate::output::views::status_findings::located;
 use crate::output::{ChangeOmissions, Checked, OldFailure, masked, place};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;

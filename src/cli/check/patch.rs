@@ -9,9 +9,9 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::cli::error::shown;
 use crate::deploy;
+use crate::masking::mask::stream;
 use crate::output;
 use crate::repository::disk;
-use crate::secrecy::mask::stream;
 
 /// The text of a file, and the same with its secrets masked.
 #[derive(Debug)]

@@ -19,8 +19,8 @@ use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
 use crate::deploy::refused::RejectedFiles;
 use crate::deploy::{DeployInputs, StackDeploy};
+use crate::masking::mask::Mask;
 use crate::output::VOCABULARY;
-use crate::secrecy::mask::Mask;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -20,9 +20,9 @@ use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy::DeployInputs;
 use crate::deploy::refused::RejectedFiles;
+use crate::masking::mask::stream;
 use crate::output::few;
 use crate::rules;
-use crate::secrecy::mask::stream;
 
 /// Prints the stack, or nothing at all, so that a deploy that reads it fails too.
 pub(super) fn run(

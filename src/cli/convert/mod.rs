@@ -16,12 +16,12 @@ use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deployers::convert::{
+use crate::deploy_tools::convert::{
     self, Conversion, ConversionNoteKind, ConversionRequest, InvalidProject, NewFile,
 };
+use crate::masking::mask::stream;
 use crate::output::{ConversionReport, place};
 use crate::repository::disk::{Disk, clean};
-use crate::secrecy::mask::stream;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

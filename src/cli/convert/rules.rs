@@ -5,7 +5,7 @@ use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::settings::Levels;
 use crate::analysis::{self, Request};
-use crate::deployers::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
+use crate::deploy_tools::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;

@@ -54,14 +54,14 @@ pub(super) fn compare<T>(
     global: &Global,
     show: &mut dyn FnMut(&ReviewedComparison) -> Result<T, Error>,
 ) -> Result<StackDiffResult<T>, Error> {
-    let StackPair { old, new: Some(new), workspace, effect, mut assumed } = pair else {
+    let StackPair { old, new: Some(new), workspace, impact, mut assumed } = pair else {
         return Ok(StackDiffResult::Same);
     };
     let inputs = new.read_from(&workspace)?;
     check_inventory(&inputs)?;
 
     // Without a report of the repository, nothing has listed these yet.
-    if effect.is_none() && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. }) {
+    if impact.is_none() && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. }) {
         assumed.add(GapKind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
     }
 
@@ -80,10 +80,10 @@ pub(super) fn compare<T>(
     let may_skip_old_side = if_same != IfSame::Compare || args.changed;
     if may_skip_old_side
         && let OldSideSource::Revision { name, .. } = &old
-        && let Some(effect) = &effect
-        && !effect.is_touched
+        && let Some(impact) = &impact
+        && !impact.is_touched
     {
-        let stack = Untouched { inputs: &inputs, workspace: &workspace, old_name: name, effect };
+        let stack = Untouched { inputs: &inputs, workspace: &workspace, old_name: name, impact };
         if let Some(compared) = stack.review(if_same, options, args, global, &mut show) {
             return compared;
         }
@@ -91,8 +91,8 @@ pub(super) fn compare<T>(
 
     check_size(&inputs)?;
     let mut old = old_state(old, &inputs, &workspace, args, global)?;
-    let is_sound = effect.as_ref().is_some_and(|it| !has_concern(it));
-    old.effect = effect;
+    let is_sound = impact.as_ref().is_some_and(|it| !has_concern(it));
+    old.impact = impact;
     old.skip_rejected_versions(&inputs, &workspace);
     if if_same == IfSame::Count && is_sound && old.skip_simulation(&inputs) {
         options.simulation = None;
@@ -141,8 +141,8 @@ fn options(args: &Arguments, global: &Global) -> Result<ComparisonOptions, Error
     })
 }
 
-fn has_concern(effect: &StackImpact) -> bool {
-    effect.findings.iter().any(Finding::is_concern)
+fn has_concern(impact: &StackImpact) -> bool {
+    impact.findings.iter().any(Finding::is_concern)
 }
 
 /// A stack that the change since the revision `old_name` does not touch.
@@ -150,7 +150,7 @@ struct Untouched<'a> {
     inputs: &'a DeployInputs,
     workspace: &'a Workspace,
     old_name: &'a str,
-    effect: &'a StackImpact,
+    impact: &'a StackImpact,
 }
 
 impl Untouched<'_> {
@@ -176,7 +176,7 @@ impl Untouched<'_> {
         let how = UnchangedStackOptions {
             old_name: self.old_name,
             parsed,
-            reported: &self.effect.findings,
+            reported: &self.impact.findings,
             with_calls: is_shown,
             is_brief,
         };
@@ -195,17 +195,17 @@ impl Untouched<'_> {
     }
 
     fn is_harmless(&self) -> bool {
-        self.inputs.context().running().is_none() && !has_concern(self.effect)
+        self.inputs.context().running().is_none() && !has_concern(self.impact)
     }
 
     /// Returns the entry for the overview, if Docker refuses the stack.
     fn refusal<T>(&self, args: &Arguments) -> Option<StackDiffResult<T>> {
         let mut sources = self.inputs.sources.clone();
         let prepared = prepare(&mut sources, self.inputs.context());
-        let refused = RejectedFiles::unless(prepared, &sources).err()?;
+        let refused = RejectedFiles::require_loadable(prepared, &sources).err()?;
 
         let mut old = OldState::absent(self.old_name);
-        old.effect = Some(self.effect.clone());
+        old.impact = Some(self.impact.clone());
         Some(for_overview(self.inputs, *refused, &old, args))
     }
 }

@@ -143,7 +143,7 @@ impl Comparer<'_> {
         let is_new = matches!(pair.old, OldSideSource::Revision { deploy: None, .. });
         let is_excused = pair.is_refusal_excused(self.args);
         let assumed = pair.assumed.clone();
-        let has_changed_input = pair.effect.as_ref().is_none_or(|it| it.is_touched);
+        let has_changed_input = pair.impact.as_ref().is_none_or(|it| it.is_touched);
         let compared = compare(pair, self.if_same(), self.args, self.global, &mut |reviewed| {
             self.render(reviewed, &about, is_new)
         })?;

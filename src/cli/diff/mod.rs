@@ -75,14 +75,14 @@ pub(super) fn for_gate(
     let has_undeployed_failure = add_undeployed_findings(&mut sides.pairs, report.fail_on);
 
     if args.new {
-        let findings = sides.pairs.iter().flat_map(|it| &it.effect).flat_map(|it| &it.findings);
+        let findings = sides.pairs.iter().flat_map(|it| &it.impact).flat_map(|it| &it.findings);
         report.old_errors = findings
             .filter(|it| !it.is_new() && it.is_listed() && it.severity == Severity::Error)
             .count();
     }
 
     report.has_edit = sides.rest.gaps.iter().next().is_some()
-        || sides.pairs.iter().any(|pair| pair.effect.as_ref().is_none_or(|it| it.is_touched));
+        || sides.pairs.iter().any(|pair| pair.impact.as_ref().is_none_or(|it| it.is_touched));
 
     let colors = false;
     let changes =
@@ -95,7 +95,7 @@ pub(super) fn for_gate(
 /// Adds the findings of earlier commits that failed the job. Returns whether one of them fails it again.
 fn add_undeployed_findings(pairs: &mut [StackPair], fail_on: Severity) -> bool {
     let levels = in_parallel(pairs.iter_mut().collect(), |pair: &mut StackPair| {
-        pair.effect.as_mut()?.add_undeployed_findings(pair.new.as_ref()?, &pair.workspace, fail_on)
+        pair.impact.as_mut()?.add_undeployed_findings(pair.new.as_ref()?, &pair.workspace, fail_on)
     });
     levels.into_iter().flatten().any(|it| it >= fail_on)
 }

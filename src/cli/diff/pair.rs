@@ -21,7 +21,7 @@ pub(super) struct StackPair {
     /// The files of the new side.
     pub workspace: Workspace,
     /// Its new findings and lost inputs, if the old side is a revision.
-    pub effect: Option<StackImpact>,
+    pub impact: Option<StackImpact>,
     /// The values from outside Git that are taken to be the same on both sides.
     pub assumed: NotChecked,
 }
@@ -33,7 +33,7 @@ impl StackPair {
             old,
             new,
             workspace: Workspace::disk(),
-            effect: None,
+            impact: None,
             assumed: NotChecked::default(),
         }
     }
@@ -43,7 +43,7 @@ impl StackPair {
         let fails = |it: &Finding| it.fails_deploy() || args.fails_on(it.severity);
         let stops = |it: &Finding| it.stops == Stops::Deploy && it.severity >= Severity::Warning;
         let is_added = |it: &Finding| it.is_new() && (fails(it) || stops(it));
-        args.new && self.effect.as_ref().is_some_and(|it| !it.findings.iter().any(is_added))
+        args.new && self.impact.as_ref().is_some_and(|it| !it.findings.iter().any(is_added))
     }
 }
 

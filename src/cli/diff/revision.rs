@@ -145,7 +145,7 @@ fn judge_and_pair(
             assumed.add(GapKind::EarlierValues, stack.assumed_values(&new, before, &*files));
         }
 
-        let effect = stack.map(|stack| StackImpact {
+        let impact = stack.map(|stack| StackImpact {
             history: change.history(index),
             is_touched: change.relations[index] >= ChangeProximity::Touched
                 || difference.facts.get(&index).is_some_and(ChangeFacts::has_harm)
@@ -157,7 +157,7 @@ fn judge_and_pair(
         let workspace = today.workspace.clone();
         pairs.push(StackPair {
             workspace,
-            effect,
+            impact,
             assumed,
             ..StackPair::new(old(before), Some(new))
         });

@@ -99,7 +99,7 @@ fn choose_stacks(
     };
 
     for deploy in &mut deploys {
-        if deploy.is_stray && args.has_old_tree() {
+        if deploy.is_unrelated_to_repository && args.has_old_tree() {
             adopt_known_deploy(deploy, args, projects)?;
         }
         deploy.requested_flags = args.deploy.flags(args.prune);

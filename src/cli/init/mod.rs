@@ -22,7 +22,7 @@ use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
-use crate::deployers::shell_file;
+use crate::deploy_tools::shell_file;
 use crate::output::{escaped, few};
 use crate::repository::discovery::{Project, mark_as_assumed};
 use crate::repository::disk::Disk;

@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::cli::init::trial::StackPaths;
 use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
-use crate::deployers::{DeployMethod, ResolveImage, Tool};
+use crate::deploy_tools::{DeployMethod, ResolveImage, Tool};
 use crate::output::escaped;
 use crate::repository::discovery::{Deployment, Origin, Project, looks_like_mark, name_of};
 

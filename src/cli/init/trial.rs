@@ -11,8 +11,8 @@ use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
-use crate::deployers::command::SwarmSelection;
-use crate::deployers::{DeployFlags, DeployMethod, ResolveImage};
+use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::{DeployFlags, DeployMethod, ResolveImage};
 use crate::repository::discovery::NAME;
 use crate::rules::framework::diagnostic::Severity;
 

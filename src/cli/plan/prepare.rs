@@ -14,7 +14,7 @@ use crate::cli::swarm::{self, NodeSource};
 use crate::cli::terminal;
 use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::{StackDeploy, Workspace, lookups};
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::PlanFormat;
 use crate::output::views::planned::PlannedSwarm;
 use crate::repository::discovery::SkippedInventory;

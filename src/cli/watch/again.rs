@@ -3,7 +3,7 @@
 use swarm_plan_core::secret;
 
 use crate::deploy::StackDeploy;
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
 /// Returns `None` if it would show a secret or wait for its input, or if only a script or a tool can repeat the deploy.

@@ -15,7 +15,7 @@ use crate::cli::watch::files::{DeclaredState, StackFileMatch, secret_contents};
 use crate::cli::watch::follow::ManagerSession;
 use crate::cli::watch::scope::{WatchScope, owners};
 use crate::deploy::StackDeploy;
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{NodeRefusal, WatchEnd, WatchEvidence, WatchNote, node_refusals};
 use crate::remote::engine;
 use crate::repository::phase::Phase;

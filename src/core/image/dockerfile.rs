@@ -43,7 +43,7 @@ pub fn read(
                 stages.push(stage);
             }
             ("ARG", None) => {
-                declare(words(rest), arguments, &DockerfileVariables::new(), &mut globals)
+                declare(words(rest), arguments, &DockerfileVariables::new(), &mut globals);
             }
             ("ARG", Some(stage)) => {
                 // `ARG` does not replace a variable that `ENV` has set.

@@ -232,7 +232,7 @@ impl Reader {
                     }
                 }
                 ShellCommand::For { body, .. } | ShellCommand::Group { body, .. } => {
-                    self.block(body, at)
+                    self.block(body, at);
                 }
                 ShellCommand::Function { body, .. } => self.block(body, at),
                 ShellCommand::Redirected(inner, _) => self.block(std::slice::from_ref(inner), at),

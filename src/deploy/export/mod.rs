@@ -28,9 +28,9 @@ use swarm_plan_core::yaml::emit::{self, Item};
 use crate::deploy::export::objects::{DefaultAddressPool, ExportedObjects, KeyAllocator};
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::variables::ExtractedVariables;
-use crate::deployers::command::SuggestedCommand;
-use crate::secrecy::escape::escaped;
-use crate::secrecy::mask::stream;
+use crate::deploy_tools::command::SuggestedCommand;
+use crate::masking::escape::escaped;
+use crate::masking::mask::stream;
 
 /// The start of every exported file.
 pub(crate) const HEADER: &str = "# Exported by swarm-plan";

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use swarm_plan_core::amount;
 use swarm_plan_core::yaml::emit::{self, Item};
 
-use crate::secrecy::mask::stream;
+use crate::masking::mask::stream;
 
 /// The maximum width of a list that is printed on one line, in bytes.
 const MAX_INLINE: usize = 72;

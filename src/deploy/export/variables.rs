@@ -10,7 +10,7 @@ use swarm_plan_core::swarm::spec::{Map, ServiceSpec};
 use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::value::{self, escape};
-use crate::secrecy::mask::stream;
+use crate::masking::mask::stream;
 
 /// Variables that a shell usually sets. A deploy would silently use their values.
 const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "USER"];

@@ -8,7 +8,7 @@ use swarm_plan_core::secret;
 use swarm_plan_core::source::{Place, Span, Written};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 
-use crate::deployers::shell_file;
+use crate::deploy_tools::shell_file;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::hover::NodeAtOffset;
 use crate::lsp::project::CheckJob;

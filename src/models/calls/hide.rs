@@ -6,8 +6,8 @@ use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 
+use crate::masking::confidential::{is_outside, is_outside_variable};
 use crate::models::calls::call::{CallSource, ServiceCall};
-use crate::secrecy::confidential::{is_outside, is_outside_variable};
 
 /// The places of a stack that have hidden values.
 pub(crate) struct HiddenPlaces<'a> {

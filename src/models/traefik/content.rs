@@ -8,6 +8,7 @@ use swarm_plan_core::image::traefik::TraefikKey;
 use swarm_plan_core::source::{self, Files};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::masking::confidential::is_outside;
 use crate::models::calls::config::mounts::ContainerMounts;
 use crate::models::calls::config::read_bytes;
 use crate::models::calls::config::traefik::file::{
@@ -21,7 +22,6 @@ use crate::models::traefik::decode::TraefikTreeKind;
 use crate::models::traefik::fault::{FaultCertainty, FaultTopic, TraefikFault};
 use crate::models::traefik::template::{self, TemplateInfluence, TemplateMistake};
 use crate::models::words::code;
-use crate::secrecy::confidential::is_outside;
 
 /// The endings of the files that Traefik reads, in the order in which it looks for them.
 pub(super) const ENDINGS: [&str; 3] = [".toml", ".yaml", ".yml"];

@@ -33,7 +33,7 @@ impl ReferenceChecker<'_> {
             match node.meaning() {
                 Some(TraefikValueKind::EntryPoint) => faults.extend(self.entry_points(node, proxy)),
                 Some(TraefikValueKind::Resolver) => {
-                    faults.extend(certificate_resolver(node, proxy))
+                    faults.extend(certificate_resolver(node, proxy));
                 }
                 _ => {}
             }

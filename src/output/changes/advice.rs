@@ -7,7 +7,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::changes::ReviewedComparison;
 use crate::output::finding::HelpLine;
 use crate::rules::advice::{SuggestedAction, new_name};

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use swarm_plan_core::plan::diff::{self, Object, Outcome};
 
 use crate::analysis::requests::Entrances;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
+use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::output::changes::document::DiffJson;
 use crate::output::changes::edit::ShownEdit;
@@ -18,11 +19,10 @@ use crate::output::changes::{
 use crate::output::finding::FindingBlock;
 use crate::output::not_checked::{Gaps, assumed_values, has_changed_file};
 use crate::output::plan::{UpdateChart, lost_managers};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::views::order::CaptionedLines;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
-use crate::secrecy::mask::Mask;
 
 pub(super) struct DiffAnswer {
     /// An extra sentence below the headline.

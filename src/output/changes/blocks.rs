@@ -11,7 +11,7 @@ use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::edit::ShownEdit;
 use crate::output::changes::place::LinesByFile;
 use crate::output::changes::row::{ChangeRow, ReachedByDeploy};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::{few, listed};
 
 /// The number of services from which an edit that reaches them all gets a heading of its own.

@@ -14,7 +14,7 @@ use crate::output::changes::problem::{self, ListedProblem};
 use crate::output::changes::row::ReachedByDeploy;
 use crate::output::changes::{left, summary, totals};
 use crate::output::links::WebLinks;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::output::views::order::CaptionedLines;
 

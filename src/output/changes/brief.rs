@@ -6,7 +6,7 @@ use swarm_plan_core::plural::count;
 use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::edit::ShownEdit;
 use crate::output::changes::row::{ChangeRow, ReachedByDeploy};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::listed;
 
 /// The services that have the same edits, with the same effect.

@@ -9,23 +9,23 @@ use serde_json::{Value, json};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
 use crate::output::changes::{ReviewedComparison, advice, left, words};
-use crate::output::concern::verdict_word;
-use crate::output::concern_json::StatusFindingJson;
+use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
+use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
-use crate::secrecy::mask::Mask;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::source::Span;
 
+use crate::masking::escape::write_json;
 use crate::output::service_note;
 use crate::output::{Connections, place};
-use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/diff/1";
 

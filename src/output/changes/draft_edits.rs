@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Span;
 
+use crate::masking::mask::Mask;
 use crate::output::changes::document::DiffJson;
 use crate::output::changes::edit::ShownEdit;
 use crate::output::changes::row::ChangeRow;
 use crate::output::changes::{Comparison, DiffReview, ReviewedComparison};
-use crate::output::signs::Sign;
-use crate::secrecy::mask::Mask;
+use crate::output::status_symbols::Sign;
 
 /// A row for each edited service, without secrets.
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::summary::{self, ObjectEvent};
 use crate::output::changes::written;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::{either, few};
 use crate::rules::framework::diagnostic::Severity;
 

@@ -16,7 +16,7 @@ use crate::output::changes::{ReviewedComparison, View, left};
 use crate::output::escaped;
 use crate::output::not_checked::Gaps;
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::style::{Style, split_at_code};
 
 /// The CSS that the diff adds to that of the plan.

@@ -13,7 +13,7 @@ use crate::output::changes::table::ChangeTable;
 use crate::output::changes::{View, blocks, brief, left};
 use crate::output::escaped;
 use crate::output::plan::{left_out, placement};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::style::Style;
 use crate::output::text::wrap_to;
 

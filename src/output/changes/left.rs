@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::diff::{Diff, KeptVolume, Left, Object};
 use swarm_plan_core::plural::plural;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::text::few;
 
 /// Objects of a kind that are used by the same services.

@@ -11,13 +11,13 @@ use swarm_plan_core::plan::diff::{
 };
 use swarm_plan_core::plural::count;
 
+use crate::masking::mask::Mask;
 use crate::output::changes::edit::top_key;
 use crate::output::changes::effect::RestartImpact;
 use crate::output::changes::problem::DiffProblem;
 use crate::output::changes::{Comparison, ReviewedComparison, words};
 use crate::output::plan::nowhere;
 use crate::output::text::few;
-use crate::secrecy::mask::Mask;
 
 /// Returns the summary of each service, keyed by its name in the stack file.
 pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {

@@ -45,10 +45,10 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Sources;
 use termcolor::WriteColor;
 
+use crate::masking::mask::Mask;
 use crate::output::changes::answer::DiffAnswer;
 use crate::output::changes::document::{DiffJson, UndeclaredStackJson};
 use crate::output::{Checked, PlanFormat};
-use crate::secrecy::mask::Mask;
 
 /// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]

@@ -8,17 +8,17 @@ use swarm_plan_core::plan::diff::{Reach, Stage};
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::{DeployStatus, failures};
+use crate::masking::mask::Mask;
 use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::{ReviewedComparison, words};
-use crate::output::concern::ReportedFinding;
 use crate::output::finding::{FindingBlock, HelpLine, drop_repeated_notes, fold_by};
 use crate::output::plan::{causes, nowhere};
-use crate::output::signs::Sign;
+use crate::output::reported_finding::ReportedFinding;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Impact, Stops};
 use crate::rules::{is_refusal, join_doubts};
-use crate::secrecy::mask::Mask;
 
 /// The number of findings with the same rule and help from which they share one block.
 const LONG_RUN: usize = 4;

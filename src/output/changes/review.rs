@@ -10,19 +10,19 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::partial::findings_of_diff;
 use crate::deploy::ChangedVariable;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
+use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::answer::StackDiffContent;
 use crate::output::changes::headline::Headline;
 use crate::output::changes::{Comparison, DraftEdits, problem};
-use crate::output::views::concerns;
 use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
+use crate::output::views::status_findings;
 use crate::output::{Connections, ReportedFinding};
 use crate::rules::framework::change::UnshownEdit;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
-use crate::secrecy::mask::Mask;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
@@ -93,7 +93,10 @@ impl DiffReview {
     /// Returns what follows from a comparison alone.
     pub(super) fn of(it: &Comparison) -> Self {
         Self {
-            concerns: concerns::of_findings(findings_of_diff(it.diff, it.sources), it.sources),
+            concerns: status_findings::of_findings(
+                findings_of_diff(it.diff, it.sources),
+                it.sources,
+            ),
             ..Self::default()
         }
     }

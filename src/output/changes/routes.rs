@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::output::text::few;
-use crate::secrecy::mask::Mask;
 
 /// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in
 /// place of the address that was cut from it.

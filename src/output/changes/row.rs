@@ -5,14 +5,14 @@ use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
+use crate::masking::mask::Mask;
 use crate::output::changes::edit::{ShownEdit, sizes};
 use crate::output::changes::place::FileLine;
 use crate::output::changes::written::EditedSetting;
 use crate::output::changes::{DiffReview, ReviewedComparison, document, words};
-use crate::output::concern::ReportedFinding;
-use crate::output::signs::Sign;
+use crate::output::reported_finding::ReportedFinding;
+use crate::output::status_symbols::Sign;
 use crate::rules::advice::dependents::Dependents;
-use crate::secrecy::mask::Mask;
 
 /// Whether a deploy gets as far as a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -11,7 +11,7 @@ use crate::output::changes::brief::BriefRow;
 use crate::output::changes::edit::{NEW_VALUE, OLD_VALUE};
 use crate::output::changes::place::LinesByFile;
 use crate::output::escaped;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::style::Style;
 use crate::output::text::{in_column, wrap_to};
 

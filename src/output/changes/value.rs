@@ -82,7 +82,7 @@ mod tests {
     use swarm_plan_core::plan::effect::Unit;
 
     use super::written;
-    use crate::secrecy::mask::Mask;
+    use crate::masking::mask::Mask;
     use serde_json::json;
 
     #[test]

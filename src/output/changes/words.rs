@@ -8,7 +8,7 @@ use swarm_plan_core::plural::count;
 use crate::deploy::relative;
 use crate::output::plan::resumes;
 use crate::output::service_note;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::output::watch_release::SHORT_DIGEST;
 

@@ -5,14 +5,14 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::masking::mask::Mask;
 use crate::output::changes::edit::{ShownEdit, of_lines, top_key, with_short_masks};
 use crate::output::changes::place::FileLine;
 use crate::output::changes::row::ChangeRow;
 use crate::output::place;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
-use crate::secrecy::mask::Mask;
 
 /// The keys of a service whose change nearly always replaces its tasks.
 const RESTARTING_KEYS: [&str; 10] = [

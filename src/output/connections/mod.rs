@@ -10,6 +10,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::Entrances;
+use crate::masking::mask::Mask;
 use crate::models::calls::incoming;
 use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
 use crate::models::reach::ProxyKind;
@@ -17,7 +18,6 @@ use crate::models::traefik::route;
 use crate::output::{Checked, place};
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 use crate::rules::shared::order::Dependencies;
-use crate::secrecy::mask::Mask;
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::explain::context::is_start;
 use crate::output::explain::pattern::{self, Captures, MessagePattern, placeholders};
 use crate::output::explain::{ENTRIES, Entry, ExplanationMatch};

@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::context::{Context, NormalizedInput};
 use crate::output::explain::pattern::{Captures, MessagePattern};
 

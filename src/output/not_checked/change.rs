@@ -8,13 +8,13 @@ use swarm_plan_core::plural::{NAMED, count};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::masking::mask::Mask;
 use crate::output::changes::{ReviewedComparison, View};
 use crate::output::markdown::with_code;
 use crate::output::not_checked;
 use crate::output::not_checked::topic::{Coverage, topics};
 use crate::output::style::Style;
 use crate::output::text::{few, wrap_to};
-use crate::secrecy::mask::Mask;
 
 /// The gaps of one or more stacks.
 #[derive(Clone, Default)]

@@ -12,7 +12,7 @@ use termcolor::WriteColor;
 
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::shortened;
 
 /// The most nodes that have a row.

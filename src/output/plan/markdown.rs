@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use swarm_plan_core::plan::{Failure, Plan};
 
 use crate::analysis::requests::Entrances;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::escaped;
 use crate::output::finding::FindingBlock;
 use crate::output::links::WebLinks;
@@ -14,7 +14,7 @@ use crate::output::markdown::plain;
 use crate::output::plan::page::ColumnTable;
 use crate::output::plan::words;
 use crate::output::plan::{PlanExtras, human, mermaid};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 /// Writes the verdict, the problems, the table of services, the risks and the folded sections.
 pub(super) fn write(

@@ -37,11 +37,11 @@ use termcolor::{Color, WriteColor};
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
 use crate::analysis::requests::Entrances;
-use crate::deployers::command::SwarmSelection;
-use crate::output::concern::DisprovedPart;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, fold};
 use crate::output::ports::ClosedPorts;
-use crate::output::signs::Sign;
+use crate::output::reported_finding::DisprovedPart;
+use crate::output::status_symbols::Sign;
 use crate::output::{Connections, ReportedFinding, not_checked};
 use crate::rules::advice::dependents::Dependents;
 

@@ -5,7 +5,7 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::output::finding::FindingBlock;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::style::Style;
 use crate::output::text::{padded, wrap_to};
 use crate::output::{WIDTH, escaped};
@@ -261,7 +261,7 @@ mod tests {
     use termcolor::NoColor;
 
     use super::{ColumnTable, TableCell, TerminalPage};
-    use crate::output::signs::Sign;
+    use crate::output::status_symbols::Sign;
 
     fn shown(width: usize) -> String {
         let mut table = ColumnTable::new(&["SERVICE", "TASKS", "NEXT UPDATE"], &[1]);

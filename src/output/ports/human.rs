@@ -9,7 +9,7 @@ use termcolor::WriteColor;
 use crate::output::plan::TerminalPage;
 use crate::output::ports::words::{self, ClosedPorts};
 use crate::output::ports::{PortsExtras, PortsView};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::rules;
 use crate::rules::inventory::swarm_port_open_to_all::first_open_port;

@@ -14,7 +14,7 @@ use crate::output::schema;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 use swarm_plan_core::value::constraint::Role;
 
-use crate::secrecy::escape::write_json;
+use crate::masking::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/ports/1";
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plural;
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::human::files;
 use crate::output::{Again, CheckExtras, CheckView, Checked};
 use crate::repository::discovery::DeployEvidence;

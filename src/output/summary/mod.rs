@@ -16,7 +16,7 @@ use termcolor::WriteColor;
 use crate::output::human::files;
 use crate::output::style::Style;
 use crate::output::text::{few, prose_width, wrap_to};
-use crate::output::views::concerns::located;
+use crate::output::views::status_findings::located;
 use crate::output::{CheckExtras, CheckView, Checked, Sign, escaped};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::id;

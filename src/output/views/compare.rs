@@ -13,7 +13,7 @@ use crate::deploy::refused::RejectedFiles;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
-use crate::output::views::{concerns, connections, outside_inputs};
+use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
     Checked, Comparison, DiffReview, RejectionSummary, ReportedFinding, ReviewedComparison,
 };
@@ -105,9 +105,9 @@ fn review(
     let change = outcome.report.change.clone().unwrap_or_default();
     let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
 
-    let is_untouched = old.effect.as_ref().is_some_and(|it| !it.is_touched);
+    let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
     let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
-    let mut concerns = concerns::describe(outcome, sources, to_mask, inputs);
+    let mut concerns = status_findings::describe(outcome, sources, to_mask, inputs);
     // After a refused version, each service only seems to start anew.
     concerns.retain(|it| !is_old_refused || it.is_new() || it.breaks);
 
@@ -133,7 +133,7 @@ fn review(
         is_old_refused,
 
         draft_edits: draft_edits(old, prepared, named, hidden, is_masked),
-        old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
+        old_gaps: old.impact.as_ref().map(|it| it.old_gaps.clone()),
         is_untouched,
         has_only_old_failures: is_untouched || !is_swarm && has_only_old_failures(outcome),
         has_only_excused_outage: outage.is_only_failure(outcome),
@@ -147,12 +147,14 @@ fn review(
         is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
         shares_files: prepared.stack.may_share_files(),
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
-        asides: concerns::asides(outcome, named),
+        asides: status_findings::asides(outcome, named),
         not_checked: gaps,
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
         image_variables: outside_inputs::image_variables(&prepared.stack, sources),
         defaults_in_use: outside_inputs::defaults_in_use(prepared),
-        newly_pinned: concerns::first_pins(outcome).filter_map(|it| it.service.clone()).collect(),
+        newly_pinned: status_findings::first_pins(outcome)
+            .filter_map(|it| it.service.clone())
+            .collect(),
         unshown_edits: change.unshown_edits.clone(),
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
@@ -194,9 +196,9 @@ pub(crate) fn refusal(
     show_secrets: bool,
     dockers_error: impl FnOnce(RejectedFiles) -> String,
 ) -> RejectionSummary {
-    let effect = old.effect.clone().unwrap_or_default();
+    let impact = old.impact.clone().unwrap_or_default();
     let mut outcome = Judgment::default();
-    outcome.report.findings = effect.findings;
+    outcome.report.findings = impact.findings;
 
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
     let mut named = refused.sources.clone();
@@ -206,8 +208,12 @@ pub(crate) fn refusal(
         draft_edits(old, prepared, &named, &hidden, !show_secrets)
     });
 
-    let mut findings =
-        concerns::describe(&outcome, &refused.sources, (!show_secrets).then_some(&hidden), inputs);
+    let mut findings = status_findings::describe(
+        &outcome,
+        &refused.sources,
+        (!show_secrets).then_some(&hidden),
+        inputs,
+    );
     let first = take_first_mistake(&mut findings);
     let service = first.as_ref().and_then(|it| it.service.as_ref());
     // What the service of the mistake lacks can be below a misspelled key.
@@ -217,7 +223,7 @@ pub(crate) fn refusal(
     RejectionSummary {
         dockers_error: first.is_none().then(|| dockers_error(refused)),
         findings: first.into_iter().chain(findings).collect(),
-        is_untouched: !effect.is_touched,
+        is_untouched: !impact.is_touched,
         draft_edits: edits.unwrap_or_default(),
     }
 }
@@ -279,7 +285,7 @@ pub(crate) fn unchanged<T>(
             // No value is shown, so there is nothing to mask.
             let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
 
-            let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
+            let concerns = status_findings::describe(outcome, sources, hidden.as_ref(), inputs);
             let label = Some(inputs.deploy.label());
             let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
             let mut review = DiffReview {

@@ -2,11 +2,11 @@
 
 mod about;
 pub(crate) mod compare;
-pub(crate) mod concerns;
 mod connections;
 pub(crate) mod order;
 pub(crate) mod outside_inputs;
 pub(crate) mod pages;
 pub(crate) mod planned;
+pub(crate) mod status_findings;
 mod step_hazards;
 mod steps;

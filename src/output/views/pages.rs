@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use swarm_plan_core::plan::Plan;
 
 use crate::deploy::chosen::SwarmDeploys;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::PlanExtras;
 use crate::output::plan::{SwarmPage, write_pages};
 

@@ -15,10 +15,10 @@ use crate::analysis::outcome::DeployStatus;
 use crate::analysis::swarm::{SwarmMember, SwarmModel};
 use crate::deploy::chosen::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
 use crate::deploy::{InputError, StackDeploy};
-use crate::output::concern::DisprovedPart;
 use crate::output::few;
 use crate::output::ports::ClosedPorts;
-use crate::output::views::{concerns, connections};
+use crate::output::reported_finding::DisprovedPart;
+use crate::output::views::{connections, status_findings};
 use crate::output::{Connections, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::copies::first_holders;
@@ -91,7 +91,7 @@ impl PlannedSwarm {
             let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
 
-            let concerns = concerns::shown(concerns, sources, hidden, !inputs.in_editor);
+            let concerns = status_findings::shown(concerns, sources, hidden, !inputs.in_editor);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             let not_checked = inputs.not_checked(&prepared.stack, sources, true);
             if prepared.verdict.is_some() {

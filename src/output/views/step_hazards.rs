@@ -7,7 +7,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
 use swarm_plan_core::plan::is_system_path;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::advice::try_again;
 use crate::rules::shared::order::Dependencies;
 

@@ -8,8 +8,8 @@ use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
-use crate::deployers::{DeployFlags, Tool};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::{DeployFlags, Tool};
 use crate::output::few;
 use crate::output::views::order::CaptionedLines;
 use crate::output::views::step_hazards::share_storage;

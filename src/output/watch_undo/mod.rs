@@ -9,7 +9,7 @@ use swarm_plan_core::plural::{count, few};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::watch::{Progress, ProgressDetails, State};
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::diagnosis::WatchEvidence;
 use crate::output::watch_release::{SHORT_DIGEST, without_digest};
 use crate::rules::advice::SuggestedAction;

@@ -18,12 +18,12 @@ use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::value::image;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::deployers::DeployFlags;
+use crate::deploy_tools::DeployFlags;
+use crate::masking::confidential::ConfidentialValues;
+use crate::masking::mask::stream;
 use crate::remote::engine::{Surroundings, Target};
 use crate::remote::images::batch::ImageLookupCache;
 use crate::remote::registry::RegistryClient;
-use crate::secrecy::confidential::ConfidentialValues;
-use crate::secrecy::mask::stream;
 
 /// The number of images that are read from registries at the same time.
 const REGISTRY_WORKERS: usize = 20;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
 use swarm_plan_core::image::repository;
 
-use crate::deployers::Tool;
+use crate::deploy_tools::Tool;
 use crate::repository::discovery::facts::DeployFacts;
 use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{path, placeholder};

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::settings::StackDeploySettings;
-use crate::deployers::DeployMethod;
+use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::Deployment;
 use crate::repository::discovery::forgotten::CommandVariables;
 use crate::repository::discovery::shell::OutputProcessing;

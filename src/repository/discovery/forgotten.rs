@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::deployers::shell_file;
+use crate::deploy_tools::shell_file;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::gather::is_always_set;
 use crate::repository::discovery::world::DiscoveryFiles;

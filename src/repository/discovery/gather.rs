@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::deployers::DeployMethod;
+use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::{Deployment, Origin};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::ScriptFacts;

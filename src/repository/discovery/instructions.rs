@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::deployers::compose::DEFAULT_FILES;
+use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::repository::discovery::kind::ScriptFormat;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::ScriptFile;

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::Unknown;
 
-use crate::deployers::DeployMethod;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::DeployMethod;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::forgotten::assignments;

@@ -100,7 +100,7 @@ use std::sync::Arc;
 use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::UnreadFilePart;
-use crate::deployers::{SourceCode, Tool};
+use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;

@@ -11,7 +11,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::analysis::not_checked::UnreadFilePart;
-use crate::deployers::shell_file::misread::MisreadFile;
+use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::repository::discovery::absent::AbsentFile;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::default_name::name_siblings;

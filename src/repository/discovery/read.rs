@@ -9,7 +9,7 @@ use std::thread;
 use memchr::memmem;
 use rustc_hash::FxHashMap;
 
-use crate::deployers::{DOKPLOY_NETWORK, Tool};
+use crate::deploy_tools::{DOKPLOY_NETWORK, Tool};
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::deployment::{LeftOut, Reason};
 use crate::repository::discovery::kind::{ScriptFormat, kind};

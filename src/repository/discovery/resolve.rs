@@ -7,9 +7,9 @@ use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::PartialStack;
 
-use crate::deployers::Tool;
-use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
-use crate::deployers::{env_file, shell_file};
+use crate::deploy_tools::Tool;
+use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::{env_file, shell_file};
 use crate::repository::discovery::deployment::{Deployment, Origin};
 use crate::repository::discovery::evidence::DeployEvidence;
 use crate::repository::discovery::facts::{DeployFacts, DiscoveredStack};

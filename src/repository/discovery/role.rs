@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::nodes::NodeSigns;
 
-use crate::deployers::Tool;
+use crate::deploy_tools::Tool;
 use crate::repository::discovery::heuristics::{RepositoryContext, is_sample};
 use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, is_test, means};

@@ -10,7 +10,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::stack::Object;
 
 use crate::analysis::not_checked::UnreadFilePart;
-use crate::deployers::{DeployMethod, DockerLogin, StackRemoval};
+use crate::deploy_tools::{DeployMethod, DockerLogin, StackRemoval};
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::BuildFacts;
 use crate::repository::discovery::created::CreatedObject;

@@ -12,9 +12,9 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
+use crate::masking::mask::stream;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{absolute, clean, git};
-use crate::secrecy::mask::stream;
 
 /// The paths on the command line.
 #[derive(Debug, Default)]

@@ -1,6 +1,6 @@
 //! Parses env files, whose `NAME=value` lines set the variables of a stack.
 
-use crate::deployers::shell_file;
+use crate::deploy_tools::shell_file;
 
 /// Parses a line as a shell would when sourcing the file, but without expansions. Returns `None`
 /// for a comment or an empty line.

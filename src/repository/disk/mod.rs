@@ -31,7 +31,7 @@ use std::path::Path;
 
 use swarm_plan_core::source::Files;
 
-use crate::secrecy::escape::escaped;
+use crate::masking::escape::escaped;
 pub(crate) use ahead::ReadAhead;
 pub(crate) use checkout::Checkout;
 pub(crate) use git::{

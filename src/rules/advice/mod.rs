@@ -32,7 +32,7 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{ObjectUsers, Unused};
 use swarm_plan_core::watch::{Progress, ProgressDetails};
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::calls::broken::lost_names;
 use crate::models::calls::published::PublishedPort;
 use crate::models::calls::{ServiceCall, incoming};
@@ -161,7 +161,7 @@ impl SuggestedAction<'_> {
             Self::UpdateDocker => losses.push(ActionCost::TasksOfNode),
             Self::RecreateSwarm => losses.push(ActionCost::Swarm),
             Self::Upgrade(image) => {
-                losses.extend(major_of_data(image).map(ActionCost::DataOfVersion))
+                losses.extend(major_of_data(image).map(ActionCost::DataOfVersion));
             }
             Self::RollBack(progress, details) => losses.extend(of_rollback(progress, details)),
             Self::Move(service) => {

@@ -5,7 +5,7 @@ use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::constraints::constraints;
 use crate::models::words::{nearest, path};
 use crate::rules::advice::dependents::{AffectedDependents, Dependents};

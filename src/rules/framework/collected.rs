@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};

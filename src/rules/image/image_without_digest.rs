@@ -30,7 +30,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::reference;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;

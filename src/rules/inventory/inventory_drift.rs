@@ -39,7 +39,7 @@
 use swarm_plan_core::cluster::drift::{Drift, Property};
 use swarm_plan_core::cluster::{Kind, Problem};
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 

@@ -10,7 +10,7 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::subject::FindingSubject;
 use crate::models::words::{advice, change_to, code, did_you_mean, nearest};
 use crate::rules::advice::SuggestedAction;

@@ -4,7 +4,7 @@ use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::files::is_same_secret;
 use crate::models::words::{
     self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,

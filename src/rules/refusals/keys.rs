@@ -7,7 +7,7 @@ use swarm_plan_core::stack::keys::{self, Record, SERVICE};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
-use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
+use crate::deploy_tools::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::models::subject::FindingSubject;
 use crate::models::words::{change_to, code, guess, listed};
 use crate::rules::framework::diagnostic::Fix;

@@ -54,7 +54,7 @@
 use swarm_plan_core::cluster::running::RunningTask;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;

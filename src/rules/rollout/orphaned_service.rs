@@ -40,7 +40,7 @@
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::{guessed_stack, services_key};
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};

@@ -57,7 +57,7 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::code;
 use crate::rules::advice::try_again;
 use crate::rules::framework::assumption::Assumption;

@@ -52,7 +52,7 @@ use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::constraints::parsed_constraints;
 use crate::models::mounts::{
     builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::model::{Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::mounts::volume;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;

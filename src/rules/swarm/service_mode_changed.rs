@@ -40,7 +40,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::guessed_stack;
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};

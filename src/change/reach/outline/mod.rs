@@ -176,7 +176,7 @@ impl ScriptOutline {
             }
             Some(ScriptFormat::Yaml) if is_script => outline.add_yaml_file(file, text),
             Some(kind @ (ScriptFormat::Make | ScriptFormat::Just)) => {
-                outline.add_makefile(kind, text)
+                outline.add_makefile(kind, text);
             }
             _ => outline.add_lines(text, &StatementScope::default()),
         }

@@ -19,8 +19,8 @@ use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::{terminal, write};
 use crate::deploy;
+use crate::masking::mask::stream;
 use crate::output::{Comparison, Overview, PlanFormat, ReviewedComparison, StackChange, View};
-use crate::secrecy::mask::stream;
 
 pub(super) use names::use_saved_names;
 

@@ -90,7 +90,7 @@ fn words(template: &str, mut at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>)
         match (word.class, parentheses) {
             (TemplateWordKind::Open, _) => parentheses += 1,
             (TemplateWordKind::Close, 0) => {
-                word.class = TemplateWordKind::Invalid(TemplateWordError::ExtraParenthesis)
+                word.class = TemplateWordKind::Invalid(TemplateWordError::ExtraParenthesis);
             }
             (TemplateWordKind::Close, _) => parentheses -= 1,
             (TemplateWordKind::Invalid(_), _) => parentheses = 0,

@@ -59,7 +59,7 @@ impl<'t> Composer<'t> {
                 self.add(shape, mark, mark.at, end)?;
             }
             Lookahead::Piece(YamlPieceKind::Anchor | YamlPieceKind::Tag) => {
-                self.node_with_properties(position, mark)?
+                self.node_with_properties(position, mark)?;
             }
             _ => {
                 if self.content(position, mark)?.is_none() {
@@ -94,7 +94,7 @@ impl<'t> Composer<'t> {
             let piece = *self.walk.piece();
             match ahead {
                 Lookahead::Piece(YamlPieceKind::Anchor) if found.anchor.is_none() => {
-                    found.anchor = Some(piece)
+                    found.anchor = Some(piece);
                 }
                 Lookahead::Piece(YamlPieceKind::Tag) if written.is_none() => {
                     written = self.walk.detail().map(|it| (it, piece.start));

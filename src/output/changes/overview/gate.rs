@@ -13,7 +13,7 @@ use crate::output::changes::body::DiffBody;
 use crate::output::changes::overview::{Overview, StackChange};
 use crate::output::changes::problem::DiffProblem;
 use crate::output::links::WebLinks;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
     CheckFormat, CheckView, Checked, FindingMetadata, ReportedFinding, fingerprint, place,

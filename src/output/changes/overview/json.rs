@@ -7,14 +7,14 @@ use serde_json::Value;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::masking::escape::write_json;
 use crate::output::About;
 use crate::output::changes::document::UndeclaredStackJson;
 use crate::output::changes::overview::Overview;
 use crate::output::changes::overview::stack::StackChangeState;
-use crate::output::concern_json::StatusFindingJson;
+use crate::output::finding_json::StatusFindingJson;
 #[cfg(test)]
 use crate::output::schema;
-use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/diffs/1";
 

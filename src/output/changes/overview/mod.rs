@@ -20,7 +20,7 @@ use crate::output::changes::human::{self, wrap};
 use crate::output::changes::{View, html, markdown, problem};
 use crate::output::markdown::{MarkdownComment, plain, with_code};
 use crate::output::not_checked::{Gaps, assumed_values};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 
 /// The most unchanged stacks for which the last line says why they fail.

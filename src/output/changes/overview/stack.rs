@@ -9,7 +9,8 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeployStatus;
 use crate::change::LooseFinding;
 use crate::change::SkippedEdits;
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::masking::mask::Mask;
 use crate::output::changes::answer::{DiffAnswer, StackDiffContent};
 use crate::output::changes::document::DiffJson;
 use crate::output::changes::html::PlanData;
@@ -20,11 +21,10 @@ use crate::output::changes::{
     Comparison, DiffReview, RejectionSummary, ReviewedComparison, View, written,
 };
 use crate::output::not_checked::Gaps;
-use crate::output::signs::Sign;
-use crate::output::views::concerns;
+use crate::output::status_symbols::Sign;
+use crate::output::views::status_findings;
 use crate::output::{About, PlanFormat, ReportedFinding};
 use crate::rules::advice::SuggestedAction;
-use crate::secrecy::mask::Mask;
 
 /// The result of comparing one stack.
 pub struct StackChange {
@@ -237,7 +237,7 @@ impl StackChange {
     ) {
         for LooseFinding { report, .. } in findings {
             let findings =
-                concerns::of_findings(report.findings.clone(), &report.sources).into_iter();
+                status_findings::of_findings(report.findings.clone(), &report.sources).into_iter();
             // A removed stack has no line for a comment.
             let problems = findings
                 .map(|it| DiffProblem::of(ReportedFinding { accepted_by: None, ..it }, None));

@@ -5,7 +5,7 @@ use std::ops::Range;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Happens, Track, Update};
 
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::style::Style;
 use crate::output::text::padded;
 

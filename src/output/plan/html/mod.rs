@@ -12,14 +12,14 @@ use swarm_plan_core::plural::count;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::requests::Entrances;
-use crate::deployers::command::SwarmSelection;
-use crate::output::concern::{DisprovedPart, ReportedFinding, verdict_word};
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
 use crate::output::not_checked;
 use crate::output::plan::html::map::ServiceMap;
 use crate::output::plan::words;
 use crate::output::plan::{PlanExtras, PlanView, TableCell, human, json};
-use crate::output::signs::Sign;
+use crate::output::reported_finding::{DisprovedPart, ReportedFinding, verdict_word};
+use crate::output::status_symbols::Sign;
 
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");

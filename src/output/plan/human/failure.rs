@@ -9,10 +9,10 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words::{self, FailureRow};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::{either, few};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::advice::dependents::Dependents;

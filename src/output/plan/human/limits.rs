@@ -6,7 +6,7 @@ use swarm_plan_core::plan::Plan;
 
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 /// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;

@@ -19,13 +19,13 @@ use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
 use crate::analysis::requests::Entrances;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::view::{PlanSection, PlanView};
 use crate::output::plan::words;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 /// Writes the verdict, the problems, the table of services, the risks, and the sections that the `view` asks for.
 pub(super) fn write(

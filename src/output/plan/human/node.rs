@@ -11,7 +11,7 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::{column, few};
 
 /// The maximum number of rows.

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Plan, Update};
 use crate::output::plan::chart::update_title;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::{PlanExtras, UpdateChart, words};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 /// Draws the updates of this deploy. If it makes none, draws an update of every service.
 pub(super) fn write(

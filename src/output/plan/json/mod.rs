@@ -14,10 +14,9 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::requests::Entrances;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::Connections;
-use crate::output::concern::verdict_word;
-use crate::output::concern_json::StatusFindingJson;
+use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::json::failure::FailureJson;
 use crate::output::plan::json::limits::{AddressesJson, CapacityJson, QuorumJson};
 use crate::output::plan::json::node::NodeJson;
@@ -25,12 +24,13 @@ use crate::output::plan::json::pending::PendingJson;
 use crate::output::plan::json::placement::{LeavingTaskJson, ServiceJson, TaskJson};
 use crate::output::plan::json::update::UpdateJson;
 use crate::output::plan::{PlanExtras, words};
+use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plan::{self, Plan};
 
-use crate::output::signs::Sign;
-use crate::secrecy::escape::write_json;
+use crate::masking::escape::write_json;
+use crate::output::status_symbols::Sign;
 
 const SCHEMA: &str = "swarm-plan/plan/1";
 

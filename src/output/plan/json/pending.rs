@@ -4,7 +4,7 @@ use serde::Serialize;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::sentence::Sentence;
 
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::plan::words;
 
 #[derive(Serialize)]

@@ -6,7 +6,7 @@ use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
 use crate::analysis::requests::{Entrances, RequestPath};
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output::plan::words;
 
 #[derive(Serialize)]

@@ -6,7 +6,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
 use crate::output::plan::page::TerminalPage;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 pub(super) fn write(report: &MaintenanceReport, page: &mut TerminalPage) -> io::Result<()> {
     page.verdict(report.sign.into(), &report.headline())?;

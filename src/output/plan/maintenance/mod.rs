@@ -17,7 +17,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeployStatus;
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::not_checked;
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
 use crate::output::plan::page::{ColumnTable, TerminalPage};

@@ -11,7 +11,7 @@ use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeployStatus;
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};

@@ -4,7 +4,7 @@ use swarm_plan_core::amount::{cpus, cpus_named, memory, memory_written};
 use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::words::known_as;
 use crate::rules::advice::{
     NodeChange, SuggestedAction, Workload, label_command, misspelled_label,

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Failure, Plan};
 
 use crate::output::plan::words::is_harmless;
 use crate::output::plan::words::row::loses_data;
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 
 /// A table of failures and services.
 pub(in crate::output::plan) struct Matrix {

@@ -7,7 +7,7 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::words::tried_orders;
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::PlanExtras;

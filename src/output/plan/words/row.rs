@@ -7,13 +7,13 @@ use indexmap::IndexMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
-use crate::output::concern::DisprovedPart;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::TableCell;
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::loss::reason;
 use crate::output::plan::words::{FlexibleCell, availability};
-use crate::output::signs::Sign;
+use crate::output::reported_finding::DisprovedPart;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 
 /// Stands for the course of an update that an error disproves.

@@ -5,14 +5,14 @@ use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, P
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::outcome;
-use crate::deployers::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::ReportedFinding;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::address::dead_address_clause;
 use crate::output::plan::words::capitalized;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
-use crate::output::signs::Sign;
+use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::rules;
 use crate::rules::framework::rule::Stops;

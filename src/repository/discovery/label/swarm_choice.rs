@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::deployers::Tool;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::Tool;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::{DeployFacts, Deployment, EnvironmentSet};
 
 /// Gives a placeholder to each deploy that could be for any of several swarms.

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::deployers::{
+use crate::deploy_tools::{
     DeployFlags, DeployMethod, InlineMapping, InlineMappings, ResolveImage, Tool,
 };
 use crate::repository::discovery::marks::without_template_ending;

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::deployers::loaded::EnvFileSyntax;
-use crate::deployers::{DeployMethod, Tool};
+use crate::deploy_tools::loaded::EnvFileSyntax;
+use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, scalar};

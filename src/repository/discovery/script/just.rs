@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::deployers::loaded::EnvFileSyntax;
+use crate::deploy_tools::loaded::EnvFileSyntax;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;

@@ -4,8 +4,8 @@ use serde::Deserialize;
 use swarm_plan_core::source;
 use toml::Spanned;
 
-use crate::deployers::loaded::EnvFileSyntax;
-use crate::deployers::{DeployFlags, DeployMethod, StackRemoval, Tool};
+use crate::deploy_tools::loaded::EnvFileSyntax;
+use crate::deploy_tools::{DeployFlags, DeployMethod, StackRemoval, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, ToolReader};

@@ -3,7 +3,7 @@
 use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::deployers::{DeployMethod, Tool};
+use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::{ScriptFile, ToolReader, scalar};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};

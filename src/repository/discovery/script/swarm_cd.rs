@@ -3,7 +3,7 @@
 use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Entry, Node};
 
-use crate::deployers::{DeployMethod, Tool, template};
+use crate::deploy_tools::{DeployMethod, Tool, template};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, start};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::deployers::{DeployMethod, Tool};
+use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;

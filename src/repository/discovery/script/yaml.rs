@@ -6,7 +6,7 @@ use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
-use crate::deployers::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
+use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;

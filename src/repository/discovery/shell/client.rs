@@ -1,7 +1,7 @@
 //! Reads which swarm a Docker command of a script reaches.
 
-use crate::deployers::DockerLogin;
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::DockerLogin;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::trail::host_name;

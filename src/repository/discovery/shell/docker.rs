@@ -7,8 +7,8 @@ use swarm_plan_core::shell::{is_name, without_wrappers};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::deployers::compose::{ComposePipeline, DEFAULT_FILES, OVERRIDE_FILES};
-use crate::deployers::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
+use crate::deploy_tools::compose::{ComposePipeline, DEFAULT_FILES, OVERRIDE_FILES};
+use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::programs::ProgramAction;

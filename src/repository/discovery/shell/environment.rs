@@ -3,7 +3,7 @@
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::{is_name, quote};
 
-use crate::deployers::shell_file::UnexpandedValue;
+use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
 use crate::repository::discovery::shell::load::LoadedTextUse;

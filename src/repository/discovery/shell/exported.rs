@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::deployers::loaded::LoadedEnvFiles;
-use crate::deployers::shell_file::UnexpandedValue;
+use crate::deploy_tools::loaded::LoadedEnvFiles;
+use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::{ShellState, used};
 

@@ -4,9 +4,9 @@ use swarm_plan_core::shell::command::ShellCommand;
 use swarm_plan_core::shell::is_name;
 use swarm_plan_core::stack::loader::Misreading;
 
-use crate::deployers::env_file;
-use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
-use crate::deployers::shell_file::{self, UnexpandedValue};
+use crate::deploy_tools::env_file;
+use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::shell_file::{self, UnexpandedValue};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::programs::ProgramAction;

@@ -1,7 +1,7 @@
 //! The programs that a stack passes through on its way to Docker.
 
-use crate::deployers::compose::ComposePipeline;
-use crate::deployers::{DeployMethod, Tool};
+use crate::deploy_tools::compose::ComposePipeline;
+use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::shell::ScriptPath;

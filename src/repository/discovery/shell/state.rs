@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use crate::deployers::loaded::LoadedFile;
-use crate::deployers::shell_file::UnexpandedValue;
+use crate::deploy_tools::loaded::LoadedFile;
+use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;

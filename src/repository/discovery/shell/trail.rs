@@ -3,7 +3,7 @@
 use std::fmt::Display;
 use std::rc::Rc;
 
-use crate::deployers::StackRemoval;
+use crate::deploy_tools::StackRemoval;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::route::{ConditionBranch, DeployTarget};
 

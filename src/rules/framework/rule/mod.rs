@@ -29,7 +29,7 @@ use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::models::calls::{ServiceCall, ServiceCalls};
 use crate::models::reach::known_name;
 use crate::models::subject::step;
@@ -488,7 +488,7 @@ impl Rule {
         out: &mut Found,
     ) {
         CollectedFindings::fill(out, |out| {
-            self.run_with(stack, &OnceLock::new(), sources, options, out)
+            self.run_with(stack, &OnceLock::new(), sources, options, out);
         });
     }
 

@@ -7,7 +7,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::{Key, Operator, Role};
 
-use crate::deployers::command::SwarmSelection;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::services::may_be_global;
 use crate::models::words::{change_to, code, guess, listed, nearest};

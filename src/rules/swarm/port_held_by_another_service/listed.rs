@@ -7,7 +7,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::deployers::command::SuggestedCommand;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::{Deployment, Findings};

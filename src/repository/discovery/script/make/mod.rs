@@ -9,8 +9,8 @@ pub(super) use parse::rules;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::deployers::loaded::{EnvFileSyntax, LoadedFile};
-use crate::deployers::shell_file::UnexpandedValue;
+use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::mentions_renderer;

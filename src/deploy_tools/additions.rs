@@ -1,0 +1,139 @@
+//! Keeps what a tool adds to a stack from appearing as a change.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::{ContainerSpec, Map, ServiceSpec, Specs};
+
+use crate::deploy_tools::DeployMethod;
+use crate::deploy_tools::names::HASH_DIGITS;
+
+impl DeployMethod {
+    /// Copies into `specs` the labels, networks and variables that the tool added to the running services,
+    /// because the next deploy adds them again.
+    pub(crate) fn keep_additions(
+        &self,
+        specs: &mut Specs,
+        stack: &Stack,
+        running: &Running,
+        stack_name: &str,
+    ) {
+        let behavior = self.tool().behavior();
+        let is_added = |label: &str| (behavior.adds_label)(label, stack_name);
+        let unknown_env_file =
+            if self.generated_env_file.is_none() { behavior.generated_env_file } else { None };
+
+        if behavior.object_name.is_some() && !self.keeps_names {
+            keep_encrypted_names(specs, running);
+        }
+
+        for (key, service) in &mut specs.services {
+            let Some(old) = running.services.get(&service.name) else { continue };
+            let old = &old.spec;
+            keep_service_labels(service, old, &is_added);
+
+            // A tool attaches its networks together with its labels.
+            if old.labels.keys().any(|it| is_added(it)) {
+                keep_networks(service, old, |it| (behavior.adds_network)(it, stack_name));
+            }
+
+            let mut env_files = stack.service(key).into_iter().flat_map(|it| &it.env_file);
+            if env_files.any(|it| Some(it.value.trim_start_matches("./")) == unknown_env_file) {
+                keep_variables(
+                    &mut service.task_template.container_spec,
+                    &old.task_template.container_spec,
+                );
+            }
+        }
+
+        for secret in &mut specs.secrets {
+            if let Some(old) = running.secrets.get(&secret.name) {
+                keep_labels(&mut secret.labels, &old.labels, &is_added);
+            }
+        }
+        for config in &mut specs.configs {
+            if let Some(old) = running.configs.get(&config.name) {
+                keep_labels(&mut config.labels, &old.labels, &is_added);
+            }
+        }
+    }
+}
+
+/// Keeps the added labels of a service, its containers and its volumes.
+fn keep_service_labels(
+    service: &mut ServiceSpec,
+    old: &ServiceSpec,
+    is_added: &dyn Fn(&str) -> bool,
+) {
+    keep_labels(&mut service.labels, &old.labels, is_added);
+
+    let container = &mut service.task_template.container_spec;
+    let old = &old.task_template.container_spec;
+    keep_labels(&mut container.labels, &old.labels, is_added);
+
+    for mount in &mut container.mounts {
+        let same = old.mounts.iter().find(|it| it.target == mount.target);
+        let old_options = same.and_then(|it| it.volume_options.as_ref());
+        if let (Some(new), Some(old)) = (&mut mount.volume_options, old_options) {
+            keep_labels(&mut new.labels, &old.labels, is_added);
+        }
+    }
+}
+
+fn keep_labels(new: &mut Map, old: &Map, is_added: &dyn Fn(&str) -> bool) {
+    for (name, value) in old.iter().filter(|(name, _)| is_added(name)) {
+        new.entry(name.clone()).or_insert_with(|| value.clone());
+    }
+}
+
+fn keep_networks(service: &mut ServiceSpec, old: &ServiceSpec, is_added: impl Fn(&str) -> bool) {
+    let networks = &mut service.task_template.networks;
+    for network in old.task_template.networks.iter().filter(|it| is_added(&it.target)) {
+        if networks.iter().all(|it| it.target != network.target) {
+            networks.push(network.clone());
+        }
+    }
+    networks.sort_by(|a, b| a.target.cmp(&b.target));
+}
+
+/// Keeps the variables that the stack file does not set. They come from an env file that only the tool has.
+fn keep_variables(container: &mut ContainerSpec, old: &ContainerSpec) {
+    let name = |variable: &str| variable.split('=').next().unwrap_or_default().to_owned();
+    let set: BTreeSet<String> = container.env.iter().map(|it| name(it)).collect();
+    container.env.extend(old.env.iter().filter(|it| !set.contains(&name(it))).cloned());
+    container.env.sort();
+}
+
+/// Gives each secret that is encrypted with SOPS the name under which it is in use.
+///
+/// The tool hashes the decrypted content, so the name cannot be derived from the repository.
+fn keep_encrypted_names(specs: &mut Specs, running: &Running) {
+    for secret in &mut specs.secrets {
+        let content = secret.data.bytes().unwrap_or_default();
+        // An earlier revision has the hash of its own encrypted content, which can be compared.
+        if !running.is_whole || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none() {
+            continue;
+        }
+
+        // Look for a secret in use whose name differs only in the hash at its end.
+        let Some(prefix) = secret.name.get(..secret.name.len().saturating_sub(HASH_DIGITS)) else {
+            continue;
+        };
+        let services = specs.services.values().filter_map(|it| running.services.get(&it.name));
+        let mut in_use = services.flat_map(|it| &it.spec.task_template.container_spec.secrets);
+        let Some(old) =
+            in_use.find(|it| it.name.starts_with(prefix) && it.name.len() == secret.name.len())
+        else {
+            continue;
+        };
+
+        let services = specs.services.values_mut();
+        let references = services.flat_map(|it| &mut it.task_template.container_spec.secrets);
+        for reference in references.filter(|it| it.name == secret.name) {
+            reference.name.clone_from(&old.name);
+            reference.id.clone_from(&old.id);
+        }
+        secret.name.clone_from(&old.name);
+    }
+}

@@ -1,0 +1,121 @@
+//! Stacks that are written inline in an Ansible playbook.
+
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::{self, Input, Stack};
+use swarm_plan_core::yaml::{self, Document, Node, Value};
+
+use crate::deploy_tools::{ToolLoader, load_unchanged, parse_files, tree};
+
+/// The mappings under `compose` of one `docker_stack` task.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct InlineMappings {
+    /// The file name of the playbook, without its directory. The playbook is one of the files of the stack.
+    pub(crate) playbook: String,
+    /// In the order of the playbook.
+    pub(crate) mappings: Vec<InlineMapping>,
+}
+
+/// One mapping under `compose`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct InlineMapping {
+    /// Its index among all items of `compose`, which is its position in the merge.
+    pub(crate) position: usize,
+    /// The indexes of the items and entries that lead to it from the root of the playbook. Unlike a byte
+    /// offset, they stay valid while values are typed in an editor.
+    pub(crate) path: Vec<usize>,
+}
+
+impl InlineMappings {
+    /// Returns the playbook among the `files` of the stack, where it takes the place of its first mapping.
+    fn find_playbook(&self, files: &[SourceId], sources: &Sources) -> Option<SourceId> {
+        let file = *files.get(self.mappings.first()?.position)?;
+        let file_name = sources.get(file).name.rsplit(['/', '\\']).next()?;
+        (file_name == self.playbook).then_some(file)
+    }
+}
+
+/// Loads a stack, and merges each mapping of the playbook as if it were a file.
+pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
+    let Some(inline) = &loader.method.inline else { return load_unchanged(loader, sources, input) };
+    let Some(playbook) = inline.find_playbook(input.files, sources) else {
+        return load_unchanged(loader, sources, input);
+    };
+
+    let files: Vec<_> = input.files.iter().copied().filter(|it| *it != playbook).collect();
+    let mut documents = parse_files(sources, &files, input);
+
+    let text = &sources.get(playbook).text;
+    let Document { root: whole, mut comments, .. } = yaml::parse(playbook, text);
+    let mut given = input.environment.given().clone();
+    for mapping in &inline.mappings {
+        let Some(mut root) = descend(&whole, &mapping.path).cloned() else { continue };
+        render(&mut root, text, &mut given);
+        let range = root.span().range();
+        let comments = comments.extract_if(.., |it| range.contains(&it.span.start())).collect();
+        let document = Document { root, comments, ..Document::default() };
+        documents.insert(mapping.position.min(documents.len()), (playbook, document));
+    }
+
+    let environment = input.environment.with(given);
+    let input = Input { environment: &environment, ..*input };
+    let mut stack = stack::load_documents(sources, &input, documents, None);
+    stack.tool.is_rewritten = true;
+    stack
+}
+
+fn descend<'n>(root: &'n Node, path: &[usize]) -> Option<&'n Node> {
+    path.iter().try_fold(root, |node, &index| match &node.value {
+        Value::List(items) => items.get(index),
+        Value::Map(map) => map.entries.get(index).map(|it| &it.node),
+        _ => None,
+    })
+}
+
+/// Returns whether a Jinja expression under this key can yield a list or a mapping.
+fn can_be_collection(key: &str, node: &Node) -> bool {
+    let is_whole = |text: &str| text.starts_with("{{") && text.ends_with("}}");
+    node.as_text().is_some_and(|it| is_whole(it.trim())) && key != "image"
+}
+
+/// Applies what Ansible does to a mapping. Jinja expressions become variables that only the deploy knows,
+/// and entries that consist of one expression are left out, because even their type is unknown.
+fn render(node: &mut Node, source: &str, given: &mut Given) {
+    match &mut node.value {
+        Value::Map(map) => {
+            map.entries.retain(|entry| {
+                !entry.key.text.contains("{{") && !can_be_collection(&entry.key.text, &entry.node)
+            });
+            map.entries.iter_mut().for_each(|it| render(&mut it.node, source, given));
+        }
+        Value::List(items) => items.iter_mut().for_each(|it| render(it, source, given)),
+        Value::Text(text) if text.contains("{{") && !text.contains("{% raw") => {
+            let text = replace_expressions(text, given);
+            tree::set_text(node, text);
+        }
+        // Ansible reads YAML 1.1, in which these words are booleans unless they are quoted.
+        Value::Text(_) => match source.get(node.place.span.range()) {
+            Some("yes" | "Yes" | "on") => node.value = Value::Bool(true),
+            Some("no" | "No" | "off") => node.value = Value::Bool(false),
+            _ => {}
+        },
+        _ => {}
+    }
+}
+
+/// Replaces each `{{ name }}` with `${name}`, and adds the name to `given`.
+fn replace_expressions(text: &str, given: &mut Given) -> String {
+    let mut replaced = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once("{{")
+        && let Some((expression, after)) = after.split_once("}}")
+    {
+        let mut words = expression.split(|it: char| !it.is_ascii_alphanumeric() && it != '_');
+        let name = words.find(|word| word.starts_with(|it: char| it.is_ascii_alphabetic()));
+        let name = name.unwrap_or("expression");
+        replaced.extend([before, "${", name, "}"]);
+        given.names.insert(name.to_owned());
+        rest = after;
+    }
+    replaced + rest
+}

@@ -1,0 +1,258 @@
+//! Translates `env_file`, `label_file` and `labels`.
+
+use std::path::Path;
+
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::value::env_file;
+use swarm_plan_core::yaml::Node;
+
+use crate::deploy_tools::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deploy_tools::compose::convert::variables::without_templates;
+use crate::deploy_tools::compose::convert::{InvalidProject, nodes};
+use crate::deploy_tools::compose::project::assignments;
+use crate::deploy_tools::compose::template::{self, ComposeVariables};
+use crate::deploy_tools::env_file::MAX_VALUE;
+use crate::deploy_tools::tree;
+
+const ABSENT: ConversionTopic = (
+    "Docker has no optional env files, so one that is absent is left out",
+    "do without, or create the file and add it to `env_file`",
+);
+
+const FILLED_IN: ConversionTopic = (
+    "Git ignores this env file, so its variables are filled into a copy that Git ignores too",
+    "keep it, and convert again when such a variable changes",
+);
+
+const NOT_MOVED: ConversionTopic = (
+    "only the stack file could hold this, but Git ignores the file that has it, so it is left out",
+    "pass it as a secret, or set it from a variable of `.env`",
+);
+
+/// One variable of an env file.
+struct Line {
+    name: String,
+    /// The span of the name.
+    span: Span,
+    /// The value in the syntax of a Compose file, or `None` if the line has only a name.
+    text: Option<String>,
+}
+
+impl ComposeConverter<'_, '_> {
+    /// Returns the variables of an env file. Fails at the first line that Compose refuses.
+    fn lines(&self, source: SourceId) -> Result<Vec<Line>, InvalidProject> {
+        let lines = assignments(self.sources, source)?.into_iter().map(|it| Line {
+            name: it.name,
+            span: Span::new(source, it.range.start, it.range.end),
+            text: it.text,
+        });
+        Ok(lines.collect())
+    }
+
+    /// Translates `env_file`. A file that Docker would read differently is replaced by a copy in Docker's syntax.
+    pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
+        let mut kept = Vec::new();
+        // The values so far, for which later lines can ask, and those that no env file can hold.
+        let mut known = ComposeVariables::new();
+        let mut moved = Vec::<Line>::new();
+
+        for item in tree::items(service.get("env_file")) {
+            let mut written = item.get("path").unwrap_or(item).clone();
+            let path = self.resolve(&self.value(Some(&written)));
+            let is_optional =
+                item.get("required").is_some_and(|it| self.value(Some(it)) == "false");
+            if is_optional && !self.exists(&path) {
+                self.decide("env_file", item.span(), written.as_text().unwrap_or_default(), ABSENT);
+                continue;
+            }
+
+            let source = self.read(&path, Some(written.span()))?;
+            if item.as_map().is_some() {
+                self.translated("env_file", item.span(), "an env file is named by its path alone");
+            }
+
+            // A later file wins, so its variables replace those that were to move.
+            if self.value(item.get("format")) == "raw" {
+                let lines = env_file::parse(self.sources.get(source).text.as_bytes());
+                let lines = lines.unwrap_or_default();
+                moved.retain(|it| lines.iter().all(|line| line.name != it.name));
+            } else {
+                let lines = self.read_lines(source, &mut known)?;
+                moved.retain(|it| lines.iter().all(|line| line.name != it.name));
+                if self.reads_the_same(source, &lines) {
+                    let without_value = lines.into_iter().filter(|it| it.text.is_none());
+                    self.used.extend(without_value.map(|it| it.name));
+                } else {
+                    let copy = self.copy(&path, item, lines, &mut moved);
+                    tree::set_text(&mut written, copy);
+                }
+            }
+            kept.push(written);
+        }
+
+        nodes::set_items(service, "env_file", kept);
+        self.move_to_environment(service, moved, &known);
+        Ok(())
+    }
+
+    /// Writes variables into the stack file, and notes whether that gives it a password.
+    fn move_to_environment(
+        &mut self,
+        service: &mut Node,
+        lines: Vec<Line>,
+        known: &ComposeVariables,
+    ) {
+        for Line { name, text, span } in lines {
+            let text = text.unwrap_or_default();
+            let has_password = |(name, value): (&String, &String)| {
+                secret::in_variable(name, value).into_iter().any(|it| text.contains(&value[it]))
+            };
+            self.has_password |= text.contains('\n') || known.iter().any(has_password);
+
+            nodes::add_pair(service, "environment", &name, &text, span);
+            self.translated("env_file", span, &format!("`{name}` moves to `environment`"));
+        }
+    }
+
+    /// Reads an env file, and fills in the variables that only it and the earlier files set.
+    fn read_lines(
+        &self,
+        source: SourceId,
+        known: &mut ComposeVariables,
+    ) -> Result<Vec<Line>, InvalidProject> {
+        let mut lines = self.lines(source)?;
+        for line in &mut lines {
+            let Some(parts) = line.text.as_deref().and_then(template::parse) else { continue };
+            let sizes = template::names(&parts).into_iter().filter_map(|it| known.get(it));
+            if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
+                return Err(InvalidProject::at(
+                    line.span,
+                    "the variables make this value too long",
+                ));
+            }
+
+            let text = template::inline(&parts, known, &self.request.variables);
+            self.checked_value(&text, line.span)?;
+            if !self.request.variables.contains_key(&line.name) {
+                known.insert(line.name.clone(), text.clone());
+            }
+            line.text = Some(text);
+        }
+        Ok(lines)
+    }
+
+    /// Returns whether Docker gets the same variables from the file as Compose.
+    fn reads_the_same(&self, source: SourceId, lines: &[Line]) -> bool {
+        let literal = env_file::parse(self.sources.get(source).text.as_bytes());
+        let is_same = |(docker, compose): (&env_file::Variable, &Line)| {
+            let value = compose.text.as_deref().map(|it| without_templates(&self.expand(it)));
+            docker.name == compose.name && docker.value == value
+        };
+        literal.is_ok_and(|it| it.len() == lines.len() && it.iter().zip(lines).all(is_same))
+    }
+
+    /// Writes an env file in the syntax of Docker, and returns its path. Adds the other lines to `moved`.
+    fn copy(
+        &mut self,
+        path: &Path,
+        item: &Node,
+        lines: Vec<Line>,
+        moved: &mut Vec<Line>,
+    ) -> String {
+        let is_exported = self.dotenv.iter().any(|it| it == path);
+        let is_ignored = self.request.disk.is_ignored(path);
+
+        let mut plain =
+            vec![format!("# Written by `swarm-plan convert` from {}.", self.shown(path))];
+        if is_exported {
+            plain.push("# Docker takes the values from the exported variables.".to_owned());
+        }
+
+        for line in lines {
+            moved.retain(|it| it.name != line.name);
+            let text = match &line.text {
+                Some(text) if !is_exported => text,
+                _ => {
+                    self.used.insert(line.name.clone());
+                    plain.push(line.name);
+                    continue;
+                }
+            };
+
+            // Docker's env files can hold neither variables nor line breaks. Such a line moves to the stack
+            // file, unless Git ignores the file that it comes from.
+            let has_variables = !template::names_in(text).is_empty();
+            let must_move = has_variables || text.contains(['\n', '\r']);
+            if is_ignored && self.expand(text).contains(['\n', '\r']) {
+                self.decide("env_file", line.span, &line.name, NOT_MOVED);
+            } else if !is_ignored && must_move {
+                moved.push(line);
+            } else {
+                if has_variables {
+                    self.decide("env_file", line.span, &line.name, FILLED_IN);
+                }
+                plain.push(format!("{}={}", line.name, without_templates(&self.expand(text))));
+            }
+        }
+
+        self.translated("env_file", item.span(), "an env file is copied in the syntax of Docker");
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let copy = self.add_file(&name, plain.join("\n") + "\n", true);
+        if is_ignored && !is_exported {
+            self.ignored.extend(copy.rsplit('/').next().map(str::to_owned));
+        }
+        copy
+    }
+
+    /// Copies `label_file` into `labels`, and keeps variables working in the names of labels and of `environment`.
+    pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
+        let files = tree::remove(service, "label_file").map(|it| it.node);
+        let mut known = ComposeVariables::new();
+        let mut lines = Vec::new();
+        for item in tree::items(files.as_ref()) {
+            let path = self.resolve(&self.value(Some(item)));
+            if self.request.disk.is_ignored(&path) {
+                self.decide("label_file", item.span(), "", NOT_MOVED);
+                continue;
+            }
+            let source = self.read(&path, Some(item.span()))?;
+            lines.extend(self.read_lines(source, &mut known)?);
+            self.translated("label_file", item.span(), "`label_file` is copied into `labels`");
+        }
+
+        for (index, line) in lines.iter().enumerate() {
+            let is_overridden = lines[index + 1..].iter().any(|it| it.name == line.name);
+            if !is_overridden {
+                let text = line.text.as_deref().unwrap_or_default();
+                nodes::add_pair(service, "labels", &line.name, text, line.span);
+            }
+        }
+
+        for key in ["labels", "environment"] {
+            if let Some(pairs) = tree::get_mut(service, &[key]) {
+                self.keep_variables_in_names(pairs);
+            }
+        }
+        Ok(())
+    }
+
+    /// Turns a mapping back into a list if a merge has made keys of items with variables, since keys have none.
+    fn keep_variables_in_names(&self, pairs: &mut Node) {
+        let was_item = |key: &swarm_plan_core::yaml::Key| {
+            let written = self.sources.get(key.span.source).text.get(key.span.range());
+            key.text.contains('$') && written.is_some_and(|it| it.contains('='))
+        };
+        if !tree::entries(pairs).iter().any(|it| was_item(&it.key)) {
+            return;
+        }
+
+        let items = tree::entries(pairs).iter().map(|entry| {
+            let key = &entry.key;
+            let name = if was_item(key) { key.text.clone() } else { template::escape(&key.text) };
+            let value = tree::scalar_text(&entry.node).map(|it| format!("={it}"));
+            nodes::text(name + &value.unwrap_or_default(), key.span)
+        });
+        pairs.value = swarm_plan_core::yaml::Value::List(items.collect());
+    }
+}

@@ -1,0 +1,217 @@
+//! Converts a Compose project into a stack file.
+//!
+//! ```text
+//! files ─ inputs ─▶ one tree ─ translations ─▶ the tree of the stack ─ text ─▶ the first file, edited
+//! ```
+//!
+//! The rules of `check` judge the text. If a translation avoids one of their findings, it is made again.
+//! The trees are never interpolated. The present value of a variable only decides which translation applies.
+
+mod commands;
+mod converter;
+mod env_files;
+mod image_volumes;
+mod inputs;
+mod keys;
+mod mounts;
+mod networks;
+mod nodes;
+mod objects;
+mod ports;
+mod services;
+mod steps;
+mod text;
+mod variables;
+mod verify;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
+pub(crate) use verify::{DraftFinding, DraftFindingKind, DraftStackFile};
+
+use swarm_plan_core::source::{Files, SourceId, Sources, Span};
+use swarm_plan_core::yaml::Node;
+
+use crate::deploy_tools::compose::convert::converter::ComposeConverter;
+pub(crate) use crate::deploy_tools::compose::project::InvalidProject;
+use crate::deploy_tools::tree;
+
+/// A project to convert. All paths are absolute.
+pub(crate) struct ConversionRequest<'a> {
+    /// The Compose files. If there is none, they are searched as Compose does, from `directory`.
+    pub(crate) files: Vec<PathBuf>,
+    /// The files that replace `.env`.
+    pub(crate) env_files: Vec<PathBuf>,
+    /// The profiles that replace `COMPOSE_PROFILES`.
+    pub(crate) profiles: &'a [String],
+    pub(crate) output: PathBuf,
+    /// The current directory, from which reports name files.
+    pub(crate) directory: PathBuf,
+    /// The variables of the process.
+    pub(crate) variables: BTreeMap<String, String>,
+    pub(crate) disk: &'a dyn Files,
+    pub(crate) is_executable: fn(&Path) -> bool,
+    /// Returns what the rules of `check` find.
+    pub(crate) check: fn(&DraftStackFile) -> Vec<DraftFinding>,
+}
+
+/// The files to write, and what a person must know about them.
+pub(crate) struct Conversion {
+    /// The name of the project, which the stack needs to find its volumes.
+    pub(crate) name: String,
+    /// The stack file comes last.
+    pub(crate) files: Vec<NewFile>,
+    /// The absolute paths of all files that the project reads.
+    pub(crate) inputs: Vec<PathBuf>,
+    pub(crate) notes: Vec<ConversionNote>,
+    /// The Compose files among the sources.
+    pub(crate) compose_files: Vec<SourceId>,
+    /// The shell commands that lead to the deploy, in order.
+    pub(crate) steps: Vec<String>,
+}
+
+/// A file to write.
+pub(crate) struct NewFile {
+    /// The absolute path.
+    pub(crate) path: PathBuf,
+    /// The path from the current directory.
+    pub(crate) shown: String,
+    pub(crate) text: String,
+    /// Whether it may hold passwords from an env file.
+    pub(crate) is_private: bool,
+}
+
+/// One difference between the project and the stack file.
+pub(crate) struct ConversionNote {
+    pub(crate) kind: ConversionNoteKind,
+    /// The keys that lead to it, such as `services`, `web` and `ports`. Empty for a line of `.env`.
+    pub(crate) path: Vec<String>,
+    pub(crate) span: Span,
+    /// What differs. Notes with the same message are reported together.
+    pub(crate) message: String,
+    /// The item that it is about, such as a port. It may be empty, and never has the value of a variable.
+    pub(crate) item: String,
+    /// What a person can do. Empty for a translation.
+    pub(crate) choices: String,
+}
+
+/// What a [`ConversionNote`] asks of a person.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ConversionNoteKind {
+    /// Nothing: the stack file says the same in other words.
+    Translation,
+    /// To know how a swarm differs.
+    Remark,
+    /// To check the safe choice that was made.
+    Decision,
+}
+
+impl ConversionNote {
+    /// Returns the name of the service that the note is about.
+    pub(crate) fn service(&self) -> Option<&str> {
+        match &self.path[..] {
+            [section, name, ..] if section == "services" => Some(name),
+            _ => None,
+        }
+    }
+}
+
+/// Converts a project. Adds the files that it reads to `sources`, and the variables of `.env` to the request.
+///
+/// # Errors
+///
+/// Fails if a file cannot be read, if Compose would refuse the project, or if Docker would refuse the result.
+pub(crate) fn convert(
+    request: &mut ConversionRequest,
+    sources: &mut Sources,
+) -> Result<Conversion, InvalidProject> {
+    let mut converter = ComposeConverter::new(request, sources);
+    let project = converter.read_project()?;
+    let mut merged = converter.merge_project(&project)?;
+    converter.require_variables(&merged)?;
+    let left_out = converter.choose_services(&mut merged)?;
+    let left_out: Vec<_> = left_out.iter().map(String::as_str).collect();
+
+    // What the rules find in the first result can lead to one more attempt.
+    let notes_before_attempts = converter.notes.len();
+    let mut is_second_attempt = false;
+    loop {
+        let mut root = merged.clone();
+        converter.translate(&mut root)?;
+        let (first_file, _) = project.documents[0];
+        converter.verify(first_file, &root)?;
+        let text = text::write(&converter, &project.documents, root.clone(), &left_out);
+
+        let findings = converter.check(&text, &root);
+        let needs_another_attempt = !is_second_attempt && converter.learn(&findings);
+        if !needs_another_attempt {
+            converter.report(findings);
+            let text = text::finish(&converter, &text);
+            return Ok(converter.finish(text));
+        }
+
+        converter.forget_translations(notes_before_attempts);
+        is_second_attempt = true;
+    }
+}
+
+/// Adds the variables of the project's env files to the request, with the values that Compose gives them.
+///
+/// # Errors
+///
+/// Fails if a file cannot be read, or if Compose would refuse it.
+pub(crate) fn read_variables(
+    request: &mut ConversionRequest,
+    sources: &mut Sources,
+) -> Result<(), InvalidProject> {
+    ComposeConverter::new(request, sources).read_project().map(drop)
+}
+
+impl ComposeConverter<'_, '_> {
+    /// Turns the merged Compose files into a stack: first each service, then the top-level objects.
+    fn translate(&mut self, root: &mut Node) -> Result<(), InvalidProject> {
+        let mut services =
+            tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
+        let awaited = self.awaited(&services);
+        let links = self.links(&services);
+        self.rename_dotted(root, &mut services);
+
+        for entry in tree::entries_mut(&mut services) {
+            self.enter(&["services", &entry.key.text]);
+            // A service that was renamed is still known by the place of its name.
+            let place = entry.key.span;
+            let built = self.dockerfile(&entry.node);
+            self.image(entry)?;
+
+            let service = &mut entry.node;
+            self.limits(service);
+            let is_awaited = awaited.contains(&place);
+            let is_repeated =
+                matches!(&*self.value(service.get("restart")), "always" | "unless-stopped");
+            self.restart(service, is_awaited);
+            if is_awaited || !is_repeated {
+                self.one_shot(service, is_awaited);
+            }
+
+            self.start_order(service);
+            self.commands(service);
+            self.env_files(service)?;
+            self.labels(service)?;
+            self.ports(service)?;
+
+            let aliases =
+                links.iter().filter(|(linked, _)| *linked == place).map(|(_, alias)| alias.clone());
+            self.attachments(service, aliases.collect(), root)?;
+            self.mounts(service, root)?;
+            self.image_volumes(service, built);
+        }
+
+        self.networks(root);
+        self.objects(root, &services)?;
+        nodes::set(root, &["services"], services);
+        self.keys(root)?;
+        self.variables(root);
+        Ok(())
+    }
+}

@@ -1,0 +1,124 @@
+//! Writes the tree of the stack as the text of the first file, with as few edits as it takes.
+
+mod anchors;
+mod comments;
+mod edit;
+mod emit;
+mod merged;
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Document, Node};
+
+use crate::deploy_tools::compose::convert::converter::ComposeConverter;
+use crate::deploy_tools::compose::convert::text::edit::YamlEditor;
+use crate::deploy_tools::compose::convert::text::emit::YamlEmitter;
+use crate::deploy_tools::tree;
+
+/// The most bytes that all rounds of edits may parse together.
+const BUDGET: usize = 64 << 20;
+
+/// The bytes that a round counts at least, which limits the number of rounds for a short text.
+const MIN_ROUND_COST: usize = 1 << 16;
+
+/// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
+pub(super) fn write(
+    converter: &ComposeConverter,
+    documents: &[(SourceId, Document)],
+    mut root: Node,
+    left_out: &[&str],
+) -> String {
+    let sources = &*converter.sources;
+    let (source, first) = &documents[0];
+    anchors::translate_extensions(&first.root, &mut root);
+
+    let original = without_tags(&sources.get(*source).text, &first.root);
+    let mut text = original.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    if !text.ends_with('\n') {
+        text.push('\n');
+    }
+
+    let emitter = YamlEmitter { sources };
+    let edited = edited(text.clone(), &root, &emitter, left_out);
+    let text = edited.unwrap_or_else(|| rewritten(&text, &root, &emitter));
+
+    let others = converter.compose_files[1..].iter();
+    let others: Vec<_> =
+        others.filter_map(|id| documents.iter().find(|(source, _)| source == id)).collect();
+    merged::add_comments(&text, &root, &others, sources)
+}
+
+/// Marks the decisions in the result of [`write()`], and gives it the line breaks of the first file.
+pub(super) fn finish(converter: &ComposeConverter, text: &str) -> String {
+    let text = comments::add_decisions(text, converter);
+    let original = &converter.sources.get(converter.compose_files[0]).text;
+    if original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
+}
+
+/// Edits the text until it has the value `root`. Returns `None` for a layout that cannot be edited.
+///
+/// An edit under an anchor changes its aliases, so a round ends there, and the text is parsed again.
+fn edited(
+    mut text: String,
+    root: &Node,
+    emitter: &YamlEmitter,
+    left_out: &[&str],
+) -> Option<String> {
+    let mut spent = 0;
+    loop {
+        let document = yaml::parse(SourceId::default(), &text);
+        spent += text.len().max(MIN_ROUND_COST);
+        let is_broken = !document.errors.is_empty() || !document.duplicates.is_empty();
+        if is_broken || spent > BUDGET {
+            return None;
+        }
+        if edit::is_same(&document.root, root) {
+            return Some(text);
+        }
+
+        let editor = |inlined| YamlEditor::new(&text, &document, emitter, left_out, inlined);
+        let (mut next, orphans) = editor(Vec::new()).run(root)?;
+        if !orphans.is_empty() {
+            // These aliases would lose their anchor, so this round only writes out their values.
+            (next, _) = editor(orphans).run(&document.root)?;
+        }
+        if next == text {
+            return None;
+        }
+        text = next;
+    }
+}
+
+/// Writes the tree anew, below the comments of the text.
+fn rewritten(text: &str, root: &Node, emitter: &YamlEmitter) -> String {
+    let comments = yaml::parse(SourceId::default(), text).comments;
+    let comments = comments.iter().map(|it| text[it.span.range()].to_owned() + "\n");
+    let entries = tree::entries(root).iter().map(|it| emitter.entry(&it.key.text, "", &it.node, 0));
+    comments.chain(entries).collect()
+}
+
+/// Returns the text of a file without `!reset` and `!override`, which the merge has applied.
+fn without_tags(text: &str, root: &Node) -> String {
+    let mut text = text.to_owned();
+    let mut ranges = Vec::new();
+    let mut open = vec![root];
+    while let Some(node) = open.pop() {
+        for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
+            let rest = entry.key.tag(&text);
+            if let Some(tag) = ["!reset", "!override"].iter().find(|it| rest.starts_with(**it)) {
+                let start = text.len() - rest.len();
+                let space_before = usize::from(text[..start].ends_with(' '));
+                ranges.push((start - space_before, start + tag.len()));
+            }
+            if entry.node.place.via.is_none() {
+                open.push(&entry.node);
+            }
+        }
+    }
+
+    ranges.sort_unstable();
+    ranges.dedup();
+    for (start, end) in ranges.into_iter().rev() {
+        text.replace_range(start..end, "");
+    }
+    text
+}

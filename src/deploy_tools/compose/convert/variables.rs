@@ -1,0 +1,184 @@
+//! Rewrites the expressions that Docker reads differently than Compose.
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Node, Value};
+
+use crate::deploy_tools::compose::convert::InvalidProject;
+use crate::deploy_tools::compose::convert::converter::{ComposeConverter, ConversionTopic};
+use crate::deploy_tools::compose::project;
+use crate::deploy_tools::compose::template::{
+    self, ComposeVariables, InterpolationPart, PROJECT, VariableReference,
+};
+use crate::deploy_tools::tree;
+
+const NO_EFFECT: ConversionTopic = (
+    "Docker has no such expression, so a variable no longer has its effect here",
+    "keep the present result, or set the whole value with one new variable",
+);
+
+/// The keys of a service whose values the Engine reads as templates.
+const TEMPLATED: [&str; 3] = ["environment", "hostname", "volumes"];
+
+/// Returns a text that the Engine's templates turn into `text`.
+pub(super) fn without_templates(text: &str) -> String {
+    text.replace("{{", "{{\"{{\"}}")
+}
+
+impl ComposeConverter<'_, '_> {
+    /// Returns the present value of a text, or the reason why Compose refuses it.
+    pub(super) fn checked_value(&self, text: &str, span: Span) -> Result<String, InvalidProject> {
+        project::checked_value(text, span, &self.request.variables)
+    }
+
+    /// Fails at the first value that Compose cannot interpolate.
+    pub(super) fn require_variables(&self, node: &Node) -> Result<(), InvalidProject> {
+        match &node.value {
+            Value::Text(text) if text.contains('$') => {
+                self.checked_value(text, node.span()).map(drop)
+            }
+            Value::List(items) => items.iter().try_for_each(|it| self.require_variables(it)),
+            _ => tree::entries(node).iter().try_for_each(|it| self.require_variables(&it.node)),
+        }
+    }
+
+    /// Translates the variables of the whole tree.
+    pub(super) fn variables(&mut self, root: &mut Node) {
+        self.used.extend(project::passed_names(root).into_iter().map(|(name, _)| name));
+
+        for section in tree::entries_mut(root) {
+            if section.key.text.starts_with("x-") {
+                // What a service takes from here is reported for that service.
+                let count = self.notes.len();
+                tree::for_each_scalar(&mut section.node, &mut |it| self.scalar("", it, false));
+                self.notes.truncate(count);
+                continue;
+            }
+
+            for object in tree::entries_mut(&mut section.node) {
+                self.enter(&[&section.key.text, &object.key.text]);
+                for entry in tree::entries_mut(&mut object.node) {
+                    let key = entry.key.text.as_str();
+                    let is_templated = section.key.text == "services" && TEMPLATED.contains(&key);
+                    tree::for_each_scalar(&mut entry.node, &mut |it| {
+                        self.scalar(key, it, is_templated);
+                    });
+                }
+            }
+        }
+    }
+
+    /// Rewrites the variables of a string under `key`. `is_templated` says that Swarm would read `{{` in it as a template.
+    fn scalar(&mut self, key: &str, node: &mut Node, is_templated: bool) {
+        let Some((text, parts)) = node.as_text().and_then(|it| Some((it, template::parse(it)?)))
+        else {
+            return;
+        };
+
+        let mut writer = Writer { variables: &self.request.variables, lost: Vec::new() };
+        let mut new = writer.parts(&parts);
+        let mut lost = writer.lost;
+        lost.dedup();
+        if !lost.is_empty() {
+            self.decide(key, node.span(), &lost.join(", "), NO_EFFECT);
+        } else if new != text {
+            self.translated(key, node.span(), "a `$` is rewritten for Docker's variables");
+        }
+
+        if is_templated && new.contains("{{") {
+            new = without_templates(&new);
+            self.translated(
+                key,
+                node.span(),
+                "`{{` is escaped, because Swarm reads it as a template",
+            );
+        }
+
+        self.used.extend(template::names_in(&new).into_iter().map(str::to_owned));
+        if new != text {
+            tree::set_text(node, new);
+        }
+    }
+}
+
+/// Writes parts in the syntax of Docker.
+struct Writer<'v, 't> {
+    variables: &'v ComposeVariables,
+    /// The variables that have lost a part of their effect.
+    lost: Vec<&'t str>,
+}
+
+impl<'t> Writer<'_, 't> {
+    fn parts(&mut self, parts: &[InterpolationPart<'t>]) -> String {
+        self.joined(parts, false)
+    }
+
+    /// `is_nested` says that unknown text follows, so that every name needs its braces.
+    fn joined(&mut self, parts: &[InterpolationPart<'t>], is_nested: bool) -> String {
+        let mut written = String::new();
+        for (index, part) in parts.iter().enumerate() {
+            let text = match (part, parts.get(index + 1)) {
+                (InterpolationPart::Text(text), _) => template::escape(text),
+                // Docker reads an operator also after a name without braces.
+                (InterpolationPart::Variable(it), Some(InterpolationPart::Text(next)))
+                    if !it.is_braced
+                        && !is_nested
+                        && it.name != PROJECT
+                        && (!next.is_empty() || index + 2 == parts.len())
+                        && !next.trim_start_matches(':').starts_with(['-', '?']) =>
+                {
+                    format!("${}", it.name)
+                }
+                (InterpolationPart::Variable(it), _) => self.variable(it),
+            };
+            written.push_str(&text);
+        }
+        written
+    }
+
+    /// Writes a variable in a form that Docker reads. Adds to `lost` the names that then have no effect.
+    fn variable(&mut self, variable: &VariableReference<'t>) -> String {
+        let VariableReference { name, operator, argument, .. } = variable;
+        let value = self.variables.get(*name);
+        if *name == PROJECT && !variable.uses_argument(value) {
+            return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
+        }
+
+        let inner = template::names(argument);
+        if operator.is_empty() || operator.ends_with('?') {
+            // Docker takes any `-` in the message for the start of a default.
+            let words = argument.iter().map(|it| match it {
+                InterpolationPart::Text(text) => {
+                    text.replace(['-', '{', '}'], " ").replace(":?", ":")
+                }
+                InterpolationPart::Variable(it) => it.name.to_owned(),
+            });
+            return format!("${{{name}{operator}{}}}", words.collect::<String>());
+        }
+
+        // Docker takes a default as it is, up to the first `}`. A value of `.env` must not get into it.
+        let is_written = inner.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
+        let fits = |default: &str| {
+            !default.contains('}') && (*operator == ":-" || !default.contains(":-"))
+        };
+        match template::evaluate(argument, self.variables) {
+            Ok(default) if operator.ends_with('-') && is_written && fits(&default) => {
+                self.lost.extend(inner.into_iter().filter(|it| *it != PROJECT));
+                format!("${{{name}{operator}{default}}}")
+            }
+            // Docker cannot make this choice, so it is made now, with the current value.
+            _ if variable.uses_argument(value) => {
+                self.lost.push(name);
+                self.joined(argument, true)
+            }
+            _ if operator.ends_with('+') => {
+                self.lost.push(name);
+                String::new()
+            }
+            // The default cannot be written, so the variable becomes required.
+            _ => {
+                self.lost.extend(if inner.is_empty() { vec![*name] } else { inner });
+                format!("${{{name}{}}}", operator.replace('-', "?"))
+            }
+        }
+    }
+}

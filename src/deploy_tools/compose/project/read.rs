@@ -1,0 +1,397 @@
+//! Follows `include` and `extends`, and reads the files that they name.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use swarm_plan_core::source::{self, Files, SourceId, Sources, Span, clean, go_error};
+use swarm_plan_core::stack::marks;
+use swarm_plan_core::stack::unknown::PartialStack;
+use swarm_plan_core::yaml::{Entry, Map, Node, Value};
+
+use crate::deploy_tools::compose::project::{
+    ComposeProject, ExtendedService, InvalidProject, LocatedDocument, MergePoint, ProjectFile,
+    ProjectRequest, SkippedProjectPart, variables,
+};
+use crate::deploy_tools::compose::template::{self, ComposeVariables, PROJECT};
+use crate::deploy_tools::tree;
+
+/// The maximum number of files in a project. A file counts each time it is included.
+const MAX_FILES: usize = 200;
+
+/// The maximum length of a chain of `extends`.
+const MAX_EXTENDS: usize = 64;
+
+/// Reads all files of a project, and adds them to `sources`.
+pub(in crate::deploy_tools::compose) fn load(
+    sources: &mut Sources,
+    request: &ProjectRequest,
+) -> ComposeProject {
+    let mut reader = Reader {
+        request,
+        sources,
+        project: ComposeProject::default(),
+        scopes: Vec::new(),
+        open: Vec::new(),
+        included: 0,
+    };
+
+    let mut outer = ComposeVariables::clone(request.environment);
+    for source in request.files {
+        reader.parse(*source);
+    }
+
+    let name = reader.name(&outer);
+    if !name.is_empty() {
+        outer.insert(PROJECT.to_owned(), name.clone());
+    }
+
+    let outer = Rc::new(outer);
+    reader.scopes = vec![Rc::clone(&outer); request.files.len()];
+    let files = (0..request.files.len()).map(|it| (it, None)).collect();
+    let parts = reader.parts(files, request.directory, &mut BTreeSet::new());
+
+    let mut project = ComposeProject { name, parts, ..reader.project };
+    let has_own_variables = reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer));
+    if has_own_variables {
+        variables::join(&mut project, &outer, &reader.scopes);
+    }
+    project
+}
+
+/// Reads a file whose name in reports is `name`. `named_at` is the place that asks for it.
+pub(in crate::deploy_tools::compose) fn read_source(
+    sources: &mut Sources,
+    disk: &dyn Files,
+    path: &Path,
+    name: String,
+    named_at: Option<Span>,
+) -> Result<SourceId, InvalidProject> {
+    let unread = |why: String| InvalidProject {
+        span: named_at,
+        message: format!("cannot read {name}: {why}"),
+    };
+    let bytes = disk.read(path).map_err(|it| unread(go_error(&it)))?;
+    let text = source::decode(bytes).map_err(|at| unread(format!("byte {at} is not UTF-8")))?;
+
+    let known = sources.all().find(|(_, source)| source.name == name).map(|(id, _)| id);
+    Ok(known.unwrap_or_else(|| sources.add(name, text)))
+}
+
+struct Reader<'a> {
+    request: &'a ProjectRequest<'a>,
+    sources: &'a mut Sources,
+    project: ComposeProject,
+    /// The variables of each document.
+    scopes: Vec<Rc<ComposeVariables>>,
+    /// The files whose includes are being read.
+    open: Vec<SourceId>,
+    /// The number of files that were included so far.
+    included: usize,
+}
+
+impl Reader<'_> {
+    fn parse(&mut self, source: SourceId) {
+        let marks = &self.request.environment.unknown().marks;
+        let mut document = marks::parse(source, &self.sources.get(source).text, marks);
+        // Compose accepts an empty override.
+        if document.root.is_null() && !self.project.documents.is_empty() {
+            document.root.value = Value::Map(Map::default());
+        }
+        self.project.documents.push((source, document));
+    }
+
+    fn root(&self, document: usize) -> &Node {
+        let (_, document) = &self.project.documents[document];
+        &document.root
+    }
+
+    /// Returns the name of the project, without the characters that Compose does not allow.
+    fn name(&self, variables: &ComposeVariables) -> String {
+        let written =
+            self.project.documents.iter().rev().find_map(|(_, document)| document.root.get("name"));
+        let directory = self.request.named_after.file_name();
+        let candidates = [
+            self.request.name.map(str::to_owned),
+            variables.get(PROJECT).cloned(),
+            written.map(|it| value(it, variables)),
+            directory.map(|it| it.to_string_lossy().into_owned()),
+        ];
+
+        let allowed = |text: String| {
+            let mut name = text.to_lowercase();
+            name.retain(|it| it.is_ascii_alphanumeric() || matches!(it, '_' | '-'));
+            name.trim_start_matches(['_', '-']).to_owned()
+        };
+        candidates.into_iter().flatten().map(allowed).find(|it| !it.is_empty()).unwrap_or_default()
+    }
+
+    /// Records a mistake for which Compose refuses the project.
+    fn refuse(&mut self, span: Option<Span>, message: String) {
+        self.project
+            .given_up
+            .push(SkippedProjectPart { reason: InvalidProject { span, message }, partial: None });
+    }
+
+    /// Records a part that Compose may be able to follow on the machine that deploys.
+    fn give_up(&mut self, reason: InvalidProject) {
+        let partial = Some(PartialStack::Unread(reason.message.clone()));
+        self.project.given_up.push(SkippedProjectPart { reason, partial });
+    }
+
+    /// Reads the file at `path`, which the node `written` leads to.
+    fn read(&mut self, path: &Path, written: &Node) -> Option<SourceId> {
+        let name = (self.request.shown)(path);
+        let span = written.span();
+        let source = if self.request.root.is_some_and(|it| !path.starts_with(it)) {
+            Err(InvalidProject::at(span, format!("{name} is outside the repository")))
+        } else {
+            read_source(self.sources, self.request.disk, path, name, Some(span))
+        };
+
+        match source {
+            Ok(source) => {
+                self.project.inputs.push(path.to_owned());
+                Some(source)
+            }
+            Err(reason) => {
+                let path = tree::scalar_text(written).unwrap_or_default();
+                self.project.given_up.push(SkippedProjectPart {
+                    reason,
+                    partial: Some(PartialStack::MissingFile(path)),
+                });
+                None
+            }
+        }
+    }
+
+    /// Like [`Self::read`], for a Compose file with the variables `scope`. Returns the index of its document.
+    fn document(
+        &mut self,
+        path: &Path,
+        written: &Node,
+        scope: &Rc<ComposeVariables>,
+    ) -> Option<usize> {
+        let name = (self.request.shown)(path);
+        let mut all = self.project.documents.iter().zip(&self.scopes);
+        let known = all
+            .position(|((source, _), own)| self.sources.get(*source).name == name && own == scope);
+        if known.is_some() || !self.has_room(self.scopes.len(), written) {
+            return known;
+        }
+        let source = self.read(path, written)?;
+        self.parse(source);
+        self.scopes.push(Rc::clone(scope));
+        Some(self.scopes.len() - 1)
+    }
+
+    fn has_room(&mut self, files: usize, written: &Node) -> bool {
+        if files >= MAX_FILES {
+            let message = format!("the project has more than {MAX_FILES} files");
+            self.give_up(InvalidProject::at(written.span(), message));
+        }
+        files < MAX_FILES
+    }
+
+    /// Follows documents that override each other, each with the place that names it. Adds the names of
+    /// their services to `services`.
+    fn parts(
+        &mut self,
+        documents: Vec<(usize, Option<Span>)>,
+        directory: &Path,
+        services: &mut BTreeSet<String>,
+    ) -> Vec<ProjectFile> {
+        let mut parts = Vec::new();
+        for (document, named_at) in documents {
+            let (source, _) = self.project.documents[document];
+            if let Some(at) = self.open.iter().position(|it| *it == source) {
+                let cycle = self.open[at..].iter().chain([&source]);
+                let cycle: Vec<_> = cycle.map(|it| self.sources.get(*it).name.as_str()).collect();
+                let message = format!("`include` has a cycle: {}", cycle.join(" includes "));
+                self.refuse(named_at, message);
+                continue;
+            }
+
+            if !parts.is_empty() {
+                self.project.merges.push(MergePoint::File(source));
+            }
+            let file = LocatedDocument { document, directory: directory.to_owned() };
+            self.open.push(source);
+            let items = tree::items(self.root(document).get("include")).to_vec();
+            let includes = items.iter().map(|it| self.include(it, &file, services)).collect();
+            self.open.pop();
+
+            let bases = self.all_bases(&file, services);
+            services.extend(self.services(document).iter().map(|it| it.key.text.clone()));
+            parts.push(ProjectFile { file, includes, bases });
+        }
+        parts
+    }
+
+    fn services(&self, document: usize) -> &[Entry] {
+        self.root(document).get("services").map(tree::entries).unwrap_or_default()
+    }
+
+    /// Follows the `extends` of each service of a file.
+    fn all_bases(
+        &mut self,
+        file: &LocatedDocument,
+        included: &BTreeSet<String>,
+    ) -> BTreeMap<String, Vec<ExtendedService>> {
+        let mut extending = Vec::new();
+        for Entry { key, node } in self.services(file.document) {
+            let extends = node.as_map().and_then(|it| it.entry("extends"));
+            extending.extend(extends.map(|it| (key.text.clone(), it.clone())));
+        }
+
+        let mut bases = BTreeMap::new();
+        for (service, extends) in extending {
+            let span = extends.key.span;
+            self.project.merges.push(MergePoint::Extends { service: service.clone(), span });
+            bases.insert(service, self.bases(extends, file.clone(), included));
+        }
+        bases
+    }
+
+    /// Follows one item of the `include` of `file`.
+    fn include(
+        &mut self,
+        item: &Node,
+        file: &LocatedDocument,
+        services: &mut BTreeSet<String>,
+    ) -> Vec<ProjectFile> {
+        let outer = Rc::clone(&self.scopes[file.document]);
+        let resolve = |it: &Node| clean(&file.directory.join(value(it, &outer)));
+        let paths = tree::items(item.get("path").or(Some(item)));
+        let Some(first) = paths.first() else {
+            self.refuse(Some(item.span()), "`include` needs a path".to_owned());
+            return Vec::new();
+        };
+
+        let directory =
+            item.get("project_directory").map_or_else(|| parent(&resolve(first)), resolve);
+        let mut env_files: Vec<_> =
+            tree::items(item.get("env_file")).iter().map(|it| (resolve(it), it)).collect();
+        if env_files.is_empty()
+            && let Some(default) = self.default_env_file(&directory)
+        {
+            env_files.push((default, first));
+        }
+        let scope = self.scope(&outer, &env_files);
+
+        self.project.merges.push(MergePoint::Include(item.span()));
+        let mut documents = Vec::new();
+        for path in paths {
+            self.included += 1;
+            if self.has_room(self.included, path) {
+                let document = self.document(&resolve(path), path, &scope);
+                documents.extend(document.map(|it| (it, Some(path.span()))));
+            }
+        }
+
+        let mut included_services = BTreeSet::new();
+        let parts = self.parts(documents, &directory, &mut included_services);
+        services.append(&mut included_services);
+        parts
+    }
+
+    /// Returns the `.env` of an included project. Notes if it is absent, but may exist elsewhere.
+    fn default_env_file(&mut self, directory: &Path) -> Option<PathBuf> {
+        let path = directory.join(".env");
+        if self.request.root.is_some_and(|it| !path.starts_with(it)) {
+            return None;
+        }
+
+        if self.request.disk.size(&path).is_err() {
+            self.project.lacks_variables |= self.request.disk.is_ignored(&path);
+            return None;
+        }
+        Some(path)
+    }
+
+    /// Returns the variables of an included project. Those in `outer` win over its env files.
+    fn scope(
+        &mut self,
+        outer: &Rc<ComposeVariables>,
+        env_files: &[(PathBuf, &Node)],
+    ) -> Rc<ComposeVariables> {
+        let environment = self.request.environment;
+        let is_set =
+            |name: &str| outer.contains_key(name) || environment.given().names.contains(name);
+        let mut scope = Rc::clone(outer);
+        for (path, written) in env_files {
+            let Some(source) = self.read(path, written) else { continue };
+            let own = Rc::make_mut(&mut scope);
+            let is_open = environment.unknown().variables;
+            if let Err(reason) = variables::assign(self.sources, source, own, &is_set, is_open) {
+                self.give_up(reason);
+            }
+        }
+        if scope == *outer { Rc::clone(outer) } else { scope }
+    }
+
+    /// Returns the services to which the `extends` of a service of `file` leads, the nearest first.
+    fn bases(
+        &mut self,
+        mut extends: Entry,
+        mut file: LocatedDocument,
+        included: &BTreeSet<String>,
+    ) -> Vec<ExtendedService> {
+        let mut bases = Vec::new();
+        let scope = Rc::clone(&self.scopes[file.document]);
+
+        while bases.len() < MAX_EXTENDS {
+            let other = extends.node.get("file");
+            if let Some(written) = other {
+                let path = clean(&file.directory.join(value(written, &scope)));
+                let Some(document) = self.document(&path, written, &scope) else { return bases };
+                file = LocatedDocument { document, directory: parent(&path) };
+            }
+
+            let written = extends.node.get("service").unwrap_or(&extends.node);
+            let name = value(written, &scope);
+            let services = self.root(file.document).get("services");
+            let Some(service) = services.and_then(|it| it.get(&name)) else {
+                if other.is_none() && included.contains(&name) {
+                    bases.push(ExtendedService { name, file: None });
+                } else {
+                    self.report_missing_base(&name, written, &file);
+                }
+                return bases;
+            };
+
+            let next = service.as_map().and_then(|it| it.entry("extends")).cloned();
+            bases.push(ExtendedService { name, file: Some(file.clone()) });
+            let Some(next) = next else { return bases };
+            extends = next;
+        }
+
+        self.refuse(Some(extends.key.span), "`extends` has a cycle".to_owned());
+        bases
+    }
+
+    /// Records that `file` lacks the service to extend. A variable or broken YAML leaves a doubt.
+    fn report_missing_base(&mut self, name: &str, written: &Node, file: &LocatedDocument) {
+        let (source, document) = &self.project.documents[file.document];
+        let is_certain = document.errors.is_empty()
+            && document.guessed.is_empty()
+            && written.as_text() == Some(name);
+
+        let file = &self.sources.get(*source).name;
+        let message = format!("{file} has no service `{name}` to extend");
+        if is_certain {
+            self.refuse(Some(written.span()), message);
+        } else {
+            self.give_up(InvalidProject::at(written.span(), message));
+        }
+    }
+}
+
+/// Returns the present value of a scalar.
+fn value(node: &Node, variables: &ComposeVariables) -> String {
+    template::value(&tree::scalar_text(node).unwrap_or_default(), variables)
+}
+
+fn parent(path: &Path) -> PathBuf {
+    path.parent().unwrap_or(path).to_owned()
+}

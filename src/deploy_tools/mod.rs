@@ -1,0 +1,336 @@
+//! The tools that deploy stacks, and how each differs from a plain `docker stack deploy`.
+//!
+//! [`table`] has one row for each tool. `repository/discovery/script/` recognizes the tools and records a [`DeployMethod`]
+//! for each stack. No tool is ever run.
+
+mod additions;
+mod ansible;
+pub(crate) mod command;
+pub(crate) mod compose;
+mod dokploy;
+pub(crate) mod env_file;
+pub(crate) mod jinja;
+pub(crate) mod loaded;
+mod login;
+pub(crate) mod names;
+pub(crate) mod shell_file;
+mod source_code;
+mod table;
+pub(crate) mod template;
+mod tool_files;
+mod tree;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+pub(crate) use ansible::{InlineMapping, InlineMappings};
+pub(crate) use compose::convert;
+pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
+pub(crate) use login::DockerLogin;
+pub(crate) use source_code::SourceCode;
+pub(crate) use table::Tool;
+
+use swarm_plan_core::image::build::Builds;
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::loader::{ComposeUse, LostVariable, StackLoader};
+use swarm_plan_core::stack::{self, Input, Object, Stack};
+use swarm_plan_core::yaml::Document;
+
+use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::loaded::LoadedEnvFiles;
+use crate::deploy_tools::shell_file::misread::MisreadFile;
+use crate::deploy_tools::tool_files::GeneratedEnvFile;
+
+/// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DeployFlags {
+    /// Whether services that left the stack are removed.
+    pub(crate) prune: Option<bool>,
+    /// When the registry is asked for the digest of an image.
+    pub(crate) resolve_image: Option<ResolveImage>,
+    /// Whether registry credentials are sent to the nodes.
+    pub(crate) with_registry_auth: Option<bool>,
+}
+
+impl DeployFlags {
+    /// The defaults of `docker stack deploy`.
+    pub(crate) const DOCKER: Self = Self {
+        prune: Some(false),
+        resolve_image: Some(ResolveImage::Always),
+        with_registry_auth: Some(false),
+    };
+
+    /// Returns these flags, with the unknown ones taken from `other`.
+    pub(crate) fn or(self, other: Self) -> Self {
+        Self {
+            prune: self.prune.or(other.prune),
+            resolve_image: self.resolve_image.or(other.resolve_image),
+            with_registry_auth: self.with_registry_auth.or(other.with_registry_auth),
+        }
+    }
+
+    /// Returns whether the deploy removes the services that left the stack.
+    pub(crate) fn prunes(self) -> bool {
+        self.prune.unwrap_or_default()
+    }
+
+    /// Returns whether the client looks up the digest of an image, given whether the stack file names
+    /// another one than at the last deploy.
+    pub(crate) fn resolves(self, is_changed: bool) -> bool {
+        match self.resolve_image.unwrap_or(ResolveImage::Always) {
+            ResolveImage::Always => true,
+            ResolveImage::Changed => is_changed,
+            ResolveImage::Never => false,
+        }
+    }
+
+    /// Returns whether the client looks up the digest of every image, which is its default.
+    pub(crate) fn resolves_all_images(self) -> bool {
+        self.resolve_image.is_none_or(|it| it == ResolveImage::Always)
+    }
+}
+
+/// The values of `--resolve-image`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum ResolveImage {
+    Always,
+    Changed,
+    Never,
+}
+
+impl ResolveImage {
+    /// Parses a value as the Docker CLI spells it.
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        match name {
+            "always" => Some(Self::Always),
+            "changed" => Some(Self::Changed),
+            "never" => Some(Self::Never),
+            _ => None,
+        }
+    }
+}
+
+/// A removal of the whole stack that precedes its deploy in the same run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct StackRemoval {
+    /// The file that has the command or the setting, relative to the root of the repository.
+    pub(crate) path: String,
+    /// The one-based line in that file.
+    pub(crate) line: usize,
+    /// Whether something between the removal and the deploy gives the networks time to disappear.
+    pub(crate) waits: bool,
+}
+
+/// How one stack is deployed. Paths are relative to the root of the repository.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct DeployMethod {
+    /// `None` if nothing identifies the tool.
+    pub(crate) tool: Option<Tool>,
+    /// The flags that the deploy command or the configuration of the tool sets.
+    pub(crate) flags: DeployFlags,
+    /// The variables that the deploy exports with a value from the repository. They take precedence over
+    /// its env files.
+    pub(crate) variables: BTreeMap<String, String>,
+    /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine
+    /// or in CI.
+    pub(crate) swarm: Option<Arc<SwarmSelection>>,
+    /// The logins that precede the deploy in the same file.
+    pub(crate) logins: Vec<DockerLogin>,
+    /// The Compose command that prints the stack.
+    pub(crate) pipeline: Option<compose::ComposePipeline>,
+    /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
+    pub(crate) interpolates_twice: bool,
+    /// Whether the deploy has `--detach=false`.
+    pub(crate) waits_for_tasks: bool,
+    /// The values with which the stack file is rendered as a Go template.
+    pub(crate) values_file: Option<String>,
+    /// The parts of the stack that are written in a playbook.
+    pub(crate) inline: Option<InlineMappings>,
+    /// The path and the content of an env file that the tool writes before it deploys.
+    pub(crate) generated_env_file: Option<(String, String)>,
+    /// Whether the tool is configured not to put hashes in the names of configs and secrets.
+    pub(crate) keeps_names: bool,
+    /// The removal of the stack that precedes every deploy.
+    pub(crate) removal: Option<StackRemoval>,
+    /// The directory in which relative paths start, if it is not that of the first stack file.
+    pub(crate) working_dir: Option<String>,
+    /// The variables that every deploy sets without passing them to Docker.
+    pub(crate) lost_variables: Vec<LostVariable>,
+    /// The env files that scripts and tools load, and their values.
+    pub(crate) loaded: Arc<LoadedEnvFiles>,
+    /// The overlay networks, secrets and configs that the script creates before it deploys. The name of a secret or
+    /// a config has `*` for each unknown part.
+    pub(crate) created_objects: BTreeSet<(Object, String)>,
+    /// The env files that the deploy loads, but that the repository lacks.
+    pub(crate) absent_env_files: Vec<String>,
+    /// The scripts with an unfinished merge, by their absolute paths, each with the index of its first such line.
+    pub(crate) conflicts: BTreeMap<PathBuf, usize>,
+    /// Whether Compose runs the stack files too.
+    pub(crate) compose_use: ComposeUse,
+    /// The images that scripts of the repository build.
+    pub(crate) builds: Builds,
+    /// The source code of those images.
+    pub(crate) source_code: Option<Arc<SourceCode>>,
+}
+
+impl DeployMethod {
+    /// Returns the method of a tool in its default configuration.
+    pub(crate) fn with_tool(tool: Tool) -> Self {
+        Self { tool: Some(tool), ..Self::default() }
+    }
+
+    /// Returns the tool, which is Docker unless there is evidence of another.
+    pub(crate) fn tool(&self) -> Tool {
+        self.tool.unwrap_or(Tool::Docker)
+    }
+
+    /// Returns the flags of the deploy, including the defaults of the tool.
+    pub(crate) fn flags(&self) -> DeployFlags {
+        self.flags.or(self.tool().behavior().flags)
+    }
+
+    /// Combines two ways in which a repository deploys the same stack.
+    ///
+    /// The stack is pruned if either prunes it, and a variable has a known value only if both agree on it. It is
+    /// removed first only if both remove it.
+    pub(crate) fn merge(&mut self, mut other: Self) {
+        let removals = self.removal.take().zip(other.removal.take());
+        let swarm = SwarmSelection::common(self.swarm.iter().chain(&other.swarm));
+
+        // A tool that is set up for a stack deploys it routinely. A script next to it is for bootstrapping.
+        let rank = |tool| match tool {
+            None => 0,
+            Some(Tool::Docker | Tool::ComposeConfig) => 1,
+            Some(_) => 2,
+        };
+        if rank(other.tool) > rank(self.tool) {
+            std::mem::swap(self, &mut other);
+        }
+        self.swarm = swarm;
+        self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
+        if rank(other.tool) == rank(self.tool) {
+            self.merge_settings(other);
+        }
+    }
+
+    /// Combines the flags and variables of two ways to deploy, of which neither takes precedence.
+    fn merge_settings(&mut self, mut other: Self) {
+        let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
+            (Some(true), _) | (_, Some(true)) => Some(true),
+            _ => a.and(b),
+        };
+        let own = self.flags();
+        let others = other.flags();
+        if own.with_registry_auth != Some(true) && others.with_registry_auth == Some(true) {
+            self.logins = std::mem::take(&mut other.logins);
+        }
+
+        self.flags = DeployFlags {
+            prune: either(own.prune, others.prune),
+            with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
+            resolve_image: own.resolve_image.or(others.resolve_image),
+        };
+
+        self.waits_for_tasks |= other.waits_for_tasks;
+        self.created_objects.append(&mut other.created_objects);
+        if self.loaded != other.loaded {
+            Arc::make_mut(&mut self.loaded).merge(&other.loaded);
+        }
+        self.lost_variables.retain(|own| other.lost_variables.iter().any(|it| it.name == own.name));
+        self.variables.retain(|name, value| other.variables.get(name) == Some(value));
+    }
+
+    /// Returns the environment in which [`stack::load`] loads the stack as the tool passes it to Docker.
+    ///
+    /// Variables that `environment` already has keep their values. `root` is the absolute path of the
+    /// repository.
+    /// The loaded stack also has the lines of the `misread` files.
+    pub(crate) fn environment(
+        &self,
+        misread: Vec<MisreadFile>,
+        mut environment: Environment,
+        root: &Path,
+        stack_name: &str,
+    ) -> Environment {
+        if !self.variables.is_empty() {
+            environment = environment.with_defaults(&self.variables);
+        }
+
+        let is_plain = self.lost_variables.is_empty()
+            && misread.is_empty()
+            && !self.interpolates_twice
+            && !self.waits_for_tasks
+            && self.compose_use == ComposeUse::No;
+        if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
+            return environment;
+        }
+
+        if self.tool().behavior().has_own_variables {
+            environment = environment.with(Given { others: true, ..environment.given().clone() });
+        }
+        environment.with_loader(Arc::new(ToolLoader {
+            method: self.clone(),
+            misread,
+            root: root.to_owned(),
+            stack_name: stack_name.to_owned(),
+        }))
+    }
+}
+
+/// Loads a stack as the tool of its method passes it to Docker.
+#[derive(Debug)]
+struct ToolLoader {
+    method: DeployMethod,
+    misread: Vec<MisreadFile>,
+    /// The absolute path of the repository.
+    root: PathBuf,
+    stack_name: String,
+}
+
+impl StackLoader for ToolLoader {
+    /// Loads the stack in the way of its tool, and records on it what else the tool does.
+    fn load(&self, sources: &mut Sources, input: &Input) -> Stack {
+        let behavior = self.method.tool().behavior();
+        let working_dir = self.method.working_dir.as_ref().map(|it| self.root.join(it));
+        let input =
+            &Input { working_dir: working_dir.as_deref().unwrap_or(input.working_dir), ..*input };
+
+        let generated = match (&self.method.generated_env_file, behavior.generated_env_file) {
+            (Some((path, content)), _) => Some((self.root.join(path), content.as_str())),
+            (None, Some(name)) => Some((input.working_dir.join(name), "")),
+            (None, None) => None,
+        };
+        let disk = GeneratedEnvFile { disk: input.disk, generated };
+        let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
+
+        if !self.method.keeps_names
+            && let Some(naming) = behavior.object_name
+        {
+            names::rename(&mut stack, &self.stack_name, naming, Path::new(""), input.disk);
+        }
+        for file in &self.misread {
+            file.record(sources, input.environment, &mut stack.tool);
+        }
+
+        let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
+        stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
+        stack.tool.lost_variables.clone_from(&self.method.lost_variables);
+        stack.tool.interpolates_twice = self.method.interpolates_twice;
+        stack.tool.waits_for_tasks = self.method.waits_for_tasks;
+        stack.tool.compose_use = self.method.compose_use;
+        stack
+    }
+}
+
+/// Loads the files without changing them.
+fn load_unchanged(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
+    let documents = parse_files(sources, input.files, input);
+    stack::load_documents(sources, input, documents, None)
+}
+
+fn parse_files(sources: &Sources, files: &[SourceId], input: &Input) -> Vec<(SourceId, Document)> {
+    let marks = &input.environment.unknown().marks;
+    files.iter().map(|&it| (it, stack::marks::parse(it, &sources.get(it).text, marks))).collect()
+}

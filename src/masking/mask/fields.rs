@@ -1,0 +1,91 @@
+//! Masks the fields of a spec. A running service has no files, so only its place shows that a value is a secret.
+
+use std::ops::Range;
+
+use serde_json::Value;
+use swarm_plan_core::secret::{self, Context, Text};
+
+use crate::masking::mask::Mask;
+
+impl Mask {
+    /// Masks the value of the field at `path` of a spec. `name` is the name of the variable or label.
+    pub(crate) fn value(&self, path: &str, name: &str, value: &Value) -> Value {
+        match value {
+            _ if !self.is_on => value.clone(),
+            Value::Array(items) if is_command(path) => self.masked(&words(items)),
+            other => self.masked(&starred(path, name, other, 0)),
+        }
+    }
+
+    fn masked(&self, value: &Value) -> Value {
+        match value {
+            Value::String(it) => self.values(it).into(),
+            Value::Array(items) => items.iter().map(|it| self.masked(it)).collect(),
+            Value::Object(map) => {
+                map.iter().map(|(key, it)| (self.text(key), self.masked(it))).collect()
+            }
+            other => other.clone(),
+        }
+    }
+}
+
+fn is_command(path: &str) -> bool {
+    ["ContainerSpec.Args", "ContainerSpec.Command", "Healthcheck.Test"]
+        .iter()
+        .any(|it| path.ends_with(it))
+}
+
+fn words(items: &[Value]) -> Value {
+    let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
+    let mut ranges: Vec<Vec<Range<usize>>> = texts.iter().map(|it| secret::suspects(it)).collect();
+    for (ranges, more) in ranges.iter_mut().zip(secret::in_deployed_words(&texts)) {
+        ranges.extend(more);
+    }
+    texts.iter().zip(ranges).map(|(text, ranges)| Value::from(stars(text, &ranges))).collect()
+}
+
+fn starred(path: &str, name: &str, value: &Value, depth: usize) -> Value {
+    match value {
+        Value::String(text) => stars(text, &leaks(path, name, text)).into(),
+        Value::Array(items) if depth < 9 => {
+            items.iter().map(|it| starred(path, name, it, depth + 1)).collect()
+        }
+        Value::Object(map) if depth < 9 => map
+            .iter()
+            .map(|(key, it)| (key.clone(), starred(&format!("{path}.{key}["), key, it, depth + 1)))
+            .collect(),
+        other => other.clone(),
+    }
+}
+
+fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
+    let context = if path.contains("Env[") {
+        Context::Environment
+    } else if path.contains("Labels[") {
+        Context::Label
+    } else if path.contains("Options[") || path.contains("DriverOpts[") {
+        Context::Option
+    } else {
+        Context::Other
+    };
+
+    let mut ranges = secret::shapes(text);
+    if context == Context::Environment {
+        ranges.extend(secret::in_variable(name, text));
+    }
+    if context != Context::Other {
+        let text = Text { name: Some(name), value: text, context };
+        ranges.extend(secret::in_deployed(&text));
+    }
+    ranges.extend(secret::suspects(text));
+    ranges
+}
+
+/// Replaces each character in the byte `ranges` with `*`.
+fn stars(text: &str, ranges: &[Range<usize>]) -> String {
+    if ranges.is_empty() {
+        return text.to_owned();
+    }
+    let is_hidden = |at: usize| ranges.iter().any(|it| it.contains(&at));
+    text.char_indices().map(|(at, c)| if is_hidden(at) { '*' } else { c }).collect()
+}

@@ -1,0 +1,130 @@
+//! The mask of a stack, which hides its secrets in every output.
+//!
+//! Reports apply it to their values before they cut or format them. The [`stream`] hides the same secrets in
+//! the text that belongs to no single stack, such as the plan of a swarm. Both search with a [`SecretMatcher`], and both leave
+//! readable what is [`PublicText`].
+
+mod fields;
+mod forms;
+mod matcher;
+mod public;
+pub(crate) mod stream;
+mod words;
+
+use std::cell::RefCell;
+use std::sync::{Arc, LazyLock};
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::memo::Memo;
+use swarm_plan_core::source::Sources;
+
+use crate::masking::mask::matcher::{SecretMatcher, starred};
+use crate::masking::mask::public::{PublicText, TextKind};
+
+/// The text of the program itself. Stars in place of one of its words would give a secret away.
+type Vocabulary = &'static LazyLock<String>;
+
+/// The secrets in the resolved values and the files of a stack. The default hides nothing.
+#[derive(Default)]
+pub(crate) struct Mask {
+    is_on: bool,
+    /// One for each version of the stack that has secrets.
+    versions: Vec<VersionMask>,
+    /// The values of the env files outside the repository, however short or common they are.
+    outside: FxHashSet<String>,
+}
+
+impl Mask {
+    /// Creates the mask for the `versions` of a stack that an output can quote.
+    pub(crate) fn new<'a>(
+        versions: impl Iterator<Item = (&'a Sources, &'a Hidden)>,
+        vocabulary: Vocabulary,
+    ) -> Self {
+        let mut mask = Self { is_on: true, ..Self::default() };
+        for (sources, hidden) in versions {
+            mask.versions.extend(VersionMask::new(sources, hidden, vocabulary));
+
+            for (_, source) in sources.all() {
+                if stream::is_outside(&source.text) {
+                    mask.outside.extend(stream::assigned_values(&source.text).map(str::to_owned));
+                }
+            }
+        }
+        mask
+    }
+
+    /// Masks a text that may be a whole value of the stack.
+    pub(crate) fn text(&self, text: &str) -> String {
+        self.whole(text, TextKind::Message)
+    }
+
+    /// Masks the secrets that a text quotes, and their pieces.
+    pub(crate) fn message(&self, text: &str) -> String {
+        self.parts(text, TextKind::Message)
+    }
+
+    /// Masks text that has only values of the stack, so that a password is hidden even if it is one of our words.
+    pub(crate) fn values(&self, text: &str) -> String {
+        self.whole(text, TextKind::Value)
+    }
+
+    fn whole(&self, text: &str, kind: TextKind) -> String {
+        if self.outside.contains(text) {
+            stream::note_hidden();
+            return "*".repeat(text.chars().count());
+        }
+        self.parts(text, kind)
+    }
+
+    fn parts(&self, text: &str, kind: TextKind) -> String {
+        let mut ranges = Vec::new();
+        for VersionMask { matcher, public } in &self.versions {
+            ranges.extend(matcher.find(text, kind, &mut public.borrow_mut()));
+        }
+        starred(text, ranges).into_owned()
+    }
+}
+
+/// The secrets of one version of a stack, and the rest of its files.
+struct VersionMask {
+    matcher: Arc<SecretMatcher>,
+    public: RefCell<PublicText>,
+}
+
+impl VersionMask {
+    /// Returns `None` if the version has no secrets.
+    fn new(sources: &Sources, hidden: &Hidden, vocabulary: Vocabulary) -> Option<Self> {
+        // Stacks that load one env file have the same secrets. Only what is public differs.
+        static MATCHERS: Memo<Arc<SecretMatcher>> = Memo::new();
+
+        let all = distinct(secrets(sources, hidden));
+        if all.is_empty() {
+            return None;
+        }
+        let matcher = MATCHERS.of_list(&all, || Arc::new(SecretMatcher::of_stack(&all)));
+
+        let mut public = PublicText::new(vocabulary);
+        for (id, source) in sources.all() {
+            let mut start = 0;
+            for span in hidden.spans.iter().filter(|it| it.source == id) {
+                public.add(source.text.get(start..span.start()).unwrap_or_default());
+                start = span.end();
+            }
+            public.add(source.text.get(start..).unwrap_or_default());
+        }
+        Some(Self { matcher, public: public.into() })
+    }
+}
+
+/// Returns the secrets of a stack, as its variables and its files have them.
+fn secrets<'a>(sources: &'a Sources, hidden: &'a Hidden) -> impl Iterator<Item = &'a str> {
+    let written = hidden.spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
+    hidden.values.iter().map(String::as_str).chain(written)
+}
+
+/// Returns each text once, in the order of its first occurrence.
+fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let mut seen = FxHashSet::default();
+    texts.filter(|it| seen.insert(*it)).collect()
+}

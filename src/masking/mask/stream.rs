@@ -1,0 +1,288 @@
+//! The last step before output leaves the program: removes secrets, the content of files outside the
+//! repository, and workflow commands.
+//!
+//! Inputs are registered where they are read, and [`MaskedWriter`] filters the finished text of every command
+//! and format. A new message or format therefore cannot leak them. The state belongs to the process, like
+//! standard output itself. Nothing is registered until the command-line program calls [`enable`], so the
+//! library and the language server are not affected.
+
+use std::borrow::Cow;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, OnceLock, PoisonError};
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::hidden::{Hidden, is_unmistakable};
+use swarm_plan_core::secret;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::public_names::{NamingVariables, public_names};
+
+use crate::masking::mask::Vocabulary;
+use crate::masking::mask::matcher::{self, SecretMatcher};
+use crate::masking::mask::public::{self, PublicText, TextKind};
+use crate::masking::{commands, confidential};
+
+/// Output is filtered when it is flushed, or at the end of a line after this many bytes.
+const BUFFER: usize = 1 << 18;
+
+#[derive(Debug)]
+struct State {
+    matcher: SecretMatcher,
+    public: PublicText,
+    /// The values of each variable that were already examined.
+    variables: FxHashMap<String, FxHashSet<String>>,
+    /// The secrets that [`add_located`] has added.
+    located: FxHashSet<String>,
+    /// The unmistakable secrets among the variables of the process.
+    of_process: Vec<String>,
+    /// The workflow commands that the program itself prints.
+    commands: FxHashSet<String>,
+    /// Whether any output was hidden so far.
+    has_hidden: bool,
+}
+
+impl State {
+    fn new(vocabulary: Vocabulary) -> Self {
+        Self {
+            matcher: SecretMatcher::default(),
+            public: PublicText::new(vocabulary),
+            variables: FxHashMap::default(),
+            located: FxHashSet::default(),
+            of_process: Vec::new(),
+            commands: FxHashSet::default(),
+            has_hidden: false,
+        }
+    }
+
+    fn masked<'t>(&mut self, text: &'t str) -> Cow<'t, str> {
+        matcher::starred(text, self.matcher.find(text, TextKind::Report, &mut self.public))
+    }
+}
+
+static STATE: OnceLock<Mutex<State>> = OnceLock::new();
+
+/// Returns whether the user passed `--show-secrets`. Called only if there is something to hide.
+static SHOWS_SECRETS: OnceLock<fn() -> bool> = OnceLock::new();
+
+fn with_state<T>(work: impl FnOnce(&mut State) -> T) -> Option<T> {
+    Some(work(&mut STATE.get()?.lock().unwrap_or_else(PoisonError::into_inner)))
+}
+
+/// Whether the user passed `--show-secrets`.
+pub(crate) fn shows_secrets() -> bool {
+    SHOWS_SECRETS.get().is_some_and(|it| it())
+}
+
+/// Turns masking on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
+/// because there is no stack yet to show which words are public. `arguments` are public, and so is
+/// the `vocabulary`.
+pub(crate) fn enable(
+    variables: impl Iterator<Item = (String, String)>,
+    arguments: &str,
+    vocabulary: Vocabulary,
+    shows_secrets: fn() -> bool,
+) {
+    let mut state = State::new(vocabulary);
+    for (name, value) in variables {
+        for secret in secrets(&name, &value).filter(|it| matcher::is_unique(it)) {
+            state.matcher.add_value(secret, true);
+            state.of_process.push(secret.to_owned());
+        }
+    }
+
+    state.public.add(arguments);
+    SHOWS_SECRETS.get_or_init(|| shows_secrets);
+    STATE.get_or_init(|| Mutex::new(state));
+}
+
+/// Returns the parts of a variable's value that are secret.
+fn secrets<'v>(name: &str, value: &'v str) -> impl Iterator<Item = &'v str> + use<'v> {
+    let mut found: Vec<_> = if name == "DOCKER_AUTH_CONFIG" {
+        let fields = value.split('"').collect::<Vec<_>>();
+        let is_secret = |key| ["auth", "password", "identitytoken", "registrytoken"].contains(&key);
+        fields.windows(3).filter(|it| is_secret(it[0])).map(|it| it[2]).collect()
+    } else {
+        Vec::new()
+    };
+    found.extend(secret::in_variable(name, value).into_iter().map(|it| &value[it]));
+    found.into_iter()
+}
+
+/// Registers a stack before it is loaded: its secret variables are hidden from now on, and the words of its
+/// name and its files are public.
+pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources) {
+    with_state(|state| {
+        for (variable, value) in environment.iter() {
+            if state.variables.get(variable).is_some_and(|it| it.contains(value)) {
+                continue;
+            }
+            state.variables.entry(variable.clone()).or_default().insert(value.clone());
+            secrets(variable, value).for_each(|it| state.matcher.add_secret(it));
+        }
+
+        state.public.add(name);
+        for (_, source) in sources.all() {
+            state.public.add(&source.name);
+            if !confidential::is_outside(&source.text) {
+                state.public.add(&source.text);
+            }
+        }
+    });
+}
+
+/// Makes the names of a loaded stack and of its objects public.
+pub(crate) fn add_names(name: &str, stack: &Stack, environment: &Environment) {
+    // A name could come from a file outside the repository.
+    if STATE.get().is_none() || !confidential::outside_files().is_empty() {
+        return;
+    }
+
+    let naming = NamingVariables::of(stack, environment);
+    public::add_names(public_names(stack, name, environment, &naming));
+    for value in &naming.values {
+        with_state(|state| state.public.add(value));
+    }
+    public::add_names(naming.values.into_iter().collect());
+}
+
+/// Hides the secrets that only the loaded stack shows to be such.
+pub(crate) fn add_located(sources: &Sources, hidden: &Hidden) {
+    with_state(|state| {
+        for secret in super::secrets(sources, hidden) {
+            if !state.located.contains(secret) {
+                state.located.insert(secret.to_owned());
+                state.matcher.add_value(secret, is_unmistakable(secret));
+            }
+        }
+    });
+}
+
+/// Hides a value of an env file that Git ignores.
+pub(crate) fn add_ignored_value(value: &str) {
+    with_state(|state| state.matcher.add_secret(value));
+}
+
+/// Hides the content of a file outside the repository.
+pub(crate) fn add_outside_file(path: &Path, text: &str) {
+    with_state(|state| {
+        if text.is_empty() || confidential::is_outside(text) {
+            return;
+        }
+
+        state.matcher.add_words(text);
+        assigned_values(text).for_each(|it| state.matcher.add_value(it, false));
+        state.public.add(&path.to_string_lossy());
+        confidential::add_outside_file(path, text);
+    });
+}
+
+/// Returns the values of the `NAME=value` lines in `text`.
+pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
+    text.lines()
+        .filter_map(|it| it.split_once('='))
+        .map(|(_, value)| value)
+        .filter(|it| !it.is_empty())
+}
+
+/// Returns whether `text` is the content of a file outside the repository, which must not be quoted.
+pub(crate) fn is_outside(text: &str) -> bool {
+    confidential::is_outside(text) && !shows_secrets()
+}
+
+/// Records that a format left out content for which [`is_outside`] is true.
+pub(crate) fn note_hidden() {
+    with_state(|it| it.has_hidden = true);
+}
+
+/// Returns the files outside the repository that were read, or nothing if no output was hidden.
+pub(crate) fn hidden_files() -> Vec<PathBuf> {
+    if with_state(|it| it.has_hidden) == Some(true) {
+        confidential::outside_files()
+    } else {
+        Vec::new()
+    }
+}
+
+/// Returns the secrets in the variables of the process that are hidden from the start.
+pub(crate) fn secrets_of_process() -> Vec<String> {
+    with_state(|it| it.of_process.clone()).unwrap_or_default()
+}
+
+/// Returns whether a CI runner could take a part of `text` for a workflow command.
+pub(crate) fn has_command(text: &str) -> bool {
+    text.split_inclusive(['\n', '\r']).any(|it| commands::defused(it, |_| false) != it)
+}
+
+/// Returns whether a report would show stars in `text`, without `--show-secrets`.
+pub(crate) fn would_hide(text: &str) -> bool {
+    with_state(|it| it.masked(text) != text) == Some(true)
+}
+
+/// Lets one line through as a workflow command.
+pub(crate) fn allow_command(line: &str) {
+    with_state(|it| it.commands.insert(line.to_owned()));
+}
+
+/// Returns `text` without secrets and without the content of files outside the repository.
+pub(crate) fn without_secrets(text: &str) -> Cow<'_, str> {
+    match with_state(|it| it.masked(text)) {
+        Some(Cow::Owned(hidden)) if !shows_secrets() => {
+            note_hidden();
+            Cow::Owned(hidden)
+        }
+        _ => Cow::Borrowed(text),
+    }
+}
+
+/// Like [`without_secrets`], but also escapes workflow commands, for text that can end up in a log.
+pub(crate) fn for_log(text: &str) -> String {
+    let is_allowed = |line: &str| with_state(|it| it.commands.contains(line)) == Some(true);
+    without_secrets(&commands::defused(text, is_allowed)).into_owned()
+}
+
+/// A buffered writer that applies [`for_log`]. It flushes when it is dropped.
+pub(crate) struct MaskedWriter<W: Write> {
+    out: W,
+    buffer: Vec<u8>,
+}
+
+impl<W: Write> MaskedWriter<W> {
+    pub(crate) fn new(out: W) -> Self {
+        Self { out, buffer: Vec::new() }
+    }
+
+    fn write_buffer(&mut self, length: usize) -> io::Result<()> {
+        let text = for_log(&String::from_utf8_lossy(&self.buffer[..length]));
+        self.buffer.drain(..length);
+        self.out.write_all(text.as_bytes())
+    }
+}
+
+impl<W: Write> Write for MaskedWriter<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let before = self.buffer.len();
+        self.buffer.extend_from_slice(bytes);
+        if self.buffer.len() > BUFFER
+            && let Some(end) = memchr::memrchr(b'\n', bytes)
+        {
+            self.write_buffer(before + end + 1)?;
+        }
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        if !self.buffer.is_empty() {
+            self.write_buffer(self.buffer.len())?;
+        }
+        self.out.flush()
+    }
+}
+
+impl<W: Write> Drop for MaskedWriter<W> {
+    fn drop(&mut self) {
+        // Callers that need the error flush first.
+        let _ = self.flush();
+    }
+}

@@ -1,0 +1,155 @@
+//! The findings that keep a deploy from getting a tick, as `diff` and `plan` show them.
+
+use std::ops::Deref;
+
+use swarm_plan_core::plan::{Cause, Plan, Problem};
+
+use crate::analysis::outcome;
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
+use crate::output::status_symbols::Sign;
+use crate::output::{FindingMetadata, fingerprint};
+use crate::rules;
+use crate::rules::framework::copies::CopyKeys;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::identity::FindingIdentity;
+use crate::rules::framework::rule::{Check, Group, Stops};
+
+/// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
+#[derive(Clone, Debug)]
+pub(crate) struct ReportedFinding {
+    /// Its diagnostic is masked, and has only the essential notes. Docker's error is in `docker_notes`.
+    pub finding: Finding,
+    pub path: String,
+    /// Starts at 1.
+    pub line: usize,
+    /// Starts at 1, in characters.
+    pub column: usize,
+    /// Whether the deploy is rejected, or its tasks do not run, because of it.
+    pub breaks: bool,
+    /// What it has in common with its copies in other stacks.
+    pub copies: CopyKeys,
+    /// Its [`outcome::doubted_service`] before masking, for looking it up in a plan.
+    pub doubted_service: Option<String>,
+    /// The name in the ignore comment that the report offers, if any.
+    pub accepted_by: Option<String>,
+}
+
+/// The part of a service's row in a plan that an error disproves, from least to most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum DisprovedPart {
+    /// The deploy of the service does not go as simulated.
+    Update,
+    /// Nor does a task work once it has a node.
+    Tasks,
+}
+
+impl Deref for ReportedFinding {
+    type Target = Finding;
+
+    fn deref(&self) -> &Finding {
+        &self.finding
+    }
+}
+
+impl ReportedFinding {
+    /// The sign that the finding gives its deploy.
+    pub(crate) fn sign(&self) -> outcome::DeployStatus {
+        if self.is_doubt() && !self.breaks {
+            return outcome::DeployStatus::Unknown;
+        }
+        outcome::DeployStatus::of_concern(self.breaks)
+    }
+
+    /// Whether it only says that a changed input was not understood.
+    pub(crate) fn is_doubt(&self) -> bool {
+        rules::is_doubt(self.rule, self.severity)
+    }
+
+    /// Whether the table of the changes says the same.
+    pub(super) fn is_in_diff(&self) -> bool {
+        rules::traits(self.rule).is_in_diff || rules::is_refusal(self.rule, self.severity)
+    }
+
+    /// Whether it is about placing tasks, which a plan explains in more detail.
+    pub(super) fn is_of_placement(&self) -> bool {
+        rules::traits(self.rule).is_in_plan
+            || rules::has_check(self.rule, |it| {
+                matches!(it, Check::Cluster(_) | Check::Placement(_))
+            }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_)))
+    }
+
+    /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
+    /// or if the simulation already shows the failure.
+    pub(super) fn broken(&self) -> Option<DisprovedPart> {
+        if !self.breaks || self.is_of_placement() {
+            return None;
+        }
+
+        let entry = rules::find(self.rule)?;
+        match self.stops {
+            Stops::Nothing => None,
+            Stops::Tasks if entry.rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
+            Stops::Tasks | Stops::Deploy => Some(DisprovedPart::Update),
+        }
+    }
+
+    /// Whether a plan reports the same problem, at least as severely.
+    pub(super) fn is_in_plan(&self, plan: &Plan) -> bool {
+        let is_enough = |it: &Problem| match self.stops {
+            // Pending tasks don't explain why the deploy command fails.
+            Stops::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
+            Stops::Tasks | Stops::Nothing => it.cause.is_fatal() || !self.breaks,
+        };
+        self.is_of_placement() && plan.problems().iter().any(is_enough)
+    }
+
+    /// Whether `check` has reported the same finding, given that the rules are equal.
+    pub(super) fn is_same_as(&self, mark: &FindingMetadata) -> bool {
+        let key = |it: &FindingIdentity| (it.subject, it.value);
+        self.identities.iter().any(|own| mark.facts.identities.iter().any(|it| key(it) == key(own)))
+    }
+
+    /// Returns the finding in its compact form.
+    pub(crate) fn block(&self) -> FindingBlock {
+        let location =
+            FindingLocation { path: self.path.clone(), line: self.line, column: self.column };
+        let ignore_comment =
+            self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
+        let effects = self.effects.iter().map(|it| format!("Also, {it}."));
+        let error = self.docker_notes.last().cloned();
+        let conflict = self.copies.conflict.as_ref();
+
+        FindingBlock {
+            rule: Some(self.rule),
+            locations: vec![location],
+            services: Vec::from_iter(self.service.clone()),
+            named_services: self.named_services.clone(),
+            conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),
+            notes: effects.chain(error).chain(self.notes.iter().cloned()).collect(),
+            docker_notes: self.docker_notes.clone(),
+            help: self.help.as_deref().map(HelpLine::split).unwrap_or_default(),
+            ignore_comments: Vec::from_iter(ignore_comment),
+            ..FindingBlock::new(self.severity, &self.message)
+        }
+    }
+}
+
+impl From<outcome::DeployStatus> for Sign {
+    fn from(sign: outcome::DeployStatus) -> Self {
+        match sign {
+            outcome::DeployStatus::Works => Self::Works,
+            outcome::DeployStatus::Unknown => Self::Unknown,
+            outcome::DeployStatus::Risk => Self::Risk,
+            outcome::DeployStatus::Fails => Self::Fails,
+        }
+    }
+}
+
+/// Returns the value of `verdict` in JSON.
+pub(super) fn verdict_word(sign: Sign) -> &'static str {
+    match sign {
+        Sign::Works => "good",
+        Sign::Unknown | Sign::Risk => "doubtful",
+        _ => "bad",
+    }
+}
