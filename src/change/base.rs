@@ -72,7 +72,7 @@ impl ChangeBase {
         let mut old_deploys = earlier.deploys()?;
         let mut predecessors =
             find_predecessors(&mut earlier, &mut old_deploys, &mut today.chosen, request)?;
-        // Pairing also marks the old stacks as matched. A stack that the user did not select must not look removed.
+        // Mark the old versions of the stacks that the user did not select as matched, so that they do not look removed.
         earlier.pair(&today.others);
 
         // An unmatched stack is either gone, or a new typo hides it from discovery. In that case, it is still checked.
@@ -105,6 +105,7 @@ impl ChangeBase {
             predecessors.iter().filter_map(|it| it.index()).chain(missing).collect();
         let stacks = stacks_of_commit(old_deploys, &to_check, earlier.texts(), request);
         let mut base = Self { stacks, predecessors, removed };
+        // The indexes still count all stacks of the commit, but `stacks.chosen` has only those to check.
         base.renumber(&to_check);
         Ok(base)
     }
@@ -264,19 +265,28 @@ fn hidden_stack(
 ) -> Option<StackDeploy> {
     let files = &*today.workspace.files;
     let exists = |it: &PathBuf| files.size(it).is_ok();
-    let mut excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
-    if !old.files.iter().all(exists)
-        || old.files.iter().all(|it| project.stacks_with(it).next().is_some())
-        || excluded.any(|it| old.files.contains(&project.path(&it.path)))
-    {
+    let has_deleted_file = !old.files.iter().all(exists);
+    let is_part_of_other_stacks =
+        || old.files.iter().all(|it| project.stacks_with(it).next().is_some());
+    let is_excluded_by_user = || {
+        let mut excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
+        excluded.any(|it| old.files.contains(&project.path(&it.path)))
+    };
+    if has_deleted_file || is_part_of_other_stacks() || is_excluded_by_user() {
         return None;
     }
 
-    let mut kept =
-        StackDeploy { evidence: DeployEvidence::Resembles, routes: Vec::new(), ..old.clone() };
+    let mut kept = StackDeploy {
+        // No command is known to deploy the stack today, so its files only look like a stack.
+        evidence: DeployEvidence::Resembles,
+        routes: Vec::new(),
+        // This came from the stack's entry in the old settings, and would override today's inventory.
+        listed_nodes: None,
+        ..old.clone()
+    };
+    // An env file that the change deletes can no longer be read.
     kept.sourced.retain(exists);
     kept.env_files.retain(exists);
-    kept.listed_nodes = None;
     // Only the old command said that these files are merged.
     if kept.files.len() > 1 {
         kept.unknown.doubt = Some(Doubt::GuessedMerge);

@@ -46,7 +46,7 @@ pub(crate) fn judge_after<T>(
 ) -> Result<T, Box<RejectedFiles>> {
     let finish =
         |old: &OldState, prepared: &PreparedDeploy, mut outcome: Judgment, sources: &Sources| {
-            repair::add_harms(inputs, old, &mut outcome.report.findings);
+            repair::add_warnings_after_rejected_base(inputs, old, &mut outcome.report.findings);
             if let Some(least) = compares_from {
                 set_ages(&mut outcome, old, sources, inputs, least);
                 add_outages_to_new_findings(&mut outcome, &prepared.stack);

@@ -162,7 +162,7 @@ impl RepositoryChange {
 
 impl ChangeBase {
     /// Tells the swarms of today's stacks what the touched ones were in this base.
-    pub(super) fn share_earlier_stacks(
+    pub(super) fn give_old_specs_to_simulations(
         &self,
         today: &StacksToCheck,
         relations: &[ChangeProximity],

@@ -82,23 +82,31 @@ impl RepositoryChange {
         let relations = &self.relations;
         let Some(base) = self.bases.first_mut() else { return difference };
 
-        // Decide which findings are new, and count those that the change fixes.
+        // Decide which findings are new.
         let (earlier, fully_checked) = base.check(today, report, relations);
         let mut gone = base.subtract(&earlier, &fully_checked, report, relations);
         self.keep_hidden_findings_old(&earlier, today, report);
         let base = &self.bases[0];
-        excuses::confirm_refusals(base, today, &earlier, report);
-        base.drop_unverified_fixes(&earlier, report, &mut gone);
-        difference.repaired = repaired(&gone, report);
+        excuses::raise_new_refusals_to_errors(base, today, &earlier, report);
+
+        // Count the problems that the change fixes.
+        base.drop_fixes_in_unread_routing(&earlier, report, &mut gone);
+        difference.repaired = count_fixed_problems(&gone, report);
 
         // Each deploy is later simulated on its own, and needs to know what its neighbors ran before.
-        base.share_earlier_stacks(today, relations);
-        base.add_departed(&earlier, report, today);
+        base.give_old_specs_to_simulations(today, relations);
+        base.record_services_leaving_neighbors(&earlier, report, today);
 
-        for (index, routes) in base.routes(&earlier, today, report, relations) {
+        for (index, routes) in base.compare_routes(&earlier, today, report, relations) {
             difference.facts.entry(index).or_default().routes = routes;
         }
-        base.compare_inputs(earlier, today, report, &self.paths.searched, &mut difference);
+        base.record_input_differences(
+            earlier,
+            today,
+            report,
+            &self.paths.searched,
+            &mut difference,
+        );
         difference
     }
 
@@ -142,7 +150,7 @@ impl RepositoryChange {
 }
 
 /// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
-fn repaired(gone: &[TallyEntry], report: &RepositoryReport) -> usize {
+fn count_fixed_problems(gone: &[TallyEntry], report: &RepositoryReport) -> usize {
     // A new mistake that makes Docker refuse the files can hide the other findings.
     let is_refusal = |it: &Finding| it.is_new() && rules::is_refusal(it.rule, it.severity);
     let is_repaired = |it: &&TallyEntry| {
@@ -164,7 +172,7 @@ impl ChangeBase {
     }
 
     /// Removes the findings that may be `gone` only because less of a proxy can be read today.
-    fn drop_unverified_fixes(
+    fn drop_fixes_in_unread_routing(
         &self,
         earlier: &RepositoryReport,
         report: &RepositoryReport,
@@ -178,7 +186,7 @@ impl ChangeBase {
 
     /// Tells each of today's deploys which services have left the other stacks of its swarm. If `db` moves from one
     /// stack to another, the rules can then see that its volume stays behind.
-    fn add_departed(
+    fn record_services_leaving_neighbors(
         &self,
         earlier: &RepositoryReport,
         report: &RepositoryReport,
@@ -212,7 +220,9 @@ impl ChangeBase {
         for deploy in &mut today.chosen {
             let mut from_neighbors = Vec::new();
             for (name, old, services) in &departures {
-                if deploy.stack_name() != *name && !deploy.site().is_apart_from(old.site()) {
+                let is_neighbor =
+                    deploy.stack_name() != *name && !deploy.site().is_apart_from(old.site());
+                if is_neighbor {
                     from_neighbors.push(Arc::clone(services));
                 }
             }
@@ -252,14 +262,15 @@ impl ChangeBase {
     }
 
     /// Records in `out` how the inputs of each stack differ between the `earlier` report and today's `report`.
-    fn compare_inputs(
+    fn record_input_differences(
         &self,
         earlier: RepositoryReport,
         today: &StacksToCheck,
         report: &RepositoryReport,
-        searched: &ReadAhead,
+        current_files: &ReadAhead,
         out: &mut Difference,
     ) {
+        let old_files = &*self.stacks.workspace.files;
         for (old, new) in self.pairs(&earlier, report) {
             out.old_gaps.insert(new.index, old.not_checked.clone());
             // A new stack can be paired with one that shares its file, but has no earlier deploy of its own.
@@ -269,7 +280,7 @@ impl ChangeBase {
             let after = ReportedVersion { deploy: new_deploy, report: new };
 
             let facts = out.facts.entry(new.index).or_default();
-            facts.lost = lost::inputs(before, after, searched, &*self.stacks.workspace.files);
+            facts.lost = lost::inputs(before, after, current_files, old_files);
             // A lost env file is also an unread one, and must not be reported twice.
             if facts.lost.is_empty() {
                 facts.unread_env_files = lost::unread_env_files(before, after);
@@ -277,9 +288,10 @@ impl ChangeBase {
             facts.fixes_rejection = fixes_rejection(old, new);
             facts.destination = destination::between(old_deploy, new_deploy);
             facts.earlier_name = old_deploy.other_inferred_name(new_deploy).cloned();
-            // `adds_removal` is only read if today's script runs `docker stack rm` first, so that needs no test here.
-            let was_removed_first = old_deploy.method.removal.is_some();
-            facts.adds_removal = !was_removed_first;
+            // The rule `stack-removed-before-deploy` finds today's `docker stack rm` itself. It only asks whether
+            // that command is new, which depends on the old script alone.
+            let would_removal_be_new = old_deploy.method.removal.is_none();
+            facts.adds_removal = would_removal_be_new;
         }
 
         let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);

@@ -55,6 +55,7 @@ fn stacks_with_disputed_ports(
     };
     let touched =
         (0..relations.len()).filter(|index| relations[*index] == ChangeProximity::Touched);
+    // Load the edited stacks first. The others are only needed if one of these gains a port.
     let gains = in_parallel(touched.collect(), |index| {
         let new = published_ports(deploys[index], &today.workspace);
         if new.is_empty() {
@@ -96,7 +97,7 @@ fn is_refusal(finding: &Finding) -> bool {
 ///
 /// Such findings are only warnings if the file passes through a program like `envsubst`, which might fix it. But that
 /// program had nothing to fix before, so it is unlikely to fix a new mistake.
-pub(super) fn confirm_refusals(
+pub(super) fn raise_new_refusals_to_errors(
     base: &ChangeBase,
     today: &StacksToCheck,
     earlier: &RepositoryReport,
@@ -117,8 +118,9 @@ pub(super) fn confirm_refusals(
         }
 
         for finding in &mut stack.findings {
-            let is_only_doubt = matches!(&finding.assumptions[..], [only] if is_about_repair(only));
-            if finding.is_new() && is_only_doubt {
+            let is_excused_only_by_repair =
+                matches!(&finding.assumptions[..], [only] if is_about_repair(only));
+            if finding.is_new() && is_excused_only_by_repair {
                 log::debug!(
                     "{} is an error again, because Docker accepted the file before this change",
                     rule_and_location(finding, &stack.sources)

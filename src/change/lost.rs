@@ -221,12 +221,12 @@ impl ReportedVersion<'_> {
     }
 }
 
-/// Returns the files, variables and commands that the deploy of a stack had, and lacks today. The stacks
-/// were found in the `searched` files, and `base` has those before the change.
+/// Returns the files, variables and commands that the deploy of a stack had, and lacks today. `base` has
+/// the files before the change.
 pub(super) fn inputs(
     old: ReportedVersion,
     new: ReportedVersion,
-    searched: &ReadAhead,
+    current_files: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
     // A document shows one way to deploy, and need not show all of it.
@@ -234,7 +234,7 @@ pub(super) fn inputs(
         [old, new].iter().any(|it| it.deploy.evidence == DeployEvidence::Described);
 
     // A lost file explains a lost command, and both explain lost variables. Only the cause is reported.
-    let files = lost_files(old, new, is_only_documented, searched, base);
+    let files = lost_files(old, new, is_only_documented, current_files, base);
     if !files.is_empty() {
         return files;
     }
@@ -259,11 +259,11 @@ fn lost_files(
     old: ReportedVersion,
     new: ReportedVersion,
     is_only_documented: bool,
-    searched: &ReadAhead,
+    current_files: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
     let root = &new.deploy.root;
-    let checkout = &searched.checkout;
+    let checkout = &current_files.checkout;
     let mut files = BTreeSet::new();
 
     // Env files that the script loads. An example in a README can name any file, so it does not count.
@@ -286,7 +286,7 @@ fn lost_files(
     files.extend(newly_unchecked.intersection(&old.report.files).cloned());
 
     // Scripts and env files that another script still mentions.
-    files.extend(removed_but_named(old.deploy, new.deploy, searched));
+    files.extend(removed_but_named(old.deploy, new.deploy, current_files));
 
     let describe = |file: &PathBuf| {
         if newly_absent_env_files.contains(file) && fails_without(file, new.deploy, base, checkout)
@@ -332,14 +332,18 @@ pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Ve
 
 /// Returns the removed script of `old` if a caller still names it, and its removed env files that the script of `new`
 /// names.
-fn removed_but_named(old: &StackDeploy, new: &StackDeploy, searched: &ReadAhead) -> Vec<PathBuf> {
+fn removed_but_named(
+    old: &StackDeploy,
+    new: &StackDeploy,
+    current_files: &ReadAhead,
+) -> Vec<PathBuf> {
     let root = &new.root;
-    let checkout = &searched.checkout;
+    let checkout = &current_files.checkout;
     let mut files = Vec::new();
 
     if let Some(script) = old.script().map(|it| root.join(it))
         && !checkout.has(&script)
-        && searched
+        && current_files
             .paths()
             .iter()
             .any(|caller| !is_document(caller) && is_named_by(&script, caller, root, checkout))

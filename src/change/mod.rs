@@ -156,7 +156,7 @@ impl RepositoryChange {
         // Searching a base is costly, and needless if the change can reach no stack.
         if change.reaches_a_stack() || change.paths.may_alter_search() {
             change.add_bases(revisions, request, today, project)?;
-            // The first base can have added stacks.
+            // Repeat this for the stacks that discovery missed, which `add_bases` has added to `today`.
             change.relate_by_paths(today);
             change.relate_to_first_base(today);
         }

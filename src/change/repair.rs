@@ -13,7 +13,11 @@ use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// If Docker rejects the old files, judges the change as if their valid parts had been deployed, and adds the resulting
 /// warnings to `findings`. This catches a commit that both fixes a typo and upgrades PostgreSQL.
-pub(super) fn add_harms(inputs: &DeployInputs, old: &OldState, findings: &mut Vec<Finding>) {
+pub(super) fn add_warnings_after_rejected_base(
+    inputs: &DeployInputs,
+    old: &OldState,
+    findings: &mut Vec<Finding>,
+) {
     let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
     let assumed = rejected.as_if_accepted(&old.running.name);
 
@@ -32,11 +36,15 @@ pub(super) fn add_harms(inputs: &DeployInputs, old: &OldState, findings: &mut Ve
     let warnings = trial.run(|_, outcome, sources| {
         let mut warnings = outcome.report.findings;
         // A setting that the old files already had only seems new, as when the fix corrects the indentation of `volumes`.
+        let only_seems_new =
+            |warning: &Finding| points_at_old_text(warning, sources, &rejected.sources);
+        let is_already_reported =
+            |warning: &Finding| findings.iter().any(|known| known.is_at_place_of(warning));
         warnings.retain(|warning| {
             warning.origin == FindingOrigin::Change
                 && warning.severity >= Severity::Warning
-                && !points_at_old_text(warning, sources, &rejected.sources)
-                && !findings.iter().any(|known| known.is_at_place_of(warning))
+                && !only_seems_new(warning)
+                && !is_already_reported(warning)
         });
         warnings
     });

@@ -57,7 +57,7 @@ impl StackDeploy {
 impl ChangeBase {
     /// Returns the routes that the change adds, edits or removes. If a new finding in `report` is the reason why a route
     /// goes down, the finding records that route, so that the two are reported together.
-    pub(super) fn routes(
+    pub(super) fn compare_routes(
         &self,
         earlier: &RepositoryReport,
         today: &StacksToCheck,
@@ -77,15 +77,7 @@ impl ChangeBase {
             self.compare_swarm(&stack, &mut pending, today, &mut changes);
         }
 
-        for stack in &mut report.stacks {
-            let deploy = &today.chosen[stack.index];
-            for finding in stack.findings.iter_mut().filter(|it| it.is_new()) {
-                let on_same_swarm = changes
-                    .iter_mut()
-                    .filter(|(at, _)| !today.chosen[**at].site().is_apart_from(deploy.site()));
-                finding.explain(&deploy.stack_name(), on_same_swarm.flat_map(|(_, routes)| routes));
-            }
-        }
+        attach_routes_to_findings(&mut changes, report, today);
         changes
     }
 
@@ -133,30 +125,31 @@ impl ChangeBase {
         };
 
         // A new stack has no neighbors in the base, so its old side says nothing about them.
-        let covered = if old_version.is_some() {
-            take_covered(pending, &stack.name, &new, &neighbors)
+        let with_same_table = if old_version.is_some() {
+            take_stacks_with_same_table(pending, &stack.name, &new, &neighbors)
         } else {
             Vec::new()
         };
-        let stacks: BTreeMap<&str, &Edited> =
-            covered.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
+        let compared: BTreeMap<&str, &Edited> =
+            with_same_table.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
         let is_pruned =
-            |name: &str| stacks.get(name).is_some_and(|it| it.deploy.removes_left_services());
+            |name: &str| compared.get(name).is_some_and(|it| it.deploy.removes_left_services());
 
-        // Each change is reported by the stack that causes it, or else by the one that owns the route.
         for mut change in route_change::between(&old, new, &is_pruned) {
-            let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
-            let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
-            // A cause outside this table is left to the comparison of its own swarm, whether that is pending or done.
-            let is_reported_elsewhere = || {
-                let will_be_compared = pending.iter().any(|it| it.name == *cause);
-                will_be_compared
-                    || out.values().flatten().any(|reported| reported.cause == change.cause)
-            };
-            let reporter = match (stacks.get(cause.as_str()), owner) {
-                (Some(causing), _) => causing,
-                (None, Some(owner)) if !is_reported_elsewhere() => owner,
-                (None, _) => continue,
+            let causing_name = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
+            let causing = compared.get(causing_name.as_str());
+            let owner = change.route.owner.as_ref().and_then(|it| compared.get(it.stack.as_str()));
+
+            // A stack that is not part of this comparison reports what it causes in its own, if it has one.
+            let will_be_compared = || pending.iter().any(|it| it.name == *causing_name);
+            let is_already_reported =
+                || out.values().flatten().any(|reported| reported.cause == change.cause);
+            if causing.is_none() && (will_be_compared() || is_already_reported()) {
+                continue;
+            }
+            let Some(reporter) = causing.or(owner) else {
+                // None of the compared stacks causes the change or owns the route.
+                continue;
             };
 
             // A lost route comes from the earlier files, so it can contain their secrets.
@@ -170,37 +163,63 @@ impl ChangeBase {
     }
 }
 
-/// Removes and returns the `pending` stacks that need no comparison of their own, because they have the same routing
-/// table as the stack with this `name`. `side` is that table's input, and `neighbors` are the other stacks in it.
-fn take_covered<'a>(
+/// Lets each new finding take over the changed routes that it explains, as a misspelled middleware explains a lost
+/// login. This updates both the finding and the route, so that the problem is reported once.
+fn attach_routes_to_findings(
+    changes: &mut Changes,
+    report: &mut RepositoryReport,
+    today: &StacksToCheck,
+) {
+    for stack in &mut report.stacks {
+        let deploy = &today.chosen[stack.index];
+        let may_share_swarm =
+            |other: usize| !today.chosen[other].site().is_apart_from(deploy.site());
+        for finding in stack.findings.iter_mut().filter(|it| it.is_new()) {
+            let routes_of_swarm = changes
+                .iter_mut()
+                .filter(|(reporter, _)| may_share_swarm(**reporter))
+                .flat_map(|(_, routes)| routes);
+            finding.explain(&deploy.stack_name(), routes_of_swarm);
+        }
+    }
+}
+
+/// Removes and returns the `pending` stacks whose routes are all in the routing `table` of the stack `name` and its
+/// `neighbors`. They need no comparison of their own.
+///
+/// A route comes from a stack's labels and a proxy that reads them. So the table must have the other stack, all of
+/// its proxies, and, if it runs a proxy itself, the stacks that this serves.
+fn take_stacks_with_same_table<'a>(
     pending: &mut Vec<Edited<'a>>,
     name: &str,
-    side: &RoutingState,
+    table: &RoutingState,
     neighbors: &Neighbors,
 ) -> Vec<Edited<'a>> {
-    let proxy_stacks: BTreeSet<String> = side.proxy_ids().into_iter().map(|it| it.stack).collect();
+    let proxy_stacks: BTreeSet<String> = table.proxy_ids().into_iter().map(|it| it.stack).collect();
+    let neighbors_per_name = count_names(neighbors);
+    let stack_count = |Neighbors(stacks): &Neighbors| stacks.len();
 
-    let namesakes = count_names(neighbors);
-    let has_same_table = |other: &mut Edited| {
-        // The table identifies stacks by name. That is ambiguous for `shop (staging)` and `shop (production)`, which
-        // have a qualifier.
-        let is_unique_neighbor = other.name != name
-            && namesakes.get(other.name.as_str()) == Some(&1)
-            && other.deploy.qualifier.is_none();
-        if !is_unique_neighbor {
-            return false;
-        }
-
-        let its_neighbors = &other.deploy.neighbors;
-        let has_same_proxies = its_neighbors
-            .services(ProxyKind::Traefik)
-            .all(|proxy| proxy_stacks.contains(&proxy.stack.name));
-        // An edit to Traefik itself also affects the stacks that it serves outside this table.
-        let serves_more_stacks =
-            || other.runs_proxy() && its_neighbors.all().0.len() > neighbors.0.len();
-        has_same_proxies && !serves_more_stacks()
+    // The table identifies stacks by name. That is ambiguous for `shop (staging)` and `shop (production)`, which
+    // have a qualifier.
+    let is_in_table = |other: &Edited| {
+        other.name != name
+            && neighbors_per_name.get(other.name.as_str()) == Some(&1)
+            && other.deploy.qualifier.is_none()
     };
-    pending.extract_if(.., has_same_table).collect()
+    let are_proxies_in_table = |other: &Edited| {
+        let mut proxies = other.deploy.neighbors.services(ProxyKind::Traefik);
+        proxies.all(|proxy| proxy_stacks.contains(&proxy.stack.name))
+    };
+    // A Traefik stack that serves both staging and production has more neighbors than either of them.
+    let serves_stacks_outside_table = |other: &Edited| {
+        other.runs_proxy() && stack_count(&other.deploy.neighbors.all()) > stack_count(neighbors)
+    };
+
+    pending
+        .extract_if(.., |other| {
+            is_in_table(other) && are_proxies_in_table(other) && !serves_stacks_outside_table(other)
+        })
+        .collect()
 }
 
 /// Counts how many of the neighboring stacks have each name.

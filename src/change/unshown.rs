@@ -203,13 +203,11 @@ pub(crate) fn edits_of_skipped_file(
         Some((id, sources, secrets))
     };
 
-    let versions = [read(old)?, read(new)?];
-    let [before, after] = versions.each_ref().map(|(id, sources, secrets)| YamlText {
-        id: *id,
-        text: &sources.get(*id).text,
-        secrets,
-    });
-    let edits = written::edits(before, after);
-    let [_, (_, sources, _)] = versions;
-    Some(SkippedEdits { file: file.to_owned(), edits, sources })
+    let (old_id, old_sources, old_secrets) = read(old)?;
+    let (new_id, new_sources, new_secrets) = read(new)?;
+    let edits = written::edits(
+        YamlText { id: old_id, text: &old_sources.get(old_id).text, secrets: &old_secrets },
+        YamlText { id: new_id, text: &new_sources.get(new_id).text, secrets: &new_secrets },
+    );
+    Some(SkippedEdits { file: file.to_owned(), edits, sources: new_sources })
 }

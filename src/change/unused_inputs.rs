@@ -76,15 +76,7 @@ pub(super) fn edits_only_unused_variables(
 
     // In `URL=https://$HOST`, the stack uses `HOST` through another variable.
     let all_values: String = env_files.iter().filter_map(|it| text_of(it, new)).collect();
-    let referenced: BTreeSet<_> = all_values
-        .split('$')
-        .skip(1)
-        .filter_map(|rest| {
-            rest.trim_start_matches('{')
-                .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
-                .next()
-        })
-        .collect();
+    let referenced = names_after_dollar_signs(&all_values);
     let may_affect_stack = |line: &&str| {
         let Some((name, value)) = line.trim_start_matches("export ").split_once('=') else {
             // The line can be a command, such as `source other.env`.
@@ -101,6 +93,18 @@ pub(super) fn edits_only_unused_variables(
     let old_relevant_lines = before.split('\n').filter(may_affect_stack);
     let new_relevant_lines = after.split('\n').filter(may_affect_stack);
     is_edited && old_relevant_lines.eq(new_relevant_lines)
+}
+
+/// Returns the names that `text` refers to as `$NAME` or `${NAME}`.
+fn names_after_dollar_signs(text: &str) -> BTreeSet<&str> {
+    text.split('$')
+        .skip(1)
+        .filter_map(|rest| {
+            rest.trim_start_matches('{')
+                .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
+                .next()
+        })
+        .collect()
 }
 
 fn text_of(file: &Path, tree: &dyn Files) -> Option<String> {

@@ -62,6 +62,7 @@ impl YamlText<'_> {
     /// Returns the lines that the `other` version lacks, with their secrets masked. Each comes with its path of keys, such
     /// as `services`, `web`, `image`.
     fn lines_missing_from(self, other: YamlText) -> Vec<(Vec<String>, WrittenLine)> {
+        // Equal lines are counted, so that each line of the other version matches only one of ours.
         let mut unmatched: FxHashMap<String, usize> = FxHashMap::default();
         for line in other.lines() {
             *unmatched.entry(other.normalized(&line)).or_default() += 1;
@@ -103,10 +104,11 @@ impl YamlText<'_> {
             }
 
             // The items of a list can have the same indentation as their key.
-            let depth =
-                whole.len() - whole.trim_start().len() + usize::from(content.starts_with('-'));
+            let indentation = whole.len() - whole.trim_start().len();
+            let is_list_item = content.starts_with('-');
+            let depth = indentation + usize::from(is_list_item);
             let (key, value) = split_key(content);
-            // A statement of a template often starts in the first column, and ends no mapping.
+            // `{% if prod %}` often starts in the first column, but does not end the mapping around it.
             if !content.starts_with("{%") {
                 open_keys.retain(|(outer, _)| *outer < depth);
             }

@@ -190,9 +190,9 @@ impl Footprint {
     ///
     /// `purpose` says what the caller wants in addition, to avoid parsing the stack again:
     ///
-    /// - `Purpose::None`: nothing.
-    /// - `Purpose::Simulation`: the service specs, in the footprint's `member`.
-    /// - `Purpose::Check`: the parsed stack, as the second result.
+    /// - `FootprintOnly`: nothing.
+    /// - `Simulation`: the service specs, in the footprint's `member`.
+    /// - `Check`: the parsed stack, as the second result.
     ///
     /// The addition is optional. If it is missing, the caller loads the stack again when it needs it.
     pub(crate) fn load(

@@ -152,16 +152,17 @@ impl Workspace {
         deploy: &StackDeploy,
         purpose: LoadPurpose,
     ) -> Arc<Footprint> {
-        let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
+        let lock_cache = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (key_of(deploy), Arc::clone(&deploy.created_earlier));
-        let known = all().get(&key).cloned();
+        let cached = lock_cache().get(&key).cloned();
         let is_current = |it: &Arc<KeptStack>| {
             it.deploy.has_same_load_inputs(deploy) && it.record.holds_in(&*self.files)
         };
-        if let Some(known) = known.filter(is_current) {
-            return Arc::clone(&known.footprint);
+        if let Some(cached) = cached.filter(is_current) {
+            return Arc::clone(&cached.footprint);
         }
 
+        // Record the files that loading reads, so that the next call can tell whether one has changed.
         let files = Arc::new(RecordingFiles::new(Arc::clone(&self.files), AccessRecord::default()));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
         let (footprint, _) = Footprint::load(deploy, purpose, &recording);
@@ -172,7 +173,7 @@ impl Workspace {
             record: files.take_record(),
             footprint: Arc::clone(&footprint),
         };
-        all().insert(key, Arc::new(kept));
+        lock_cache().insert(key, Arc::new(kept));
         footprint
     }
 }

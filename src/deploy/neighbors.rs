@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
 
+use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, LoadedStack};
 use crate::deploy::{StackDeploy, Workspace, together};
 use crate::repository::discovery::Origin;
@@ -29,13 +30,30 @@ pub(crate) fn link(
         return BTreeMap::new();
     }
 
-    let Related { footprints, mut loaded, swarms } =
-        assign_neighbors(chosen, others, NeighborGoal::CheckChosen, workspace);
-    // A loaded stack has its own copy of its deploy, made before the neighbors were known.
-    for (index, stack) in &mut loaded {
+    let mut related = assign_neighbors(chosen, others, NeighborGoal::CheckChosen, workspace);
+    // A loaded stack has its own copy of its deploy. It needs the neighbors now, because it is simulated next.
+    for (index, stack) in &mut related.loaded {
         stack.update_neighbors(&chosen[*index]);
     }
 
+    for (index, place) in build_simulations(chosen, others, &related, workspace) {
+        chosen[index].in_swarm = place;
+    }
+    for (index, stack) in &mut related.loaded {
+        stack.inputs.deploy.in_swarm.clone_from(&chosen[*index].in_swarm);
+    }
+    related.loaded
+}
+
+/// Builds one simulation for each of the `related` swarms. Returns the indexes of the `chosen` deploys in those
+/// swarms, each with its place in the simulation, or with `None` if it takes no part in it.
+fn build_simulations(
+    chosen: &[StackDeploy],
+    others: &[StackDeploy],
+    related: &Related,
+    workspace: &Workspace,
+) -> Vec<(usize, Option<StackInSwarm>)> {
+    let Related { footprints, loaded, swarms } = related;
     // A swarm is a list of indexes into `candidates`, where the chosen deploys come first.
     let candidates: Vec<&StackDeploy> = chosen.iter().chain(others).collect();
     let is_chosen = |index: usize| index < chosen.len();
@@ -58,17 +76,8 @@ pub(crate) fn link(
             together::join_swarm(&deploys, &member_at, strongest_evidence, workspace);
         places.extend(swarm.iter().copied().zip(places_in_swarm));
     }
-
-    // Only the chosen deploys, and their copies in the loaded stacks, need to know their place.
-    for (index, place) in places {
-        if let Some(deploy) = chosen.get_mut(index) {
-            deploy.in_swarm = place;
-        }
-    }
-    for (index, stack) in &mut loaded {
-        stack.inputs.deploy.in_swarm.clone_from(&chosen[*index].in_swarm);
-    }
-    loaded
+    places.retain(|(index, _)| is_chosen(*index));
+    places
 }
 
 /// Like [`link`], but adds no deploy to a swarm. Returns the swarms instead, each in the order of its deploys, as

@@ -43,9 +43,10 @@ impl StackDeploy {
     pub(crate) fn member(
         &self,
         cluster: &Cluster,
-        are_assumed: bool,
+        nodes_are_assumed: bool,
         workspace: &Workspace,
     ) -> Option<SwarmMember> {
+        // A stack file from a pipe can be read only once, so it is left for the stack's own check.
         if !self.is_repeatable() {
             return None;
         }
@@ -56,6 +57,7 @@ impl StackDeploy {
             .inspect_err(|error| error.log("a stack is left out of the simulation"))
             .ok()?;
         let (mut sources, stack) = workspace.memory.load(&inputs);
+        // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let prepared = prepare(
             &mut sources,
@@ -65,7 +67,7 @@ impl StackDeploy {
                 ..inputs.context_on(cluster)
             },
         );
-        Some(member_of(&prepared, &sources, are_assumed))
+        Some(member_of(&prepared, &sources, nodes_are_assumed))
     }
 }
 

@@ -22,6 +22,7 @@ use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
 use crate::deploy::{InputError, StackDeploy, Workspace, relative};
 use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::deploy_tools::{env_file, jinja, shell_file};
 use crate::masking::mask::stream;
@@ -504,55 +505,64 @@ impl Reader<'_> {
 
     /// Evaluates the assignments in the env files that the deploy script loads, and adds their values.
     ///
-    /// Each right-hand side is a formula: plain text, or text with references that the script alone did not resolve,
-    /// as in `DATA=$HOME/data`. A variable whose references cannot be resolved here either is left out.
+    /// A value is plain text, or has references that the script alone did not resolve, as in `DATA=$HOME/data`. A
+    /// variable whose references cannot be resolved here either is left out.
     fn evaluate_script_assignments(&mut self) {
-        let Self { deploy, workspace, .. } = *self;
-        let shell = &workspace.variables;
-
-        // Plain values are added last, so that in `A=$B` followed by `B=1`, `A` does not see the later `B`.
-        let mut added_last = BTreeMap::new();
-        let mut unresolved = Vec::new();
-        for (name, (_file, formula)) in &deploy.method.loaded.values {
-            if let Some(plain_text) = formula.value() {
-                added_last.insert(name.clone(), plain_text);
-            } else {
-                unresolved.push((name, formula));
+        let deploy = self.deploy;
+        let mut plain = Vec::new();
+        let mut with_references = Vec::new();
+        for (name, (_file, value)) in &deploy.method.loaded.values {
+            match value.value() {
+                Some(text) => plain.push((name.clone(), text)),
+                None => with_references.push((name, value)),
             }
         }
 
+        let unresolved = self.add_resolvable(with_references);
+        // If the deploy has no variables that we cannot see, the remaining references are unset.
+        let are_all_variables_known = !deploy.unknown.variables;
+        if are_all_variables_known {
+            self.add_with_unset_references(unresolved);
+        }
+        // Plain values are added last, so that in `A=$B` followed by `B=1`, `A` does not see the later `B`.
+        self.variables.extend(plain);
+    }
+
+    /// Adds the assignments that refer only to variables of the shell or to those read so far. Returns the others.
+    fn add_resolvable<'v>(
+        &mut self,
+        mut pending: Vec<(&'v String, &'v UnexpandedValue)>,
+    ) -> Vec<(&'v String, &'v UnexpandedValue)> {
+        let shell = &self.workspace.variables;
         // The assignments are sorted by name, so a chain such as `A=$B/a` with `B=$HOME/b` takes several rounds.
         for _ in 0..MAX_REFERENCE_CHAIN {
-            unresolved.retain(|(name, formula)| {
+            for (name, value) in std::mem::take(&mut pending) {
                 let lookup = |referenced: &str| {
                     shell.get(referenced).or_else(|| self.variables.get(referenced)).cloned()
                 };
-                let resolved = formula.with(&lookup).and_then(|filled| filled.value());
-                let is_still_unresolved = resolved.is_none();
-                if let Some(value) = resolved {
-                    self.variables.insert((*name).clone(), value);
-                }
-                is_still_unresolved
-            });
-        }
-
-        // If the deploy has no variables that we cannot see, the remaining references are unset. A shell expands
-        // those to nothing, so `DATA=$ROOT/data` becomes `/data`.
-        let are_all_variables_known = !deploy.unknown.variables;
-        if are_all_variables_known {
-            let shell_or_empty =
-                |referenced: &str| Some(shell.get(referenced).cloned().unwrap_or_default());
-            for (name, formula) in unresolved {
-                let is_known_only_at_deploy_time = deploy.given.holds(name);
-                if !is_known_only_at_deploy_time
-                    && let Some(value) =
-                        formula.with(&shell_or_empty).and_then(|filled| filled.value())
-                {
-                    added_last.insert(name.clone(), value);
+                if let Some(text) = value.with(&lookup).and_then(|filled| filled.value()) {
+                    self.variables.insert(name.clone(), text);
+                } else {
+                    pending.push((name, value));
                 }
             }
         }
-        self.variables.append(&mut added_last);
+        pending
+    }
+
+    /// Adds assignments, and expands each variable that the shell lacks to nothing: `DATA=$ROOT/data` becomes `/data`.
+    fn add_with_unset_references(&mut self, assignments: Vec<(&String, &UnexpandedValue)>) {
+        let shell = &self.workspace.variables;
+        let shell_or_empty =
+            |referenced: &str| Some(shell.get(referenced).cloned().unwrap_or_default());
+        for (name, value) in assignments {
+            let is_known_only_at_deploy_time = self.deploy.given.holds(name);
+            if !is_known_only_at_deploy_time
+                && let Some(text) = value.with(&shell_or_empty).and_then(|filled| filled.value())
+            {
+                self.variables.insert(name.clone(), text);
+            }
+        }
     }
 
     /// Appends a CR to each value in which the shell keeps one. Returns the line of the first.

@@ -61,9 +61,26 @@ impl ChangeBase {
             .collect();
         let fully_checked = self.needing_all_rules(&compared, relations);
         let wanted = self.wanted_rules(&compared);
-        self.share_lookups(&compared, today);
+        self.copy_image_lookups(&compared, today);
 
-        let saved_levels: Vec<_> = self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
+        let earlier = self.run_rules(&fully_checked, &wanted);
+        for (_, error) in &earlier.unreadable {
+            error.log("a stack has no readable base, so its findings count as new");
+        }
+        (earlier, fully_checked)
+    }
+
+    /// Runs all rules on the `fully_checked` stacks, and the `wanted` rules on the others. Both go by the stack's index.
+    fn run_rules(
+        &mut self,
+        fully_checked: &BTreeSet<usize>,
+        wanted: &BTreeMap<usize, BTreeSet<&'static str>>,
+    ) -> RepositoryReport {
+        // Rules are skipped by turning them off in a stack's levels. That must be undone, because the search of the
+        // history uses the configured levels to decide whether the base passed CI.
+        let configured_levels: Vec<_> =
+            self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
+
         // With a baseline, all rules have to run. Otherwise its entries for the skipped rules would look unused, and
         // could accept similar findings elsewhere as having moved.
         if self.stacks.baselines.is_empty() {
@@ -78,14 +95,10 @@ impl ChangeBase {
             .stacks
             .report(|it| fully_checked.contains(&it) || wanted.contains_key(&it), options);
 
-        for (_, error) in &earlier.unreadable {
-            error.log("a stack has no readable base, so its findings count as new");
-        }
-
-        for (old, levels) in self.stacks.chosen.iter_mut().zip(saved_levels) {
+        for (old, levels) in self.stacks.chosen.iter_mut().zip(configured_levels) {
             old.levels = levels;
         }
-        (earlier, fully_checked)
+        earlier
     }
 
     /// Returns the indexes of the earlier stacks that have no version today, or one that is more than a bystander.
@@ -132,7 +145,7 @@ impl ChangeBase {
     }
 
     /// Lets the earlier stacks look up what today's do, so that both are judged on the same facts.
-    fn share_lookups(&mut self, compared: &[&StackReport], today: &StacksToCheck) {
+    fn copy_image_lookups(&mut self, compared: &[&StackReport], today: &StacksToCheck) {
         for stack in compared {
             let Some(index) = self.predecessors[stack.index].index() else { continue };
             let old = &mut self.stacks.chosen[index];

@@ -73,7 +73,7 @@ impl OpenCommits {
         });
 
         let Some(mut deploy) = found else { return later.deploy.clone() };
-        // Discovery does not know the options on our command line.
+        // Discovery does not know the flags and env files on our command line. Add those files that the commit has.
         deploy.requested_flags = later.deploy.requested_flags;
         for path in later.deploy.env_files.iter().map(|it| full_path(it)) {
             if !deploy.env_files.contains(&path) && commit.tree.size(&path).is_ok() {

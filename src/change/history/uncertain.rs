@@ -100,10 +100,12 @@ impl UncertainBase {
         let Some(complete) = timeline.deployable_before(BASE, Acceptance::Accepted) else { return };
         let after_complete = timeline.reportable_transition(complete);
 
-        // These findings apply only after the base. The rest of the analysis assumes that the base did not get that far.
+        // Lower the errors that need the base to be running. The rest of the analysis assumes that it is not.
         for finding in findings.iter().filter(|it| would_fail(it)) {
             let key = FailureKey::of(finding, diff);
-            if timeline.transition(BASE, NEW).has(&key) && !after_complete.has(&key) {
+            let applies_only_after_base =
+                timeline.transition(BASE, NEW).has(&key) && !after_complete.has(&key);
+            if applies_only_after_base {
                 self.add_warning(
                     finding,
                     "Docker stops partway through the previous version; if it got this far",

@@ -143,8 +143,10 @@ impl ChangeReach {
         // The path can be relative to the root or to the script. But `./deploy.sh` in `k8s/deploy.sh` means that script
         // itself, and not the `deploy.sh` at the root.
         let is_callee = |word: &String| {
-            Path::new(word).ends_with(callee) && name != path::name(script)
-                || Path::new(path::folder(script)).join(word) == Path::new(callee)
+            let matches_from_root = Path::new(word).ends_with(callee) && name != path::name(script);
+            let matches_from_script =
+                || Path::new(path::folder(script)).join(word) == Path::new(callee);
+            matches_from_root || matches_from_script()
         };
         let commands =
             versions.outline().statements_at(versions.outline().commands_by_word.get(name));
@@ -225,7 +227,9 @@ impl ChangeReach {
             let may_be_run =
                 !is_application_file(file) && kind(file) != Some(ScriptFormat::Document);
             if may_be_run {
-                pending.push((file.clone(), format!("{:.MAX_CALL$}", statement.text)));
+                // The text of the call selects the jobs that run, as in `make release`.
+                let call_text = format!("{:.MAX_CALL$}", statement.text);
+                pending.push((file.clone(), call_text));
             }
         }
     }
@@ -239,7 +243,9 @@ impl ChangeReach {
         statement.referenced_paths.get_or_init(|| {
             let mut referenced_paths = ReferencedPaths::default();
             for word in &statement.paths {
-                if self.stack_names.contains(path::name(word)) && !word.contains('*') {
+                let names_one_stack_file =
+                    self.stack_names.contains(path::name(word)) && !word.contains('*');
+                if names_one_stack_file {
                     referenced_paths.stacks.push(word.clone());
                 }
                 let files = self.resolve_path(script, word).into_iter();

@@ -10,7 +10,7 @@
 //! We never run `jq`, so the stack looks the same before and after the commit. To avoid reporting "no changes":
 //!
 //! 1. The caller lists what is unknown about the deploy in [`DeployUnknowns`]. Here, that is `REPLICAS`.
-//! 2. `Reach::call_chain` collects the *call chain*: the deploy scripts, and the files that they refer to.
+//! 2. `ChangeReach::call_chain` collects the *call chain*: the deploy scripts, and the files that they refer to.
 //! 3. [`outline`] flattens the old and the new version of each of these files into assignments and commands.
 //! 4. [`trace`] finds the statements that set `REPLICAS`, then those that they depend on, and so on. It returns a
 //!    file if such a statement in it was edited, or if such a statement reads a changed part of it. Here, it returns

@@ -33,11 +33,13 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
                 && !text.lines().all(is_setting_or_comment)
         }
         Some(ScriptFormat::Yaml) => {
-            // A Compose file can also have `command:`. Files in `.github/`, `.gitlab-ci.yml` and the tasks of an
-            // Ansible role are recognized by their paths.
-            !text.contains("services:\n") && COMMAND_KEYS.iter().any(|it| text.contains(it))
-                || file.starts_with(".git")
-                || file.contains("roles/") && file.contains("/tasks/")
+            // A Compose file can also have `command:`.
+            let is_compose_file = text.contains("services:\n");
+            let has_commands = !is_compose_file && COMMAND_KEYS.iter().any(|it| text.contains(it));
+            // As in `.github/workflows/deploy.yml` and `.gitlab-ci.yml`.
+            let is_pipeline = file.starts_with(".git");
+            let is_ansible_task = file.contains("roles/") && file.contains("/tasks/");
+            has_commands || is_pipeline || is_ansible_task
         }
         // `Code` covers programs such as `deploy.py`, but also data files such as `package.json`.
         Some(ScriptFormat::Code) => {

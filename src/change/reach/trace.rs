@@ -87,7 +87,7 @@ pub(super) fn find_affecting_files(
         .filter(|(path, usage)| !trace.is_unrelated_to_deploy(path, usage))
         .map(|(path, usage)| (reach.versions(path), usage))
         .collect();
-    trace.trace_dependencies(variables, &chain_files);
+    trace.trace_dependencies(&variables, &chain_files);
 
     // Two kinds of change touch no defining statement: a script loads `large.conf` instead of `small.conf`, or
     // the input of an unknown program is edited.
@@ -215,8 +215,9 @@ impl<'a> Trace<'a> {
         );
 
         // A command can overwrite a committed file, as in `render extra.conf >> stack.yml`.
-        let edited = if rewriters.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
-        for file in edited.iter().chain(&self.unknowns.service_files) {
+        let rewritable_stack_files =
+            if rewriters.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
+        for file in rewritable_stack_files.iter().chain(&self.unknowns.service_files) {
             self.dependencies.extend(
                 [file, path::name(file)].map(|it| TracedDependency::WrittenFile(it.to_owned())),
             );
@@ -231,12 +232,10 @@ impl<'a> Trace<'a> {
     /// dependency through all `chain_files`. Also records which variables are inherited from the environment.
     fn trace_dependencies(
         &mut self,
-        stack_variables: BTreeSet<String>,
+        stack_variables: &BTreeSet<String>,
         chain_files: &'a [(Arc<FileVersions>, &ChainFile)],
     ) {
-        // The stack's own variables take the first positions of the work list.
-        let stack_variable_count = stack_variables.len();
-        self.dependencies.extend(stack_variables.into_iter().map(TracedDependency::Variable));
+        self.dependencies.extend(stack_variables.iter().cloned().map(TracedDependency::Variable));
         self.add_non_variable_dependencies();
 
         // `TAG: 1` in a Compose file or `TAG = 1` in `app.js` does not set a variable for the deploy.
@@ -254,21 +253,28 @@ impl<'a> Trace<'a> {
             }
 
             if !is_set_in_chain && let TracedDependency::Variable(name) = dependency {
-                // Inherited variables are later looked up in all changed settings files. Skip a script's helper
-                // variable with a common name such as `version`, which would match unrelated files.
-                let is_stack_variable = index < stack_variable_count;
-                if is_stack_variable || is_distinctive_name(&name) {
-                    // If Docker itself reads the variable, a command such as `eval "$(load-settings)"` might
-                    // export it without naming it. `Environment` traces those commands.
-                    let is_read_by_docker = self.unknowns.variables.contains(&name);
-                    if is_read_by_docker {
-                        self.dependencies.insert(TracedDependency::Environment);
-                    }
-                    self.inherited_variables.insert(name);
-                }
+                self.record_inherited_variable(name, stack_variables);
             }
             index += 1;
         }
+    }
+
+    /// Records a variable that the call chain does not set, so that it is later looked up in all changed settings files.
+    /// `stack_variables` are those that the stack file uses, either as `${TAG}` or in a placeholder such as `{{ tag }}`.
+    fn record_inherited_variable(&mut self, name: String, stack_variables: &BTreeSet<String>) {
+        // A script's own variable with a common name such as `version` would match unrelated files.
+        let is_script_variable = !stack_variables.contains(&name);
+        if is_script_variable && !is_distinctive_name(&name) {
+            return;
+        }
+
+        // Docker takes `${TAG}`, unlike `{{ tag }}`, from its environment. A command such as `eval "$(load-settings)"`
+        // might export it without naming it, so those commands are traced too.
+        let is_interpolated_by_docker = self.unknowns.variables.contains(&name);
+        if is_interpolated_by_docker {
+            self.dependencies.insert(TracedDependency::Environment);
+        }
+        self.inherited_variables.insert(name);
     }
 
     /// Traces a dependency in the old and the new version of `file`, and records the file as affecting the deploy if
@@ -669,6 +675,7 @@ fn candidate_statements<'o>(
             all.filter(|it| it.file_use == FileUse::GeneratesVariables).collect()
         }
         TracedDependency::PipedStack => {
+            // The word `stack` finds the `docker stack deploy` commands.
             outline.statements_at(outline.commands_by_word.get("stack")).collect()
         }
     }

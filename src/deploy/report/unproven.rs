@@ -39,6 +39,12 @@ impl StackReport {
 
         let is_stack_file_hidden =
             deploy.files.iter().any(|path| hidden_files.contains(&&full_path(path)));
+        if is_stack_file_hidden {
+            // Stack files are merged, so a hidden one can affect any finding.
+            self.findings.clear();
+            return;
+        }
+
         let may_depend_on_hidden = |span: Span| {
             let source = self.sources.get(span.source);
             let line = source.text.lines().nth(source.line_of(span.start())).unwrap_or_default();
@@ -53,10 +59,9 @@ impl StackReport {
                 || hidden_names.any(|name| line.contains(name))
         };
 
-        // Stack files are merged, so a hidden one can affect any finding.
         self.findings.retain(|finding| {
             let mut spans = finding.related.iter().map(|label| label.span).chain([finding.span]);
-            !is_stack_file_hidden && !spans.any(may_depend_on_hidden)
+            !spans.any(may_depend_on_hidden)
         });
     }
 }

@@ -279,7 +279,8 @@ impl ScriptOutline {
                 // A here-document is a script if a shell reads it (`ssh manager <<END`) or if it deploys a stack.
                 let is_shell_input = starts_shell && is_script(text);
                 let words: Vec<_> = text.split_whitespace().collect();
-                if is_shell_input || deploy_start(&words).is_some() {
+                let deploys_stack = || deploy_start(&words).is_some();
+                if is_shell_input || deploys_stack() {
                     self.add_possible_script(&text.replace("\\$", "$"), &inline_scope);
                     continue;
                 }
