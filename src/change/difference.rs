@@ -291,7 +291,7 @@ impl ChangeBase {
             // The rule `stack-removed-before-deploy` finds today's `docker stack rm` itself. It only asks whether
             // that command is new, which depends on the old script alone.
             let would_removal_be_new = old_deploy.method.removal.is_none();
-            facts.adds_removal = would_removal_be_new;
+            facts.would_removal_be_new = would_removal_be_new;
         }
 
         let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);

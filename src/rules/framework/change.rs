@@ -31,8 +31,8 @@ pub(crate) struct ChangeFacts {
     pub fixes_rejection: bool,
     /// The name that the stack seemed to have before, if that or its new name is only inferred.
     pub earlier_name: Option<String>,
-    /// Whether the deploy has only now begun to remove the stack first.
-    pub adds_removal: bool,
+    /// Whether the earlier deploy did not run `docker stack rm` first, so that doing so today is a change.
+    pub would_removal_be_new: bool,
     /// Whether the inventory has a part that was not understood.
     pub is_inventory_half_read: bool,
     /// What Git says about the running services that might have been changed manually.

@@ -68,7 +68,7 @@ fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    let is_old = !found.change().adds_removal;
+    let is_old = !found.change().would_removal_be_new;
     let names = together(stopped.iter().map(|it| it.name.as_str()));
     found
         .draft()
