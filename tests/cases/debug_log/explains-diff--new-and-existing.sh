@@ -16,8 +16,8 @@ SWARM_PLAN_LOG=debug run diff HEAD
 says "the base is commit $(git rev-parse HEAD | cut -c 1-8)"
 says 'stack stack.yml: its files or its deploy command have changed'
 says 'database-port-published at stack.yml:4 is not new, because the base has it too'
-says 'database-port-published at stack.yml:7 is new, because the base does not have it'
-says 'database-port-published at stack.yml:7 gives the status !'
+says 'database-without-password at stack.yml:7 is new, because the base does not have it'
+says 'database-without-password at stack.yml:7 gives the status !'
 says 'Service cache has the outcome Restart'
-says 'the first line reports database-port-published'
+says 'the first line reports database-without-password'
 out=$(cat "$HOME/stderr"); lacks turquoise
