@@ -323,9 +323,10 @@ fn merge_variables(
     Ok(variables.into())
 }
 
-/// Returns the env files that Git ignores, if the deploy is compared with a running swarm. That was deployed with them.
+/// Returns the Git-ignored env files that the deploy loads, if this machine's copies are the real ones. That is assumed
+/// when comparing with a running swarm and in strict mode. Otherwise their values stay unknown.
 fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
-    if deploy.live.is_none() {
+    if deploy.live.is_none() && !deploy.strict {
         return Vec::new();
     }
 
