@@ -67,21 +67,24 @@ impl RepositoryChange {
             |file: &PathBuf| self.broken.iter().any(|it| file == Path::new(&it.file));
 
         let mut drafts = Vec::new();
-        for (old, may_keep_name) in self.removed() {
+        for (old, is_name_possibly_in_use) in self.removed() {
             let Some(file) = old.files.last() else { continue };
             if old.files.iter().any(is_still_deployed) {
                 continue;
             }
 
-            // Without a swarm, the help offers no `docker stack rm`, which would be unsafe if the name is still in use.
-            let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
             let action = SuggestedAction::RemoveOrphanedStack {
                 specs: &specs(old, &self.bases[0].stacks),
                 others: &neighbors(old, &remaining),
             };
-            // Another file may still deploy a stack of this name, and the label tells the two apart.
-            let name = if may_keep_name { old.label() } else { old.stack_name() };
-            let diagnostic = rules::orphaned_stack(&name, swarm.as_deref(), &action);
+            let diagnostic = if is_name_possibly_in_use {
+                // Another file might still deploy a stack of this name. Use the label to tell the two apart, and do not
+                // suggest `docker stack rm`.
+                rules::orphaned_stack(&old.label(), None, &action)
+            } else {
+                let swarm_to_remove_from = old.swarm().cloned().unwrap_or_default();
+                rules::orphaned_stack(&old.stack_name(), Some(&swarm_to_remove_from), &action)
+            };
             drafts.push(Draft {
                 diagnostic,
                 doubt: ChangeDoubt::Other,

@@ -23,7 +23,9 @@ impl DeployInputs {
     /// - An edit that only matters once a variable is set, such as from `web:1` to `web:${TAG:-1}`.
     pub(super) fn unshown_edits(&self, stack: &Stack, old: &Self, diff: &Diff) -> Vec<UnshownEdit> {
         // If Docker gets the files as they are, it either understands a line or rejects it, which is a finding.
-        let is_preprocessed = !stack.unknown.is_final() || !stack.unknown.marks.is_empty();
+        let docker_gets_these_files = stack.unknown.is_final();
+        let has_placeholders = !stack.unknown.marks.is_empty();
+        let is_preprocessed = !docker_gets_these_files || has_placeholders;
         let old_stack = LazyCell::new(|| {
             prepare(
                 &mut old.sources.clone(),
@@ -51,8 +53,8 @@ impl DeployInputs {
                     continue;
                 }
 
-                // For the second kind, keep the lines that have the same value as before with the default.
-                let edit = with_same_values(edit, before, after);
+                // For the second kind, drop lines such as `web:${TAG:-2}`, whose new default the diff already shows.
+                let edit = without_changed_values(edit, before, after);
                 let variables = used_in(&edit, before, after, &variables);
                 if !variables.is_empty() {
                     unshown.push(UnshownEdit { file: file.clone(), edit, variables });
@@ -104,7 +106,7 @@ fn optional_variables(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Keeps the lines of an edit that read the same in both versions while no variable is set.
-fn with_same_values(mut edit: WrittenEdit, old: YamlText, new: YamlText) -> WrittenEdit {
+fn without_changed_values(mut edit: WrittenEdit, old: YamlText, new: YamlText) -> WrittenEdit {
     let with_defaults = |line: &WrittenLine, file: YamlText| {
         let text = file.text[line.span.range()].replace(['"', '\''], "");
         substitute(&text, &|_| None).result.unwrap_or_else(|_| text.clone())

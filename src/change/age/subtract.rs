@@ -173,12 +173,15 @@ impl ChangeBase {
                 continue;
             }
 
-            // If a finding does not reappear, it can count as fixed or as moved to another stack, but only if both
-            // versions of its stack were checked in full. A port conflict can always move, since either stack can report it.
+            // An old finding that does not reappear here can match one in another stack, to which it has moved. That does
+            // not apply if today's stack only shares a file with the old one, since the old stack can still have it.
             let is_same_stack = matches!(predecessor, Predecessor::SameStack(_));
             for finding in findings_of(old_index) {
-                let can_move = is_same_stack
-                    && (fully_checked.contains(&old_index) || finding.conflict().is_some());
+                // Services only move out of edited stacks, which are checked in full. A port conflict can also move out
+                // of an unedited stack, because either of its two stacks can report it.
+                let could_have_left =
+                    fully_checked.contains(&old_index) || finding.conflict().is_some();
+                let can_move = is_same_stack && could_have_left;
                 all.add(new_index as u64, finding, can_move);
             }
         }

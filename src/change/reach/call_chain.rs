@@ -110,7 +110,7 @@ impl ChangeReach {
                 .insert((script.clone(), job.map(|it| it.name.to_string()).unwrap_or_default()));
 
             // With GitLab's `include:`, the job of a run can be defined in `script` instead of `.gitlab-ci.yml`.
-            // An entry point's text is searched for job names, so a run such as `.gitlab-ci.yml release` can stay whole.
+            // The second part of an entry point can be any text that has the job's name, so the whole run will do.
             let gitlab_runs = unknowns.runs.iter().filter(|run| run.contains("gitlab"));
             entry_points.extend(gitlab_runs.map(|run| (script.clone(), run.clone())));
 

@@ -159,6 +159,7 @@ impl ScriptOutline {
             let module = key.rsplit('.').next().unwrap_or(key);
             let options = node_text(node, 0);
             let command = ParsedCommand::synthetic(module, &options, Some(target));
+            // The command records the written file itself. All other files that the module names are only read.
             self.add_command(
                 format!("{module} {options} > {target}"),
                 vec![command],
