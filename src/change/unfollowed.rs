@@ -61,16 +61,18 @@ impl DeployInputs {
         diff: &Diff,
         facts: &mut ChangeFacts,
     ) {
-        // Outcomes above `Scale` can start new tasks, which read their mounted files again. Skip those services.
-        let replaced =
-            diff.changes().filter(|it| it.object == Object::Service && it.outcome > Outcome::Scale);
-        let replaced: BTreeSet<_> = replaced.filter_map(|it| it.key.as_ref()).collect();
+        // New tasks read their mounted files again, so only the services that keep their tasks can miss an edit.
+        let restarted: BTreeSet<_> = diff
+            .changes()
+            .filter(|change| change.object == Object::Service && !keeps_tasks(change.outcome))
+            .filter_map(|change| change.key.as_ref())
+            .collect();
 
         let new = self.tree();
         let mut unfollowed = IndexSet::new();
         let mut edits_by_source = BTreeMap::new();
         let reloads = LazyCell::new(|| self.scripted_reloads(stack));
-        let not_restarted = stack.services.iter().filter(|it| !replaced.contains(&it.name.value));
+        let not_restarted = stack.services.iter().filter(|it| !restarted.contains(&it.name.value));
         let mounts = not_restarted
             .flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
         for (service, mount) in mounts {
@@ -94,17 +96,20 @@ impl DeployInputs {
                 }
 
                 let shown = self.shown_path(path.clone());
-                match file.uptake(stack) {
-                    // The running tasks pick up the edit without a restart.
-                    ConfigUptake::Applied => {}
-                    // The deploy script applies the edit, as with `docker service update --force shop_web`.
-                    _ if reloads.services.contains(&service.name.value) => {}
-                    // The edit needs a restart, and no command such as `docker restart "$id"` might cause one.
-                    ConfigUptake::Stale if !reloads.has_unknown_service => {
-                        let name = service.name.value.clone();
-                        facts.stale_configs.entry(name).or_default().push(shown);
-                    }
-                    ConfigUptake::Stale | ConfigUptake::Unknown => _ = unfollowed.insert(shown),
+                let uptake = file.uptake(stack);
+                let name = &service.name.value;
+                // The tasks pick up the edit themselves, or a script runs `docker service update --force shop_web`.
+                if uptake == ConfigUptake::Applied || reloads.services.contains(name) {
+                    continue;
+                }
+
+                // A command such as `docker restart "$id"` might restart any service.
+                let is_certainly_stale =
+                    uptake == ConfigUptake::Stale && !reloads.has_unknown_service;
+                if is_certainly_stale {
+                    facts.stale_configs.entry(name.clone()).or_default().push(shown);
+                } else {
+                    unfollowed.insert(shown);
                 }
             }
         }
@@ -215,12 +220,10 @@ impl DeployInputs {
 
     /// Returns the changed files that might affect a part of `stack` that we cannot evaluate, such as `VERSION` for the
     /// variable in `export TAG=$(cat VERSION)`. `old` is the repository before the change.
-    ///
-    /// This function lists the unknown parts, and `reach` traces them through the deploy scripts.
     fn changes_behind_unknowns(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
         let deploy = &self.deploy;
-        // `reach` is absent if no changed file needs to be traced.
-        let Some(reach) = &deploy.change_context().reach else { return Vec::new() };
+        // There is a tracer only if some changed file might affect a deploy through its scripts.
+        let Some(script_tracer) = &deploy.change_context().reach else { return Vec::new() };
 
         let mut variables = self.unresolved_variables(stack);
         // Strings such as `__TAG__`, which a script replaces before the deploy.
@@ -230,7 +233,8 @@ impl DeployInputs {
         let has_unresolved_variables = !variables.is_empty();
         let generated_files = self.possibly_generated_files(stack, has_unresolved_variables);
         // The files of configs, secrets and `env_file` entries, which a script might overwrite.
-        let service_files = &self.object_files(stack) | &self.service_env_files(stack);
+        let mut service_files = self.object_files(stack);
+        service_files.extend(self.service_env_files(stack));
         let has_nothing_to_trace = variables.is_empty()
             && service_files.is_empty()
             && placeholders.is_empty()
@@ -240,12 +244,12 @@ impl DeployInputs {
             return Vec::new();
         }
 
-        // If the change adds `${TAG}` to the stack, the diff already shows that, so trace only what the old files
-        // contain too. That test does not work if Compose merges the files, because `include` can add others.
-        let is_merged_by_compose = stack.tool.is_merged;
+        // If Compose merges the stack, `include` can add files that `old_text` lacks.
+        let may_include_other_files = stack.tool.is_merged;
         if let Some(old_text) = self.stack_text_in(old)
-            && !is_merged_by_compose
+            && !may_include_other_files
         {
+            // A `${TAG}` that the change adds to the stack is already in the diff, and needs no tracing.
             variables.retain(|it| old_text.contains(it));
             placeholders.retain(|it| old_text.contains(it));
         }
@@ -254,7 +258,7 @@ impl DeployInputs {
         let loaded_by_scripts = deploy.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files =
             loaded_by_scripts.chain(deploy.all_env_files().filter_map(relative_to_root)).collect();
-        reach.of_deploy(&DeployUnknowns {
+        script_tracer.of_deploy(&DeployUnknowns {
             stack_files: deploy.files.iter().filter_map(relative_to_root).collect(),
             env_files,
             service_files: service_files.iter().filter_map(relative_to_root).collect(),
@@ -338,6 +342,11 @@ impl DeployInputs {
         let mut ends = starts.map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
         ends.find(|it| !old.committed(it).is_empty())
     }
+}
+
+/// Whether a service is known to keep its running tasks, apart from those that scaling removes.
+fn keeps_tasks(outcome: Outcome) -> bool {
+    matches!(outcome, Outcome::None | Outcome::Ignored | Outcome::InPlace | Outcome::Scale)
 }
 
 /// Returns the path of a file from `root`, with forward slashes, or `None` if it is outside.

@@ -22,10 +22,7 @@ impl DeployInputs {
     /// - An edit to a line that we cannot interpret, such as `{% if prod %}` in a template.
     /// - An edit that only matters once a variable is set, such as from `web:1` to `web:${TAG:-1}`.
     pub(super) fn unshown_edits(&self, stack: &Stack, old: &Self, diff: &Diff) -> Vec<UnshownEdit> {
-        // If Docker gets the files as they are, it either understands a line or rejects it, which is a finding.
-        let docker_gets_these_files = stack.unknown.is_final();
-        let has_placeholders = !stack.unknown.marks.is_empty();
-        let is_preprocessed = !docker_gets_these_files || has_placeholders;
+        let is_preprocessed = may_be_preprocessed(stack);
         let old_stack = LazyCell::new(|| {
             prepare(
                 &mut old.sources.clone(),
@@ -36,26 +33,29 @@ impl DeployInputs {
 
         let mut unshown = Vec::new();
         for (before, after) in self.versions_of_files(old) {
-            let variables = self.changed_optional_variables(before.text, after.text);
-            if !is_preprocessed && variables.is_empty() {
+            let optional_variables = self.changed_optional_variables(before.text, after.text);
+            let may_have_unshown_edits = is_preprocessed || !optional_variables.is_empty();
+            if !may_have_unshown_edits {
                 continue;
             }
 
             let file = self.shown_path(self.sources.get(after.id).name.clone().into());
+            let touches_unread_line = |edit: &WrittenEdit| {
+                has_unread_line(&edit.added, after, stack)
+                    || has_unread_line(&edit.removed, before, &old_stack)
+            };
             for edit in written::edits(before, after) {
-                let is_unread = is_preprocessed
-                    && !is_shown_by_key(&edit, diff)
-                    && !is_shown_at_line(&edit, diff)
-                    && (has_unread_line(&edit.added, after, stack)
-                        || has_unread_line(&edit.removed, before, &old_stack));
-                if is_unread {
+                if is_preprocessed
+                    && is_missing_from_diff(&edit, diff)
+                    && touches_unread_line(&edit)
+                {
                     unshown.push(UnshownEdit { file: file.clone(), edit, variables: Vec::new() });
                     continue;
                 }
 
-                // For the second kind, drop lines such as `web:${TAG:-2}`, whose new default the diff already shows.
+                // The diff already shows an edit from `web:1` to `web:${TAG:-2}`, because the value changes.
                 let edit = without_changed_values(edit, before, after);
-                let variables = used_in(&edit, before, after, &variables);
+                let variables = used_in(&edit, before, after, &optional_variables);
                 if !variables.is_empty() {
                     unshown.push(UnshownEdit { file: file.clone(), edit, variables });
                 }
@@ -94,6 +94,14 @@ impl DeployInputs {
         balance.retain(|name, uses| *uses != 0 && !self.environment.contains_key(*name));
         balance.into_keys().collect()
     }
+}
+
+/// Whether Docker might get other text than we have read, as after `sed s/__TAG__/1.4/ stack.yml`.
+///
+/// Only then can a line that we cannot interpret affect the deploy without causing a finding.
+fn may_be_preprocessed(stack: &Stack) -> bool {
+    let has_placeholders = !stack.unknown.marks.is_empty();
+    has_placeholders || !stack.unknown.is_final()
 }
 
 /// Returns the name in each `${NAME:-default}` and `${NAME-default}` of a text.
@@ -147,6 +155,11 @@ fn overlap(one: Span, other: Span) -> bool {
     one.source == other.source && one.start() < other.end() && other.start() < one.end()
 }
 
+/// Whether the diff shows an edit neither under its key nor at one of its lines.
+fn is_missing_from_diff(edit: &WrittenEdit, diff: &Diff) -> bool {
+    !is_shown_by_key(edit, diff) && !is_shown_at_line(edit, diff)
+}
+
 /// Whether a changed field comes from one of the added lines.
 fn is_shown_at_line(edit: &WrittenEdit, diff: &Diff) -> bool {
     // A removed field has the span of its parent.
@@ -182,8 +195,10 @@ pub(crate) struct SkippedEdits {
     pub sources: Sources,
 }
 
-/// Returns the edits of a file that has services but belongs to no stack. Returns `None` for
-/// other files, because we cannot locate their secrets, and for a file that only one of the trees has.
+/// Returns the edits of a `file` that belongs to no stack, with their secrets masked.
+///
+/// Returns `None` unless both versions can be read and have a `services:` section. Secrets are located by loading the
+/// file as a stack, so a file without services could not be masked.
 pub(crate) fn edits_of_skipped_file(
     file: &str,
     old: &SharedFileSource,

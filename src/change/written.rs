@@ -103,19 +103,20 @@ impl YamlText<'_> {
                 continue;
             }
 
-            // The items of a list can have the same indentation as their key.
+            // `- 80:80` can be indented like its key `ports:`, so a list item counts as one column deeper.
             let indentation = whole.len() - whole.trim_start().len();
             let is_list_item = content.starts_with('-');
             let depth = indentation + usize::from(is_list_item);
             let (key, value) = split_key(content);
             // `{% if prod %}` often starts in the first column, but does not end the mapping around it.
             if !content.starts_with("{%") {
-                open_keys.retain(|(outer, _)| *outer < depth);
+                open_keys.retain(|(key_depth, _)| *key_depth < depth);
             }
-            // The previous line is only a heading, such as `environment:`, if it has no value and this line is below it.
+            // Drop a heading such as `environment:` once a line below it is found.
             lines.pop_if(|previous| {
-                let are_its_keys_still_open = previous.keys.len() == open_keys.len();
-                previous.value.is_empty() && are_its_keys_still_open
+                // Only a nested line leaves all keys of the previous line open.
+                let is_parent_of_this_line = previous.keys.len() == open_keys.len();
+                is_parent_of_this_line && previous.value.is_empty()
             });
             if !key.is_empty() && open_keys.len() < MAX_DEPTH {
                 open_keys.push((depth, start..start + key.len()));

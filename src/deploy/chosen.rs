@@ -81,7 +81,8 @@ impl SwarmDeploys {
         mut on_judged: impl FnMut(JudgedStack),
     ) -> Result<(Arc<SwarmModel>, Vec<RejectedStack>), InputError> {
         let cluster = Arc::new(cluster);
-        let known_cluster = (!nodes_are_assumed).then_some(&*cluster);
+        let known_cluster = if nodes_are_assumed { None } else { Some(&*cluster) };
+        let strongest_evidence = self.strongest;
 
         // The stacks compete for the same nodes, so the first pass collects the specs of all of them.
         let mut entries = Vec::new();
@@ -91,7 +92,7 @@ impl SwarmDeploys {
             if !is_chosen {
                 // A stack that was not chosen only takes up room. It is skipped if it cannot be read.
                 let member = deploy.member(&cluster, nodes_are_assumed, &self.workspace);
-                entries.extend(member.map(|member| deploy.entry(member, self.strongest)));
+                entries.extend(member.map(|member| deploy.entry(member, strongest_evidence)));
                 continue;
             }
 
@@ -116,7 +117,7 @@ impl SwarmDeploys {
             }
 
             let member = member_of(&prepared, &sources, nodes_are_assumed);
-            let entry = inputs.deploy.entry(member, self.strongest);
+            let entry = inputs.deploy.entry(member, strongest_evidence);
             let index_in_swarm = entries.len();
             to_judge.push((index_in_swarm, Arc::clone(&entry.member), inputs));
             entries.push(entry);
@@ -131,7 +132,7 @@ impl SwarmDeploys {
     }
 
     /// Runs the rules on the stack at `index` of `swarm`, and calls `on_judged` with the findings and the stack's
-    /// sign, which says whether its deploy works, is a risk or fails.
+    /// status, which says whether its deploy works, is a risk or fails.
     ///
     /// `known_cluster` has the nodes of `swarm`, or is `None` if they are only assumed.
     fn judge_in_swarm(
@@ -163,11 +164,11 @@ impl SwarmDeploys {
 
         // A stack that Docker rejects gets here if it only lacks external objects. Its deploy still fails.
         let is_rejected = prepared.verdict.is_some();
-        let rejection_sign = is_rejected.then_some(DeployStatus::REFUSED);
-        let signs = concerns.iter().map(|concern| concern.sign).chain(rejection_sign);
-        // The worst sign wins. The caller adds the result of placing the tasks later, for the whole swarm.
+        let rejection = is_rejected.then_some(DeployStatus::REFUSED);
+        let statuses = concerns.iter().map(|concern| concern.sign).chain(rejection);
+        // The tasks are placed later, for the whole swarm.
         let placement = None;
-        let sign = outcome::sign(judgment.diff.as_ref(), placement, signs);
+        let worst_status = outcome::sign(judgment.diff.as_ref(), placement, statuses);
         on_judged(JudgedStack {
             inputs,
             sources: &sources,
@@ -175,7 +176,7 @@ impl SwarmDeploys {
             concerns,
             member,
             index,
-            sign,
+            sign: worst_status,
         });
     }
 

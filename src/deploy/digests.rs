@@ -54,20 +54,22 @@ fn reason(
 
     Some(match (old.digest, new.digest) {
         (None, Some(_)) => "the service runs without a digest, and the deploy will add one",
-        (Some(old), Some(new)) if old.text != new.text => "the tag now points to another image",
-        (Some(_), None) if drops_digest => match lookup.access {
-            _ if lookup.is_unreachable => {
-                "the manager cannot reach the registry, so the deploy will remove the digest, \
-                 and nodes might not find the image; `--resolve-image changed` avoids this"
-            }
-            Access::Missing => {
-                "the registry no longer has the tag, so the deploy will remove the digest"
-            }
-            _ => {
-                "the image is private, so a deploy without `--with-registry-auth` will remove \
-                 its digest"
-            }
-        },
+        (Some(running), Some(resolved)) if running.text != resolved.text => {
+            "the tag now points to another image"
+        }
+        (Some(_), None) if drops_digest => why_digest_is_dropped(lookup),
         _ => return None,
     })
+}
+
+/// Explains why a deploy cannot resolve a tag to a digest, given the result of the `lookup` in its registry.
+fn why_digest_is_dropped(lookup: &ImageFacts) -> &'static str {
+    if lookup.is_unreachable {
+        "the manager cannot reach the registry, so the deploy will remove the digest, \
+         and nodes might not find the image; `--resolve-image changed` avoids this"
+    } else if matches!(lookup.access, Access::Missing) {
+        "the registry no longer has the tag, so the deploy will remove the digest"
+    } else {
+        "the image is private, so a deploy without `--with-registry-auth` will remove its digest"
+    }
 }

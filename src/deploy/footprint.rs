@@ -22,7 +22,7 @@ use crate::models::traefik;
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
 
-/// The names of the objects that deploys create.
+/// The names of networks, secrets and configs that a deploy creates, or expects others to have created.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct CreatedObjects {
     pub(super) networks: BTreeSet<String>,
@@ -185,6 +185,25 @@ fn member(inputs: &DeployInputs, mut sources: Sources, stack: Stack) -> SwarmMem
     SwarmMember::of(&prepared, &sources)
 }
 
+/// Loads a stack with its node inventory, as a simulation or check needs it.
+///
+/// Returns `None` if a file cannot be read, if the inventory is a pipe, or if loading would look up images.
+fn preload_with_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<LoadedStack> {
+    if !deploy.can_load_ahead() {
+        return None;
+    }
+    LoadedStack::read(deploy.clone(), workspace)
+        .inspect_err(|error| error.log("retrying a stack without its nodes"))
+        .ok()
+}
+
+/// Loads enough of a stack for its footprint, even if its inventory is unreadable. Logs why if that fails.
+fn load_without_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<LoadedStack> {
+    LoadedStack::read(deploy.without_nodes(), workspace)
+        .inspect_err(|error| error.log("a stack is unknown to its neighbors"))
+        .ok()
+}
+
 impl Footprint {
     /// Loads the footprint of a deploy. It is empty if the stack cannot be read.
     ///
@@ -207,21 +226,12 @@ impl Footprint {
             return Default::default();
         }
 
-        // A simulation or check needs the stack together with its node inventory. That is not loaded ahead of
-        // time if the inventory is a pipe, or if loading would look up images over the network.
-        let wants_nodes = purpose != LoadPurpose::FootprintOnly && deploy.can_load_ahead();
-        let read = |deploy: StackDeploy, consequence: &str| {
-            LoadedStack::read(deploy, workspace).inspect_err(|error| error.log(consequence)).ok()
-        };
-        let with_nodes = if wants_nodes {
-            read(deploy.clone(), "retrying a stack without its nodes")
-        } else {
-            None
+        let with_nodes = match purpose {
+            LoadPurpose::FootprintOnly => None,
+            LoadPurpose::Simulation | LoadPurpose::Check => preload_with_nodes(deploy, workspace),
         };
         let has_nodes = with_nodes.is_some();
-        // The footprint itself needs no nodes, so an unreadable inventory does not hide the stack from its neighbors.
-        let without_nodes = || read(deploy.without_nodes(), "a stack is unknown to its neighbors");
-        let Some(loaded) = with_nodes.or_else(without_nodes) else {
+        let Some(loaded) = with_nodes.or_else(|| load_without_nodes(deploy, workspace)) else {
             return Default::default();
         };
 

@@ -145,8 +145,9 @@ impl ParseCache {
 }
 
 impl Workspace {
-    /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since. The
-    /// purpose must be the same for all deploys with the same inventory.
+    /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since.
+    ///
+    /// `purpose` is not part of the cache key, so it must be the same for all deploys with the same inventory.
     pub(super) fn kept_footprint(
         &self,
         deploy: &StackDeploy,
@@ -155,8 +156,9 @@ impl Workspace {
         let lock_cache = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (key_of(deploy), Arc::clone(&deploy.created_earlier));
         let cached = lock_cache().get(&key).cloned();
-        let is_current = |it: &Arc<KeptStack>| {
-            it.deploy.has_same_load_inputs(deploy) && it.record.holds_in(&*self.files)
+        let is_current = |kept: &Arc<KeptStack>| {
+            let are_files_unchanged = || kept.record.holds_in(&*self.files);
+            kept.deploy.has_same_load_inputs(deploy) && are_files_unchanged()
         };
         if let Some(cached) = cached.filter(is_current) {
             return Arc::clone(&cached.footprint);

@@ -166,13 +166,12 @@ impl StackDeploy {
         let is_from_settings = matches!(stack.from, Origin::Settings { .. });
         let facts = project.facts(stack);
 
-        // Env files that the user names are parsed strictly, while those that a script sources can contain shell
-        // commands. `stack.env_files` holds the first kind for a stack from the settings, and otherwise the second.
-        let (named_env_files, sourced_env_files) = if is_from_settings {
-            (absolute(&stack.env_files), absolute(&facts.sourced))
-        } else {
-            (Vec::new(), absolute(&stack.env_files))
-        };
+        // `stack.env_files` comes from the place that defines the stack: the settings name such files, and a script
+        // sources them, as in `. ./prod.env`.
+        let named_env_files =
+            if is_from_settings { absolute(&stack.env_files) } else { Vec::new() };
+        let sourced_env_files =
+            if is_from_settings { absolute(&facts.sourced) } else { absolute(&stack.env_files) };
         let mut deploy = Self {
             node_signs: project.node_signs(stack, &facts),
             files: absolute(&stack.files),

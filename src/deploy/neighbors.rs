@@ -128,33 +128,46 @@ fn assign_neighbors(
     let chosen_inventories: BTreeSet<_> =
         chosen.iter().filter_map(|deploy| deploy.nodes.as_ref()).collect();
     let is_chosen = |index: usize| index < chosen.len();
-    let purpose_of = |index: usize| match &candidates[index].nodes {
-        _ if only_lists_swarms => LoadPurpose::FootprintOnly,
-        // An editor caches only footprints between edits, so it keeps no stack for the check.
-        _ if is_chosen(index) && workspace.editor.is_none() => LoadPurpose::Check,
-        // This stack takes up room on the nodes of a chosen one. A live swarm already shows its tasks.
-        Some(inventory) if !is_live && chosen_inventories.contains(inventory) => {
-            LoadPurpose::Simulation
+    let purpose_of = |index: usize| {
+        if only_lists_swarms {
+            return LoadPurpose::FootprintOnly;
         }
-        _ => LoadPurpose::FootprintOnly,
+        // An editor caches only footprints between edits, so it keeps no stack for the check.
+        if is_chosen(index) && workspace.editor.is_none() {
+            return LoadPurpose::Check;
+        }
+
+        let inventory = candidates[index].nodes.as_ref();
+        let shares_chosen_nodes = inventory.is_some_and(|path| chosen_inventories.contains(path));
+        // A live swarm already shows the room that the stack takes up on those nodes.
+        if shares_chosen_nodes && !is_live {
+            LoadPurpose::Simulation
+        } else {
+            LoadPurpose::FootprintOnly
+        }
     };
     let load = |index: usize| load_footprint(candidates[index], purpose_of(index), workspace);
 
-    // The search calls back once, with the indexes of the stacks that may be related. Only those are loaded.
     let mut footprints: BTreeMap<usize, Arc<Footprint>> = BTreeMap::new();
     let mut loaded = BTreeMap::new();
-    let related =
-        related_stacks(Arc::clone(&descriptions), chosen.len(), only_lists_swarms, |needed| {
-            let results = in_parallel(needed.to_vec(), load);
-            for (&index, (footprint, stack)) in needed.iter().zip(results) {
-                footprints.insert(index, footprint);
-                loaded.extend(stack.map(|stack| (index, stack)));
-            }
-            footprints.values().map(|footprint| Arc::clone(&footprint.stack)).collect()
-        });
+    // `related_stacks` calls this once, with the indexes of the stacks that may share a swarm.
+    let load_possible_neighbors = |needed: &[usize]| -> Vec<_> {
+        let results = in_parallel(needed.to_vec(), load);
+        for (&index, (footprint, stack)) in needed.iter().zip(results) {
+            footprints.insert(index, footprint);
+            loaded.extend(stack.map(|stack| (index, stack)));
+        }
+        footprints.values().map(|footprint| Arc::clone(&footprint.stack)).collect()
+    };
+    let relations = related_stacks(
+        Arc::clone(&descriptions),
+        chosen.len(),
+        only_lists_swarms,
+        load_possible_neighbors,
+    );
 
-    // Each stack was loaded alone, so a service counts as rejected if it needs an external object that only an
-    // earlier stack creates. Such stacks are loaded again, this time with those objects present.
+    // Loaded alone, `shop` is rejected for an external secret that `infra` creates earlier. Load such a stack again,
+    // with the objects of the earlier stacks present.
     let objects = Objects::new(&descriptions, &footprints);
     let reloaded = in_parallel(objects.stacks_to_reload(), |(index, created)| {
         let deploy =
@@ -163,7 +176,7 @@ fn assign_neighbors(
         (index, footprint)
     });
 
-    for (index, (deploy, neighbors)) in chosen.iter_mut().zip(related.neighbors).enumerate() {
+    for (index, (deploy, neighbors)) in chosen.iter_mut().zip(relations.neighbors).enumerate() {
         deploy.created_earlier = Arc::new(objects.created_before(index));
         // A Traefik proxy in one stack can route to the services of another.
         neighbors.set_routing(
@@ -172,7 +185,7 @@ fn assign_neighbors(
         deploy.neighbors = neighbors;
     }
     footprints.extend(reloaded);
-    Related { footprints, loaded, swarms: related.swarms }
+    Related { footprints, loaded, swarms: relations.swarms }
 }
 
 /// Like [`Footprint::load`], but an editor reuses the footprints that it has kept.
@@ -198,7 +211,7 @@ fn describe_candidates(
     // A home is a stack's name, files, deploy script and inventory.
     let homes: Vec<Home> = deploys.iter().map(|deploy| home(deploy, is_live)).collect();
     // To share a network, a stack needs `networks:`, and some stack must refer to a network as `external`.
-    // A text search for these two words is enough to rule that out.
+    // A text search finds both words without parsing.
     let mentions: Vec<_> = homes.iter().map(|home| search_keywords(home, workspace)).collect();
     let any_mentions_external = mentions.iter().any(|mentions| mentions.external);
 

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked, UnreadFilePart};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{DeployInputs, relative};
 use crate::models::calls;
@@ -124,27 +124,24 @@ impl DeployInputs {
     fn add_unread_routing(&self, stack: &Stack, gaps: &mut NotChecked) {
         // Traefik loads a configuration file that we do not have, so the routes in it are unknown.
         let proxies = stack.services.iter().filter_map(|service| traefik::proxy_of(service, stack));
-        let missing_files = proxies.flat_map(|proxy| &proxy.unread).map(|path| UnreadFilePart {
-            path: self.shown_path(format!("Traefik's {path}").into()),
-            line: None,
-            reason: "this file was not found in the repository",
+        let missing_files = proxies.flat_map(|proxy| &proxy.unread).map(|path| {
+            let subject = self.shown_path(format!("Traefik's {path}").into());
+            Gap::new(subject, "this file was not found in the repository", None)
         });
         gaps.add(GapKind::UnreadParts, missing_files);
 
         // Routers under `labels`, unlike those under `deploy.labels`, are read from each container by Traefik's Docker
-        // provider. We check such routes only in part, and `reason` lists what is left out.
+        // provider. We check such routes only in part.
         let with_container_labels =
             stack.services.iter().filter(|service| !service.labels.is_empty());
         let routed = with_container_labels
             .filter(|service| traefik::table(stack).routes_containers_of(&service.name));
-        gaps.add(
-            GapKind::UnreadParts,
-            routed.map(|service| UnreadFilePart {
-                path: format!("Traefik's routes to the containers of {}", service.name.value),
-                line: None,
-                reason: "their node, network and port, and conflicts with other stacks",
-            }),
-        );
+        let partly_checked_routes = routed.map(|service| {
+            let subject = format!("Traefik's routes to the containers of {}", service.name.value);
+            let unchecked_parts = "their node, network and port, and conflicts with other stacks";
+            Gap::new(subject, unchecked_parts, None)
+        });
+        gaps.add(GapKind::UnreadParts, partly_checked_routes);
 
         // A line that we do not understand in a file such as `nginx.conf` might call another service.
         let unparsed_config_lines = calls::config::given_up(stack).into_iter();

@@ -73,18 +73,17 @@ impl DeployInputs {
         let filled_bare_entries = self.passed_variables(stack);
         let entries = stack.services.iter().flat_map(|service| &service.environment);
         let unfilled_bare_entries = entries.filter(|entry| entry.value.is_none());
-        let used_names = stack
-            .variables
+        let bare_names = filled_bare_entries
             .iter()
-            .chain(&filled_bare_entries)
             .map(|variable| &variable.name)
             .chain(unfilled_bare_entries.map(|entry| &entry.name.value));
+        let interpolated_names = stack.variables.iter().map(|variable| &variable.name);
+        let set_outside = interpolated_names.chain(bare_names).filter(is_set_outside);
 
         // Any other value that only the deploy knows is from outside too, as is a placeholder such as `__TAG__`.
         let unknown_names = stack.unknown_uses().map(|variable| &variable.name);
         let placeholders = stack.unknown.shown_marks();
-        used_names
-            .filter(is_set_outside)
+        set_outside
             .chain(unknown_names)
             .chain(&placeholders)
             .filter(|name| !MACHINE_VARIABLES.contains(&name.as_str()))

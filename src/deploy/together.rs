@@ -100,10 +100,12 @@ pub(super) fn join_swarm(
     let Some((chosen, _)) = deploys.iter().find(|(_, is_chosen)| *is_chosen) else {
         return no_places();
     };
-    // With `-c experiment.yml`, nothing says that the repository's stacks run on the same nodes as that file.
-    let is_unrelated_to_repository = chosen.is_unrelated_to_repository;
     // A pipe can be read only once, so it is left for the stack's own check.
-    if deploys.len() < 2 || chosen.has_piped_inventory() || is_unrelated_to_repository {
+    if deploys.len() < 2 || chosen.has_piped_inventory() {
+        return no_places();
+    }
+    // With `-c experiment.yml`, nothing says that the repository's stacks run on the same nodes as that file.
+    if chosen.is_unrelated_to_repository {
         return no_places();
     }
 
@@ -123,8 +125,8 @@ pub(super) fn join_swarm(
         Inventory::Assumed(_) => return no_places(),
     };
 
-    // Only an inventory file says which directories all nodes mount. `--live` replaces that file, so in that case
-    // they were saved in the deploy beforehand.
+    // The inventory file lists the directories that all nodes mount, such as `/mnt/nfs`. With `--live`, `node_inputs`
+    // comes from the swarm instead, and `chosen` already has that list.
     let shared_paths =
         if chosen.live.is_some() { &chosen.shared_paths } else { &node_inputs.deploy.shared_paths };
 

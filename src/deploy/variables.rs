@@ -55,10 +55,20 @@ pub(super) fn of_deploy(
     // would be unset without it are marked as assumed.
     let has_no_deploy_command = deploy.from == Some(Origin::Look);
     if has_no_deploy_command && !deploy.sourced.is_empty() {
-        let without_sourced_files = merge_variables(&[], deploy, workspace, &mut Vec::new())?;
-        environment = environment.assuming_more_than(&without_sourced_files);
+        let certain_variables = merge_variables(&[], deploy, workspace, &mut Vec::new())?;
+        environment = environment.assuming_more_than(&certain_variables);
     }
 
+    // Variables such as CI secrets have no value here, but must not be reported as unset.
+    let set_at_deploy_time = deploy.given.clone();
+    let environment = environment.with_unknown(unknown_inputs(deploy)).with(set_at_deploy_time);
+    // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
+    let environment = deploy.method.environment(misread, environment, &deploy.root, stack_name);
+    Ok((environment, unread_lines))
+}
+
+/// Returns what is unknown about the inputs of a deploy, including the name of its stack.
+fn unknown_inputs(deploy: &StackDeploy) -> Unknown {
     // In strict mode, nothing is unknown: a variable or file that is absent here is absent in the deploy too.
     let mut unknown = if deploy.strict {
         Unknown { is_strict: true, ..Unknown::default() }
@@ -69,13 +79,7 @@ pub(super) fn of_deploy(
     let is_name_guessed = deploy.unknown.name;
     unknown.is_named = deploy.name.is_some() && !is_name_guessed;
     unknown.is_name_inferred = deploy.is_name_inferred();
-
-    // Variables such as CI secrets have no value here, but must not be reported as unset.
-    let set_at_deploy_time = deploy.given.clone();
-    let environment = environment.with_unknown(unknown).with(set_at_deploy_time);
-    // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
-    let environment = deploy.method.environment(misread, environment, &deploy.root, stack_name);
-    Ok((environment, unread_lines))
+    unknown
 }
 
 /// Leaves out the passwords of which a shell reads only the start. No report may show that, so they count as unknown.
@@ -297,7 +301,7 @@ fn merge_variables(
     unread_lines: &mut Vec<UnreadFilePart>,
 ) -> Result<Environment, InputError> {
     let git_ignored = ignored_env_files(deploy, &*workspace.files);
-    // Without env files there is nothing to merge. The caller adds the script's own values as defaults.
+    // Without env files, only sources 3 and 5 remain, and `DeployMethod::environment` adds source 3 later.
     if sourced.is_empty() && deploy.env_files.is_empty() && git_ignored.is_empty() {
         return Ok(workspace.variables.clone());
     }

@@ -124,7 +124,7 @@ impl Exporter {
         let mut draft = self.draft(stack, &services, &mut variables);
         // The first draft finds passwords by their context, as in `DB_PASSWORD=…`. The same text can also appear
         // where nothing marks it as a password, so a second draft replaces it everywhere.
-        let has_passwords_to_search = variables.search_everywhere();
+        let has_passwords_to_search = variables.start_replacing_everywhere();
         if has_passwords_to_search {
             draft = self.draft(stack, &services, &mut variables);
         }

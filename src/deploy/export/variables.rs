@@ -64,7 +64,7 @@ impl ExtractedVariables {
 
     /// From now on, also replaces the passwords found so far, and the secrets of this process, wherever
     /// they appear. Returns whether there are any to search for.
-    pub(super) fn search_everywhere(&mut self) -> bool {
+    pub(super) fn start_replacing_everywhere(&mut self) -> bool {
         // A plain word such as `postgres` is also a name.
         let is_word =
             |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));

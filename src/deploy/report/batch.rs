@@ -26,7 +26,7 @@ struct StackInBatch {
     /// The stack, if it was parsed for its neighbors.
     parsed: Mutex<Option<Stack>>,
     /// Whether the parsed stack can be kept after its check without raising the peak memory use.
-    can_stay_in_memory: bool,
+    is_cheap_to_keep: bool,
 }
 
 impl StackInBatch {
@@ -45,7 +45,7 @@ impl StackInBatch {
                 inputs,
                 parsed: Mutex::new(Some(stack)),
                 // All preloaded stacks were in memory at once, so freeing this one would not lower the peak.
-                can_stay_in_memory: true,
+                is_cheap_to_keep: true,
             });
         }
 
@@ -60,8 +60,8 @@ impl StackInBatch {
         };
 
         // A stack is freed after its check to make room for the next, which is pointless if it is the only one.
-        let can_stay_in_memory = stacks.chosen.len() == 1;
-        Ok(Self { index, sources, inputs, parsed: Mutex::new(stack), can_stay_in_memory })
+        let is_cheap_to_keep = stacks.chosen.len() == 1;
+        Ok(Self { index, sources, inputs, parsed: Mutex::new(stack), is_cheap_to_keep })
     }
 
     fn source_bytes(&self) -> usize {
@@ -114,7 +114,8 @@ fn analyze(batch: &mut [StackInBatch]) -> Vec<AnalyzedDeploy> {
     analysis::findings_of(deploys.collect())
 }
 
-/// Moves the stack's sources and findings into its result, and releases the parsed files.
+/// Moves the stack's sources and findings into its report, with the clues that are needed to mask its secrets.
+/// The report also keeps the `analysis` if freeing it would gain nothing.
 fn finish_stack_report(
     stack: &mut StackInBatch,
     mut analysis: AnalyzedDeploy,
@@ -131,14 +132,14 @@ fn finish_stack_report(
 
     let sources = std::mem::take(&mut stack.sources);
     let mut checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
-    // In an earlier commit, we cannot read the old content of an encrypted file, so findings that depend on it are dropped.
     if options.is_compared {
+        // This affects only the old side of the comparison, where a file behind `git-crypt` cannot be read.
         checked.drop_unproven(&stack.inputs.deploy, stack.inputs.tree());
     }
 
     // Freeing a large parsed stack is slow, so leave that to the exit of the process if possible.
     let process_exits_soon = options.is_last;
-    if stack.can_stay_in_memory && process_exits_soon {
+    if stack.is_cheap_to_keep && process_exits_soon {
         checked.analyzed = Some(analysis.into());
     }
     checked

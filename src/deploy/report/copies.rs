@@ -30,12 +30,8 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
     let stacks_per_file = count_stacks_per_file(stacks);
     drop_false_unused_ignores(stacks, &stacks_per_file);
 
-    // For each finding of each stack, the index of its representative in `occurrences`. That is the first copy
-    // with the same keys, preferably one that is not just the other side of a conflict.
     let occurrences = occurrences(stacks);
-    let representatives = first_holders(
-        occurrences.iter().map(|copy| (copy.position.stack, &copy.keys, copy.is_other_side)),
-    );
+    let representatives = representative_indexes(&occurrences);
 
     // A representative's group has all its copies, including itself. Other groups stay empty, and get no listing.
     let mut groups = vec![Vec::new(); occurrences.len()];
@@ -44,10 +40,11 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
     }
 
     for (Occurrence { position, keys, .. }, group) in occurrences.iter().zip(groups) {
-        // A finding is partial if, say, staging and production share its file, but only staging has it. The copies
-        // of a conflict can be in different files, so this count says nothing about them.
-        let is_partial =
-            group.len() < stacks_per_file[&keys.in_file.file] && keys.conflict.is_none();
+        let stacks_with_file = stacks_per_file[&keys.in_file.file];
+        // The copies of a conflict can be in different files.
+        let is_about_one_file = keys.conflict.is_none();
+        // For example, staging and production share the file, but only staging has the finding.
+        let is_partial = is_about_one_file && group.len() < stacks_with_file;
         stacks[position.stack].findings[position.finding].listing =
             listing(&group, is_partial, stacks);
     }
@@ -59,6 +56,15 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         .filter(|(copy, representative)| copy != representative)
         .map(|(copy, representative)| (position_of(copy), position_of(representative)))
         .collect()
+}
+
+/// Returns, for each of the `occurrences`, the index of the copy that the report shows for it.
+///
+/// That is the first copy, unless another stack has the same conflict at a better place, such as the call that fails.
+fn representative_indexes(occurrences: &[Occurrence]) -> Vec<usize> {
+    first_holders(
+        occurrences.iter().map(|copy| (copy.position.stack, &copy.keys, copy.is_other_side)),
+    )
 }
 
 /// Counts the stacks that use each file.

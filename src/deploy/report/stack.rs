@@ -90,6 +90,7 @@ impl StackReport {
         let has_syntax_error = stack.is_broken();
         let violates_schema =
             stack.problems.iter().any(|problem| matches!(problem.fact, Fact::Shape(_)));
+        let traefik_labels_hash = side::digest(stack);
 
         Self {
             index,
@@ -106,7 +107,7 @@ impl StackReport {
             files: inputs.needed_files(stack),
             variables: variables.collect(),
             outside_values: inputs.outside_values(stack),
-            routing: side::digest(stack),
+            routing: traefik_labels_hash,
             analyzed: None,
             clues,
             hidden: OnceLock::new(),
