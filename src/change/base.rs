@@ -1,6 +1,5 @@
 //! The stacks of a commit that a change starts from, with the settings, inventories and baselines of that commit.
 
-use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -54,11 +53,20 @@ impl Predecessor {
     }
 }
 
+/// How the file names, variables and flags of a deploy compare with those in the base.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum InputComparison {
+    Identical,
+    /// For example, a shared script exports a new `BLOG_TAG`, which the stack `shop` never uses.
+    OnlyUnusedDiffer,
+    Different,
+}
+
 impl ChangeBase {
     /// Pairs the stacks of an `earlier` commit with those of `today`.
     ///
-    /// `project_if_first_parent` is the result of today's discovery, or `None` for the other parents of a merge. The first
-    /// decides which stacks were removed, and adds to `today` those that discovery has merely lost track of.
+    /// For the first or only parent, pass today's project as `project_if_first_parent`. This adds two steps: stacks that
+    /// a new typo hides from discovery are put back into `today`, and stacks that are really gone are recorded as removed.
     ///
     /// # Errors
     ///
@@ -67,36 +75,40 @@ impl ChangeBase {
         mut earlier: EarlierProject,
         request: &ChangeRequest,
         today: &mut StacksToCheck,
-        mut project_if_first_parent: Option<&mut Project>,
+        project_if_first_parent: Option<&mut Project>,
     ) -> Result<Self, InputError> {
         let mut old_deploys = earlier.deploys()?;
         let mut predecessors =
             find_predecessors(&mut earlier, &mut old_deploys, &mut today.chosen, request)?;
-        // Mark the old versions of the stacks that the user did not select as matched, so that they do not look removed.
+        // Pairing marks old stacks as matched. Without this call, the stacks that the user did not select would look removed.
         earlier.pair(&today.others);
 
-        // An unmatched stack is either gone, or a new typo hides it from discovery. In that case, it is still checked.
-        let mut missing = Vec::new();
-        for index in request.directory.iter().flat_map(|it| earlier.unmatched_below(it)) {
-            let hidden = project_if_first_parent
-                .as_mut()
-                .and_then(|it| hidden_stack(&old_deploys[index], today, it));
-            if let Some(mut deploy) = hidden {
-                (request.apply_options)(&mut deploy);
-                today.chosen.push(deploy);
-                predecessors.push(Predecessor::SameStack(index));
-            } else {
-                missing.push(index);
-            }
-        }
+        let mut missing = match &request.directory {
+            Some(directory) => earlier.unmatched_below(directory),
+            // With `-c shop.yml`, only the named stack is compared.
+            None => Vec::new(),
+        };
 
         let mut removed = Vec::new();
         if let Some(project) = project_if_first_parent {
+            let mut still_missing = Vec::new();
+            for index in missing {
+                if let Some(mut deploy) = hidden_stack(&old_deploys[index], today, project) {
+                    (request.apply_options)(&mut deploy);
+                    today.chosen.push(deploy);
+                    predecessors.push(Predecessor::SameStack(index));
+                } else {
+                    still_missing.push(index);
+                }
+            }
+            missing = still_missing;
+
             for &index in &missing {
-                // If another deploy certainly has its name, the stack is updated from other files and not removed.
-                let reuse = name_reuse(&old_deploys[index], today, &predecessors, project);
-                if reuse != NameReuse::Certain {
-                    removed.push(Removed { index, may_keep_name: reuse == NameReuse::Possible });
+                match name_reuse(&old_deploys[index], today, &predecessors, project) {
+                    NameReuse::No => removed.push(Removed { index, may_keep_name: false }),
+                    NameReuse::Possible => removed.push(Removed { index, may_keep_name: true }),
+                    // The stack still exists, and is now deployed from other files.
+                    NameReuse::Certain => {}
                 }
             }
         }
@@ -105,7 +117,7 @@ impl ChangeBase {
             predecessors.iter().filter_map(|it| it.index()).chain(missing).collect();
         let stacks = stacks_of_commit(old_deploys, &to_check, earlier.texts(), request);
         let mut base = Self { stacks, predecessors, removed };
-        // The indexes still count all stacks of the commit, but `stacks.chosen` has only those to check.
+        // So far, the indexes refer to `old_deploys`. Make them refer to the shorter list `stacks.chosen`.
         base.renumber(&to_check);
         Ok(base)
     }
@@ -144,32 +156,52 @@ impl ChangeBase {
     ) -> ChangeProximity {
         let Some(old) = self.version(index) else { return ChangeProximity::Touched };
 
-        // Describing an existing deploy in `swarm-plan.toml` does not change it, so the old deploy also counts as the
-        // same if it matches once it has today's description.
-        let old_as_described = LazyCell::new(|| self.before(index, new));
-        let has_same_inputs = old.has_same_inputs(new)
-            || old_as_described.as_ref().is_some_and(|old| old.has_same_inputs(new));
-        // A shared script can export a new `BLOG_TAG`, which the stack `shop` never uses.
-        let uses_same_inputs = has_same_inputs
-            || old_as_described.as_ref().is_some_and(|old| {
-                let stack = StackText::of(new, tree);
-                stack.used_part(old).has_same_inputs(&stack.used_part(new))
-            });
-
+        let inputs = self.compare_inputs(index, old, new, tree);
         let is_renamed = old.other_inferred_name(new).is_some();
         let loses_script = old.script().is_some() && new.script().is_none();
         let changes_swarm = destination::between(old, new).is_some();
-        if !uses_same_inputs || is_renamed || loses_script || changes_swarm {
-            ChangeProximity::Touched
-        } else if old.script() != new.script()
-            || !old.configuration_files().eq(new.configuration_files())
-        {
-            ChangeProximity::Reconfigured
-        } else if has_same_inputs && old.unknown == new.unknown {
+        if inputs == InputComparison::Different || is_renamed || loses_script || changes_swarm {
+            return ChangeProximity::Touched;
+        }
+
+        let changes_script = old.script() != new.script();
+        if changes_script || old.configuration_files().ne(new.configuration_files()) {
+            return ChangeProximity::Reconfigured;
+        }
+
+        // Even with the same specs, findings depend on which inputs we cannot see, such as a stack name in `$NAME`.
+        if inputs == InputComparison::Identical && old.unknown == new.unknown {
             ChangeProximity::Unaffected
         } else {
-            // The specs are the same, but what we know about the deploy differs, which can change its findings.
             ChangeProximity::Bystander
+        }
+    }
+
+    /// Compares the file names, variables and flags of the `old` and `new` versions of today's stack with this index.
+    fn compare_inputs(
+        &self,
+        index: usize,
+        old: &StackDeploy,
+        new: &StackDeploy,
+        tree: &dyn Files,
+    ) -> InputComparison {
+        if old.has_same_inputs(new) {
+            return InputComparison::Identical;
+        }
+
+        // Adding an entry for an existing stack to `swarm-plan.toml` does not change how the stack is deployed.
+        let Some(old_with_new_settings) = self.before(index, new) else {
+            return InputComparison::Different;
+        };
+        if old_with_new_settings.has_same_inputs(new) {
+            return InputComparison::Identical;
+        }
+
+        let stack = StackText::of(new, tree);
+        if stack.used_part(&old_with_new_settings).has_same_inputs(&stack.used_part(new)) {
+            InputComparison::OnlyUnusedDiffer
+        } else {
+            InputComparison::Different
         }
     }
 
@@ -181,28 +213,32 @@ impl ChangeBase {
 }
 
 /// Finds the stack among `old_deploys` whose findings each of today's `chosen` stacks is compared with.
+///
+/// Also aligns the two versions of a stack, so that only the edits make them differ: an unnamed stack gets its old name,
+/// and the old version gets today's selection options. Old versions that discovery missed are added to `old_deploys`.
 fn find_predecessors(
     earlier: &mut EarlierProject,
     old_deploys: &mut Vec<StackDeploy>,
     chosen: &mut [StackDeploy],
     request: &ChangeRequest,
 ) -> Result<Vec<Predecessor>, InputError> {
-    let user_names_files = request.directory.is_none();
+    let has_explicit_files = request.directory.is_none();
     let mut predecessors = Vec::new();
-    for (mut paired, new) in earlier.pair(chosen).into_iter().zip(chosen) {
+    for (mut old_index, new) in earlier.pair(chosen).into_iter().zip(chosen) {
         // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack.
-        if paired.is_none()
-            && user_names_files
+        if old_index.is_none()
+            && has_explicit_files
             && let Some(old) = earlier.deploy_of_same_files(new)?
         {
-            paired = Some(old_deploys.len());
+            old_index = Some(old_deploys.len());
             old_deploys.push(old);
         }
 
-        if let Some(index) = paired {
-            // Both sides must have the same name and options, so that only the edits make them differ.
+        if let Some(index) = old_index {
             let old = &mut old_deploys[index];
-            new.name = new.name.take().or_else(|| old.name.clone());
+            if new.name.is_none() {
+                new.name.clone_from(&old.name);
+            }
             old.copy_selection_from(new);
             predecessors.push(Predecessor::SameStack(index));
         } else {
@@ -215,7 +251,8 @@ fn find_predecessors(
     Ok(predecessors)
 }
 
-/// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes.
+/// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the
+/// command line, drops the inventories that the commit lacks, and loads the commit's baselines.
 fn stacks_of_commit(
     deploys: Vec<StackDeploy>,
     wanted: &BTreeSet<usize>,
@@ -235,10 +272,12 @@ fn stacks_of_commit(
         }
     }
 
-    // The commit can lack the inventory, because the change adds it. It is then checked without one. Deploys that
-    // get their nodes from a pipe, or that query a swarm or a registry, are used exactly as the user specified them.
-    for deploy in chosen.iter_mut().chain(&mut others).filter(|it| it.can_load_ahead()) {
-        deploy.nodes.take_if(|path| files.size(&full_path(path)).is_err());
+    // If the change adds `nodes.yml`, the commit lacks that file and is checked without an inventory.
+    for deploy in chosen.iter_mut().chain(&mut others) {
+        let reads_only_files = deploy.can_load_ahead();
+        if reads_only_files {
+            deploy.nodes.take_if(|inventory| files.size(&full_path(inventory)).is_err());
+        }
     }
 
     let baselines = Baseline::all(request.baseline.as_deref(), &chosen, &*files)
@@ -256,8 +295,10 @@ fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
     deploy.map_paths(relative)
 }
 
-/// Returns today's version of a stack that the search no longer finds, although its files exist and belong to no
-/// other. A mistake in the file or in its script can have hidden it.
+/// Rebuilds an `old` stack with today's settings, in case a typo in its file or script hides the stack from discovery.
+///
+/// Returns `None` if one of its files is deleted or excluded, all of its files belong to other stacks, or the settings
+/// cannot be read.
 fn hidden_stack(
     old: &StackDeploy,
     today: &StacksToCheck,
@@ -277,17 +318,17 @@ fn hidden_stack(
     }
 
     let mut kept = StackDeploy {
-        // No command is known to deploy the stack today, so its files only look like a stack.
+        // Forget how the stack was deployed, because no known command deploys it today.
         evidence: DeployEvidence::Resembles,
         routes: Vec::new(),
-        // This came from the stack's entry in the old settings, and would override today's inventory.
+        // The inventory named in the old settings would override today's inventory.
         listed_nodes: None,
         ..old.clone()
     };
     // An env file that the change deletes can no longer be read.
     kept.sourced.retain(exists);
     kept.env_files.retain(exists);
-    // Only the old command said that these files are merged.
+    // Without the old command and its `-c base.yml -c prod.yml`, merging the files is only a guess.
     if kept.files.len() > 1 {
         kept.unknown.doubt = Some(Doubt::GuessedMerge);
     }
@@ -305,6 +346,11 @@ enum NameReuse {
     Certain,
 }
 
+/// Whether the stack's name is stated, instead of guessed from a directory or hidden in a variable such as `$NAME`.
+fn has_known_name(deploy: &StackDeploy) -> bool {
+    deploy.name.is_some() && !deploy.unknown.name
+}
+
 /// Looks for the name of the `old` stack among today's. We must not suggest `docker stack rm` for a name that is in use.
 fn name_reuse(
     old: &StackDeploy,
@@ -312,24 +358,25 @@ fn name_reuse(
     predecessors: &[Predecessor],
     project: &Project,
 ) -> NameReuse {
-    let has_inferred_name = |deploy: &StackDeploy| deploy.name.is_none() || deploy.unknown.name;
     let name = old.stack_name();
     let old = with_relative_paths(old.clone());
 
     // A script that we could not follow can deploy any name.
-    let mut is_possible = has_inferred_name(&old) || !project.given_up.is_empty();
+    let has_unfollowed_script = !project.given_up.is_empty();
+    let mut is_possible = has_unfollowed_script || !has_known_name(&old);
     for (index, new) in today.chosen.iter().chain(&today.others).enumerate() {
         let has_same_name = new.stack_name() == name;
-        let are_names_known = !has_inferred_name(new) && !has_inferred_name(&old);
-        if has_same_name && are_names_known && !new.site().is_apart_from(old.site()) {
+        let are_names_known = has_known_name(new) && has_known_name(&old);
+        let may_share_swarm = || !new.site().is_apart_from(old.site());
+        if has_same_name && are_names_known && may_share_swarm() {
             return NameReuse::Certain;
         }
 
-        // The old name might also be used by `docker stack deploy "$NAME"`, or for a stack file that was just added.
         // Only the chosen stacks, which come first, have an entry among the predecessors.
         let is_added =
             predecessors.get(index).is_some_and(|it| !matches!(it, Predecessor::SameStack(_)));
-        let could_have_any_name = has_inferred_name(new) && (is_added || new.script().is_some());
+        // The old name might also be used by `docker stack deploy "$NAME"`, or for a stack file that was just added.
+        let could_have_any_name = !has_known_name(new) && (is_added || new.script().is_some());
         is_possible |= has_same_name || could_have_any_name;
     }
     if is_possible { NameReuse::Possible } else { NameReuse::No }

@@ -30,8 +30,14 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
-/// Judges the deploy of `inputs` after an `old` state, and passes the outcome to `work`. If `compares_from` is set, the
-/// findings of at least that severity are marked as new or existing. `parsed` is the stack if it has been loaded.
+/// Reads the files that the rules need, but skips the slow search for secrets in them.
+const WITHOUT_SECRET_SEARCH: PreparationDepth = PreparationDepth::Surroundings;
+
+/// Judges the deploy of `inputs` after an `old` state, and passes the outcome to `work`. If the history suggests that
+/// part of `old` never ran, the deploy is judged after what probably runs instead.
+///
+/// If `min_compared_severity` is set, the findings of at least that severity are marked as new or existing. `parsed` is
+/// the stack if it has been loaded.
 ///
 /// # Errors
 ///
@@ -41,36 +47,54 @@ pub(crate) fn judge_after<T>(
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
     scope: JudgmentScope,
-    compares_from: Option<Severity>,
+    min_compared_severity: Option<Severity>,
     work: impl FnOnce(&PreparedDeploy, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
-    let finish =
-        |old: &OldState, prepared: &PreparedDeploy, mut outcome: Judgment, sources: &Sources| {
-            repair::add_warnings_after_rejected_base(inputs, old, &mut outcome.report.findings);
-            if let Some(least) = compares_from {
-                set_ages(&mut outcome, old, sources, inputs, least);
-                add_outages_to_new_findings(&mut outcome, &prepared.stack);
-            } else {
-                name_compared_commit(&mut outcome.report.findings, old);
-            }
-            debug_log::deploy_outcome(&inputs.deploy, &outcome, sources);
-            work(prepared, &outcome, sources)
-        };
-
-    deploy_after(inputs, parsed, old, scope, |prepared, outcome, sources| {
+    deploy_after(inputs, parsed, old, scope, |prepared, mut outcome, sources| {
         let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
-            return Ok(finish(old, prepared, outcome, sources));
+            complete_outcome(&mut outcome, inputs, old, prepared, sources, min_compared_severity);
+            return Ok(work(prepared, &outcome, sources));
         };
 
-        // The history suggests that a part of the base never ran, as when this change reverts a commit that failed CI.
-        // Judge the deploy again after what probably runs, and keep the original errors only as warnings.
+        // Part of the base probably never ran, as when this change reverts a commit that failed CI. Judge the deploy
+        // again, and keep the original errors only as warnings.
         debug_log::uncertain_base(&uncertain.warnings, sources);
         let probable = &old.corrected(uncertain.specs);
         deploy_after(inputs, None, probable, scope, |prepared, mut outcome, sources| {
             replace_findings(&mut outcome.report.findings, uncertain.warnings);
-            finish(probable, prepared, outcome, sources)
+            complete_outcome(
+                &mut outcome,
+                inputs,
+                probable,
+                prepared,
+                sources,
+                min_compared_severity,
+            );
+            work(prepared, &outcome, sources)
         })
     })?
+}
+
+/// Adds the warnings that follow from a rejected base to `outcome`, and logs the result.
+///
+/// With `min_compared_severity`, also records which findings are new and which outages they cause. Otherwise, the
+/// findings name the commit that replaced a rejected base, if any.
+fn complete_outcome(
+    outcome: &mut Judgment,
+    inputs: &DeployInputs,
+    old: &OldState,
+    prepared: &PreparedDeploy,
+    sources: &Sources,
+    min_compared_severity: Option<Severity>,
+) {
+    repair::add_warnings_after_rejected_base(inputs, old, &mut outcome.report.findings);
+    if let Some(severity) = min_compared_severity {
+        set_ages(outcome, old, sources, inputs, severity);
+        add_outages_to_new_findings(outcome, &prepared.stack);
+    } else {
+        name_compared_commit(&mut outcome.report.findings, old);
+    }
+    debug_log::deploy_outcome(&inputs.deploy, outcome, sources);
 }
 
 /// Runs the rules for one deploy after `old`, among the other stacks of its swarm.
@@ -101,8 +125,10 @@ fn replace_findings(findings: &mut Vec<Finding>, replacements: Vec<Finding>) {
     findings.extend(replacements);
 }
 
-/// Runs only the given `rules` on the update from `old` to `new`, and passes their findings to `work`. Returns `None` if
-/// Docker rejects the `new` version.
+/// Judges the update from `old` to `new`, and passes its diff and findings to `work`. A rule runs only if it is in
+/// `rules` and also in [`RulesToRun::Verdict`], the rules that decide a deploy's status.
+///
+/// Returns `None` if Docker rejects the `new` version.
 pub(super) fn judge_versions<T>(
     old: &OldState,
     new: &LoadedStack,
@@ -116,7 +142,7 @@ pub(super) fn judge_versions<T>(
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
     let mut context = context_after(inputs, old, None, scope);
     // A search of the history judges many versions, so the slow search for secrets is skipped.
-    context.depth = PreparationDepth::Surroundings;
+    context.depth = WITHOUT_SECRET_SEARCH;
     context.request.levels = &levels;
 
     let trial = TrialDeploy {
@@ -125,13 +151,18 @@ pub(super) fn judge_versions<T>(
         context,
         scope,
         allows_rejection: false,
-        observe: &|prepared, diff| ChangeFacts {
-            is_asked: true,
-            routes: changed_routes(old, &prepared.stack, diff),
-            ..ChangeFacts::default()
+        observe: &|prepared, diff| {
+            let routes = changed_routes(old, &prepared.stack, diff);
+            for_change_review(ChangeFacts { routes, ..ChangeFacts::default() })
         },
     };
     trial.run(|_, outcome, _| Some(work(&outcome.diff?, outcome.report.findings))).ok().flatten()
+}
+
+/// Marks `facts` as those of a change that is itself under review, as in `diff`. In contrast, `check --live` has a diff
+/// only to check the files against a swarm.
+fn for_change_review(facts: ChangeFacts) -> ChangeFacts {
+    ChangeFacts { is_asked: true, ..facts }
 }
 
 /// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.
@@ -146,7 +177,7 @@ fn context_after<'a>(
         in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
     let depth = if scope.rules == RulesToRun::AssumedChange {
-        PreparationDepth::Surroundings
+        WITHOUT_SECRET_SEARCH
     } else {
         PreparationDepth::Secrets
     };
@@ -180,24 +211,23 @@ fn add_outages_to_new_findings(outcome: &mut Judgment, stack: &Stack) {
 
 /// Judges the change between two versions that Docker both rejects, and passes the findings about that change to `work`.
 /// People keep editing such files if a step of their deploy, such as `sed`, makes them valid. Returns `None` if Docker
-/// accepts the old version.
+/// accepts the old version, or `old` is a running swarm.
 pub(crate) fn judge_refused<T>(
     inputs: &DeployInputs,
     old: &OldState,
     rules: RulesToRun,
     work: impl FnOnce(&PreparedDeploy, Vec<Finding>) -> T,
 ) -> Option<T> {
-    if !old.stack.as_ref()?.is_refused {
+    let is_old_rejected = old.stack.as_ref().is_some_and(|it| it.is_refused);
+    if !is_old_rejected {
         return None;
     }
 
+    let swarm_before = old.on(inputs);
     let trial = TrialDeploy {
         inputs,
         parsed: None,
-        context: DeployContext {
-            depth: PreparationDepth::Surroundings,
-            ..inputs.context_on(old.on(inputs))
-        },
+        context: DeployContext { depth: WITHOUT_SECRET_SEARCH, ..inputs.context_on(swarm_before) },
         scope: JudgmentScope { rules, simulation: None },
         allows_rejection: true,
         observe: &|prepared, diff| observe(inputs, old, prepared, diff),
@@ -218,36 +248,44 @@ fn observe(
     diff: &Diff,
 ) -> ChangeFacts {
     let stack = &prepared.stack;
-    // If the whole repository was compared with a commit, that has already found the changed routes and lost inputs.
-    let of_repository = old.impact.as_ref().map(|it| &it.facts);
-    let mut facts = of_repository.cloned().unwrap_or_default();
-    // This tells the rules that the change itself is under review. `check --live` also has a diff, but leaves it unset.
-    facts.is_asked = true;
+    // A comparison of the whole repository, if there was one, has already found facts such as the changed routes.
+    let known_facts = old.impact.as_ref().map(|it| &it.facts);
+    let mut facts = for_change_review(known_facts.cloned().unwrap_or_default());
     facts.is_inventory_half_read = prepared.context.is_inventory_half_read;
     facts.base_note = old.fixed_rejection.as_ref().and_then(FixedRejection::note);
 
     // If Docker rejects the base and an older commit replaces it, the routes have to be compared again.
     let has_other_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
-    if of_repository.is_none() || has_other_base {
+    if known_facts.is_none() || has_other_base {
         facts.routes = changed_routes(old, stack, diff);
     }
 
-    // The rest needs the old files, which a running swarm and a new stack do not have.
-    let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) else {
-        return facts;
-    };
-    // Look for edits to other files, such as a mounted `nginx.conf`. That is too slow for each keystroke.
-    if !inputs.in_editor {
-        inputs.add_unfollowed(stack, old_inputs.tree(), diff, &mut facts);
-    }
-    // Look for edits that leave the specs as they are: a new default that the shell overrides, or a line of a template.
-    facts.overridden = inputs.overridden_edits(stack, old_inputs);
-    // If the old version had no services, the diff creates everything and so omits nothing.
-    let had_services = !diff.running.services.is_empty();
-    if had_services {
-        facts.unshown_edits = inputs.unshown_edits(stack, old_inputs, diff);
+    // A running swarm and a new stack have no old files.
+    if let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
+        add_edits_outside_specs(&mut facts, inputs, old_inputs, stack, diff);
     }
     facts
+}
+
+/// Records the file edits that `diff` does not show, such as a new default in `${TAG:-2}` while the shell sets `TAG`.
+fn add_edits_outside_specs(
+    facts: &mut ChangeFacts,
+    inputs: &DeployInputs,
+    old_inputs: &DeployInputs,
+    stack: &Stack,
+    diff: &Diff,
+) {
+    // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
+    if !inputs.in_editor {
+        inputs.add_unfollowed(stack, old_inputs.tree(), diff, facts);
+    }
+    facts.overridden = inputs.overridden_edits(stack, old_inputs);
+
+    // Only an update can hide an edit. The diff of a first deploy shows everything as created.
+    let is_update = !diff.running.services.is_empty();
+    if is_update {
+        facts.unshown_edits = inputs.unshown_edits(stack, old_inputs, diff);
+    }
 }
 
 /// Returns what a deploy does to the routes, with the secrets of the old files masked.
@@ -266,7 +304,8 @@ fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange
 /// revision, and passes the outcome to `work`. `reported` are the findings that `check` has for the stack, and `parsed` is
 /// the stack if it has been loaded.
 ///
-/// Returns `None` if the shortcut does not apply, and the caller has to use [`judge_after`].
+/// Returns `None` if there is a real swarm, Docker rejects the files, or the status depends on where the old tasks run.
+/// The caller then has to use [`judge_after`].
 pub(crate) fn judge_unchanged<T>(
     inputs: &DeployInputs,
     reported: &[Finding],
@@ -292,25 +331,26 @@ pub(crate) fn judge_unchanged<T>(
         return None;
     }
 
-    // Run the rules that can make a deploy fail, and assume that the same specs already run.
+    // Of the rules that are still on, run those that decide a deploy's status.
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
-    let running = running(old_name, &prepared.specs);
-    outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
+    let assumed_swarm = running(old_name, &prepared.specs);
+    outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &assumed_swarm));
 
-    // Whether a lack of capacity fails the deploy depends on where the old tasks run, which was not simulated.
-    let needs_plan = |it: &Finding| {
-        let is_of_capacity = rules::traits(it.rule).depends_on_capacity;
-        inputs.cluster.is_some() && (it.stops == Stops::Tasks || is_of_capacity)
-    };
-    if outcome.concerns().iter().any(|it| needs_plan(it.finding)) {
+    let has_nodes = inputs.cluster.is_some();
+    if has_nodes && outcome.concerns().iter().any(|it| depends_on_old_tasks(it.finding)) {
         return None;
     }
 
-    // Mark the outcome as that of a change, so that old warnings about unchanged services do not affect its status.
-    outcome.report.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
+    // In the review of a change, old warnings about unchanged services do not affect the status.
+    outcome.report.change = Some(for_change_review(ChangeFacts::default()).into());
     debug_log::deploy_outcome(&inputs.deploy, &outcome, &sources);
     work(&prepared, &outcome, &sources)
+}
+
+/// Whether the effect of a finding, such as a lack of memory, can depend on where the old tasks run.
+fn depends_on_old_tasks(finding: &Finding) -> bool {
+    finding.stops == Stops::Tasks || rules::traits(finding.rule).depends_on_capacity
 }
 
 /// Returns the rules of some findings, and those whose findings these can have replaced.

@@ -82,32 +82,34 @@ impl Consequences {
     }
 }
 
-/// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded. Unless it `is_simulated`,
-/// only the rules that compare two states run.
+/// Judges a deploy of `inputs`, assuming that `old` is what runs. `parsed` is the stack if it has been loaded. With
+/// `places_tasks`, the deploy is also simulated, which finds problems such as a lack of memory.
+///
+/// The result is empty if `inputs` has a running or saved swarm, because the usual rules have used that better evidence.
 pub(crate) fn consequences(
     inputs: &DeployInputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
-    is_simulated: bool,
+    places_tasks: bool,
 ) -> Consequences {
-    // A running or saved swarm is better evidence, and the usual rules have used it.
-    if inputs.context().running().is_some() {
+    let has_real_swarm = inputs.context().running().is_some();
+    if has_real_swarm {
         return Consequences::default();
     }
 
     let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
-    let simulation = is_simulated.then_some(request);
+    let simulation = places_tasks.then_some(request);
     let scope = JudgmentScope { rules: RulesToRun::AssumedChange, simulation };
-    let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
+    let min_compared_severity = None;
+    let judged = judge_after(inputs, parsed, old, scope, min_compared_severity, |_, outcome, _| {
         Consequences::of(outcome, inputs.cluster.is_some())
     });
 
-    // If Docker rejects the new files, the deploy fails. The edits are still judged if it rejected the old files too.
-    judged.unwrap_or_else(|_| Consequences {
-        findings: judge_refused(inputs, old, RulesToRun::AssumedChange, |_, findings| findings)
-            .unwrap_or_default(),
-        fails: true,
-        ..Consequences::default()
+    judged.unwrap_or_else(|_rejected_files| {
+        // `judge_refused` has findings only if Docker rejects the old files as well as the new ones.
+        let findings =
+            judge_refused(inputs, old, scope.rules, |_, findings| findings).unwrap_or_default();
+        Consequences { findings, fails: true, ..Consequences::default() }
     })
 }
 
@@ -193,27 +195,37 @@ impl ChangeBase {
         impact: StackImpact,
         today: &Workspace,
     ) -> Option<Consequences> {
-        // Read the old stack files with today's inventory, so that both versions run on the same nodes.
-        let inventories = Arc::clone(&today.inventories);
-        let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
-        let mut old = match self.before(index, new) {
-            Some(old) => {
-                let loaded = LoadedStack::read(old, &on_same_nodes)
-                    .or_log("the update from the base is not checked")?;
-                OldState::revision(loaded, "HEAD", PreparationDepth::Specs)
-            }
-            None => OldState::absent("HEAD"),
-        };
+        let mut old = self.load_old_state(index, new, today)?;
         old.impact = Some(impact);
 
         let LoadedStack { inputs, sources, stack } = LoadedStack::read(new.clone(), today)
             .or_log("the update from the base is not checked")?;
-        // A base that Docker rejects never ran, so the update starts from an older commit.
+        // This replaces `old` with an older commit if Docker rejects the base, which then never ran.
         old.skip_rejected_versions(&inputs, today);
 
-        // Placing tasks is slow, and can show nothing new if the specs are unchanged.
-        let has_same_specs = old.skip_simulation(&inputs);
-        let is_simulated = !has_same_specs;
-        Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
+        // Placing tasks is slow. `skip_simulation` skips the old tasks if the specs are unchanged, and the new tasks then
+        // need no placing either.
+        let is_skipped = old.skip_simulation(&inputs);
+        let places_tasks = !is_skipped;
+        Some(consequences(&inputs, Some((sources, stack)), &old, places_tasks))
+    }
+
+    /// Loads this base's version of today's stack `new` with this index. The state is empty if the change adds the stack.
+    /// Returns `None` if the old files cannot be read.
+    fn load_old_state(
+        &self,
+        index: usize,
+        new: &StackDeploy,
+        today: &Workspace,
+    ) -> Option<OldState> {
+        let label = "HEAD";
+        let Some(old) = self.before(index, new) else { return Some(OldState::absent(label)) };
+
+        // Read the old stack files with today's inventory, so that both versions run on the same nodes.
+        let inventories = Arc::clone(&today.inventories);
+        let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
+        let loaded = LoadedStack::read(old, &on_same_nodes)
+            .or_log("the update from the base is not checked")?;
+        Some(OldState::revision(loaded, label, PreparationDepth::Specs))
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn bases(revisions: &[Arc<Revision>]) {
     }
 }
 
-/// Logs how the change affects each of `today`'s stacks, and what it does outside them.
+/// Logs how the change affects each of `today`'s stacks, which stacks are removed, and which findings belong to no stack.
 pub(super) fn relations(change: &RepositoryChange, today: &[StackDeploy]) {
     if !log_enabled!(Level::Debug) {
         return;
@@ -126,15 +126,13 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &Judgment, sources: 
     for concern in &concerns {
         let finding = rule_and_location(concern.finding, sources);
         let status = symbol(concern.sign);
-        stack(
-            deploy,
-            format!("{finding} gives the status {status}; it is {}", age_of(concern.finding)),
-        );
+        let age = age_of(concern.finding);
+        stack(deploy, format!("{finding} gives the status {status}; it is {age}"));
     }
 
-    let fails_without_findings =
-        sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeployStatus::Fails;
-    if fails_without_findings {
+    let no_findings = [];
+    let status_without_findings = sign(outcome.diff.as_ref(), outcome.plan.as_ref(), no_findings);
+    if status_without_findings == DeployStatus::Fails {
         stack(deploy, "the status is ✗, because Docker will stop or a task cannot run");
     } else if concerns.is_empty() {
         stack(deploy, "the status is ✓, because no finding affects this deploy");

@@ -16,7 +16,7 @@ use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
 use crate::analysis::contents::running;
 use crate::analysis::tally::FindingTally;
 use crate::analysis::{self, AnalyzedDeploy, DeployContext, Request};
-use crate::change::age::compare_with;
+use crate::change::age;
 use crate::deploy::DeployInputs;
 use crate::deploy::export::Exporter;
 use crate::models::subject::FindingSubject;
@@ -102,22 +102,16 @@ struct ExportComparison {
 impl ExportComparison {
     /// Exports and checks the swarm before and after the deploy, and records which warnings and errors are new.
     fn of(diff: &Diff, inputs: &DeployInputs) -> Self {
-        // A snapshot stores hashes of values. Unchanged values are restored, so that they give the same findings.
-        let mut before = diff.running.clone();
-        for spec in diff.specs.services.values() {
-            if let Some(old) = before.services.get_mut(&spec.name) {
-                old.spec = diff::revealed(&old.spec, spec);
-            }
-        }
+        let swarm_before = swarm_with_known_values(diff);
+        let findings_before = analyze_export(swarm_before, inputs).report.findings;
+        let swarm_after = running(diff.name, diff.specs);
+        let mut findings_after = analyze_export(swarm_after, inputs).report.findings;
+        age::compare_with(&FindingTally::of(&findings_before), &mut findings_after);
 
-        let old = analyze_export(before, inputs).report.findings;
-        let mut new = analyze_export(running(diff.name, diff.specs), inputs).report.findings;
-        compare_with(&FindingTally::of(&old), &mut new);
-
-        // An export has other lines than the real files, so its findings are recorded by rule, service and subject.
+        // An export has different line numbers from the real files, so its findings are recorded by rule, service and subject.
         // Info-level findings are left to the caller, which tests whether they point at a changed setting.
         let mut comparison = Self::default();
-        for finding in new.iter().filter(|it| it.highest_level() >= Severity::Warning) {
+        for finding in findings_after.iter().filter(|it| it.highest_level() >= Severity::Warning) {
             let rule_and_service = (finding.rule, finding.service.clone());
             *comparison.has_new_finding.entry(rule_and_service).or_default() |= finding.is_new();
             if !finding.is_new() {
@@ -141,6 +135,18 @@ impl ExportComparison {
             Age::Existing(WhyExisting::PresentInSwarm)
         })
     }
+}
+
+/// Returns the swarm before the deploy. A snapshot stores hashes in place of values, so unchanged values are restored
+/// from the new specs to give the same findings on both sides.
+fn swarm_with_known_values(diff: &Diff) -> Running {
+    let mut swarm = diff.running.clone();
+    for new_spec in diff.specs.services.values() {
+        if let Some(service) = swarm.services.get_mut(&new_spec.name) {
+            service.spec = diff::revealed(&service.spec, new_spec);
+        }
+    }
+    swarm
 }
 
 fn is_about_image(finding: &Diagnostic) -> bool {

@@ -70,7 +70,8 @@ impl ChangeBase {
         (earlier, fully_checked)
     }
 
-    /// Runs all rules on the `fully_checked` stacks, and the `wanted` rules on the others. Both go by the stack's index.
+    /// Checks the base's stacks whose indexes are in `fully_checked` or `wanted`. A stack that is only in `wanted` runs
+    /// just the rules listed there, unless the base has a baseline.
     fn run_rules(
         &mut self,
         fully_checked: &BTreeSet<usize>,
@@ -84,16 +85,17 @@ impl ChangeBase {
         // With a baseline, all rules have to run. Otherwise its entries for the skipped rules would look unused, and
         // could accept similar findings elsewhere as having moved.
         if self.stacks.baselines.is_empty() {
-            for (index, rules) in wanted.iter().filter(|(index, _)| !fully_checked.contains(index))
-            {
-                self.stacks.chosen[*index].levels.run_only(rules.clone());
+            for (&index, rules) in wanted {
+                if !fully_checked.contains(&index) {
+                    self.stacks.chosen[index].levels.run_only(rules.clone());
+                }
             }
         }
 
-        let options = ReportOptions { is_compared: true, ..ReportOptions::default() };
-        let earlier = self
-            .stacks
-            .report(|it| fully_checked.contains(&it) || wanted.contains_key(&it), options);
+        let needs_check =
+            |index: usize| fully_checked.contains(&index) || wanted.contains_key(&index);
+        let for_comparison = ReportOptions { is_compared: true, ..ReportOptions::default() };
+        let earlier = self.stacks.report(needs_check, for_comparison);
 
         for (old, levels) in self.stacks.chosen.iter_mut().zip(configured_levels) {
             old.levels = levels;
@@ -155,13 +157,15 @@ impl ChangeBase {
         }
     }
 
-    /// Files each finding of the `earlier` report under the index of today's stack in which it should reappear.
+    /// Groups the `earlier` findings by the stack of `today` in which to look for them, and records which ones can have
+    /// moved to another stack. The findings of removed stacks form a group of their own.
+    ///
     /// `fully_checked` has the indexes of the earlier stacks on which all rules ran.
     fn earlier_findings(
         &self,
         earlier: &RepositoryReport,
         fully_checked: &BTreeSet<usize>,
-        report: &RepositoryReport,
+        today: &RepositoryReport,
     ) -> EarlierFindings {
         let findings_of =
             |index: usize| earlier.stack(index).into_iter().flat_map(|it| &it.findings);
@@ -169,34 +173,42 @@ impl ChangeBase {
 
         for (new_index, predecessor) in self.predecessors.iter().enumerate() {
             let Some(old_index) = predecessor.index() else { continue };
-            if report.stack(new_index).is_none() {
+            // A stack that was skipped or unreadable today would make all of its old findings look fixed.
+            let is_checked_today = today.stack(new_index).is_some();
+            if !is_checked_today {
                 continue;
             }
 
-            // An old finding that does not reappear here can match one in another stack, to which it has moved. That does
-            // not apply if today's stack only shares a file with the old one, since the old stack can still have it.
-            let is_same_stack = matches!(predecessor, Predecessor::SameStack(_));
+            // Edited stacks, which are checked in full, are the only ones that a service can have left.
+            let may_have_lost_services = fully_checked.contains(&old_index);
             for finding in findings_of(old_index) {
-                // Services only move out of edited stacks, which are checked in full. A port conflict can also move out
-                // of an unedited stack, because either of its two stacks can report it.
-                let could_have_left =
-                    fully_checked.contains(&old_index) || finding.conflict().is_some();
-                let can_move = is_same_stack && could_have_left;
+                let can_move = match predecessor {
+                    // A port conflict can move even without its service, because either stack can report the conflict.
+                    Predecessor::SameStack(_) => {
+                        may_have_lost_services || finding.conflict().is_some()
+                    }
+                    // A new `staging` stack that shares a file with `prod` only borrows the findings of `prod`.
+                    Predecessor::SharedFile(_) | Predecessor::None => false,
+                };
                 all.add(new_index as u64, finding, can_move);
             }
         }
 
         // The services of a removed stack can have moved to another one, together with their findings.
         let paired: BTreeSet<_> = self.predecessors.iter().filter_map(|it| it.index()).collect();
+        let removed_stacks = fully_checked.difference(&paired).copied();
         let can_move = true;
-        for finding in fully_checked.difference(&paired).copied().flat_map(findings_of) {
+        for finding in removed_stacks.flat_map(findings_of) {
             all.add(EarlierFindings::REMOVED_STACK, finding, can_move);
         }
         all
     }
 
-    /// Marks the findings of `report` as existing if the `earlier` report has them too. Returns the earlier findings that
-    /// are gone. `fully_checked` has the indexes of the earlier stacks on which all rules ran.
+    /// Marks the findings of `report` as existing if `earlier` lists them too, except in stacks where all findings count,
+    /// as with `pre-commit run --all-files`. Also flags each secret that replaces one accepted by the baseline.
+    ///
+    /// Returns the earlier findings that are gone. `fully_checked` has the indexes of the earlier stacks on which all
+    /// rules ran.
     pub(in crate::change) fn subtract(
         &self,
         earlier: &RepositoryReport,

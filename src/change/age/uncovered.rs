@@ -9,7 +9,8 @@ use crate::rules::framework::age::WhyExisting;
 use crate::rules::framework::finding::Finding;
 
 impl RepositoryChange {
-    /// Marks the findings of `report` as old that only became visible. `earlier` is the report of the first base.
+    /// Marks the findings of `report` as existing if they only became visible because the change fixes a malformed file.
+    /// `earlier` is the report of the base, which in a merge is the first parent.
     pub(in crate::change) fn keep_hidden_findings_old(
         &self,
         earlier: &RepositoryReport,
@@ -23,25 +24,35 @@ impl RepositoryChange {
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };
-            // Only an edit to the stack can have fixed the mistake.
-            let has_new_finding = stack.findings.iter().any(Finding::is_new);
-            if self.relations[stack.index] != ChangeProximity::Touched || !has_new_finding {
-                continue;
+            let is_edited = self.relations[stack.index] == ChangeProximity::Touched;
+            if is_edited && stack.findings.iter().any(Finding::is_new) {
+                self.mark_uncovered_findings(stack, old, today);
             }
+        }
+    }
 
-            // Decide for each finding whether it was really added. The best evidence is the last commit without the mistake.
-            // If there is none, we compare the text of the lines.
-            let (are_added, reason) =
-                if let Some(are_added) = self.added_since_deployable(stack, today) {
-                    (are_added, WhyExisting::PresentInDeployableVersion)
-                } else {
-                    let are_added = stack.findings.iter().map(|it| !was_hidden(it, stack, old));
-                    (are_added.collect(), WhyExisting::HiddenInBase)
-                };
-            for (finding, is_added) in stack.findings.iter_mut().zip(are_added) {
-                if !is_added {
-                    finding.mark_existing(reason);
+    /// Marks the findings of `stack` as existing if the last commit that Docker accepts has them too. Without such a
+    /// commit, looks for their lines in the `malformed` version.
+    fn mark_uncovered_findings(
+        &self,
+        stack: &mut StackReport,
+        malformed: &StackReport,
+        today: &StacksToCheck,
+    ) {
+        if let Some(are_new) = self.added_since_deployable(stack, today) {
+            for (finding, is_new) in stack.findings.iter_mut().zip(are_new) {
+                if !is_new {
+                    finding.mark_existing(WhyExisting::PresentInDeployableVersion);
                 }
+            }
+            return;
+        }
+
+        let hidden: Vec<_> =
+            stack.findings.iter().map(|it| was_hidden(it, stack, malformed)).collect();
+        for (finding, is_hidden) in stack.findings.iter_mut().zip(hidden) {
+            if is_hidden {
+                finding.mark_existing(WhyExisting::HiddenInBase);
             }
         }
     }
