@@ -127,13 +127,14 @@ pub(crate) struct RepositoryChange {
     pub gaps: NotChecked,
     broken: Vec<BrokenCommand>,
     /// The commits that lead to the first base.
-    branch: Option<Arc<BaseBranch>>,
+    base_history: Option<Arc<BaseBranch>>,
     /// The findings that belong to none of these stacks. Empty if the user names the stacks.
     pub loose: Vec<LooseFinding>,
 }
 
 impl RepositoryChange {
-    /// Works out how the change affects each of `today`'s stacks, which discovery found in `project`.
+    /// Works out how the change affects each of `today`'s stacks, which discovery found in `project`. Also collects
+    /// the findings and the entries under "Not checked" that belong to no stack.
     ///
     /// This also updates `today`. A stack without a known name gets the one that it had in the base, and a stack that
     /// discovery no longer finds is added if its files still exist.
@@ -161,47 +162,54 @@ impl RepositoryChange {
             change.relate_to_first_base(today);
         }
 
-        // The files of the added stacks will be checked after all, so they do not belong under "Not checked".
-        let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
-        change.gaps.remove_files(|file| checked_files().any(|it| it == file));
-        // A stack file that a script deploys, but that no longer exists, does belong there.
-        change.gaps.add_commands(&change.broken);
-
-        // Findings that belong to no current stack, such as those about a broken script or a removed stack, are only
-        // reported for a whole directory. `diff -c shop.yml` asks about one stack.
-        if request.directory.is_some() {
-            change.loose = change.loose_findings(request, today, project);
-        } else {
-            change.broken.clear();
-        }
+        change.record_problems_outside_stacks(request, today, project);
         debug_log::relations(&change, &today.chosen);
         Ok(change)
     }
 
-    /// Starts the analysis by finding the paths that differ from `base`. The stacks are paired later.
+    /// Completes the entries under "Not checked" and the findings that belong to none of `today`'s stacks, such as
+    /// those about a removed stack or a *broken* command: one that deploys a missing file.
+    fn record_problems_outside_stacks(
+        &mut self,
+        request: &ChangeRequest,
+        today: &StacksToCheck,
+        project: &mut Project,
+    ) {
+        // A file that is listed as not checked can belong to a stack that `add_bases` has added since.
+        let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
+        self.gaps.remove_files(|file| checked_files().any(|it| it == file));
+        self.gaps.add_commands(&self.broken);
+
+        let compares_whole_directory = request.directory.is_some();
+        if compares_whole_directory {
+            self.loose = self.loose_findings(request, today, project);
+        } else {
+            // `diff -c shop.yml` has no findings about broken commands. Forget the commands, or `drop_broken_commands`
+            // would hide a lost deploy as already reported.
+            self.broken.clear();
+        }
+    }
+
+    /// Starts the analysis by finding the paths that differ from `base`, and stores the paths in `today`'s stacks.
+    /// Changed files that might affect a deploy without a known stack are listed under "Not checked".
     fn of_paths(
         request: &ChangeRequest,
         base: Option<Arc<Revision>>,
         today: &mut StacksToCheck,
         project: &Project,
     ) -> Self {
-        let branch = base
+        let base_history = base
             .clone()
             .map(|it| Arc::new(BaseBranch::new(&project.root, it, request.settings.clone())));
         let mut paths = ChangedPaths::new(request, &project.root, base);
-        let mut with_unknown_effect = paths.record_changed_files(project, &mut today.chosen);
-
-        // These files belong to no stack. They are listed under "Not checked" if they are in the compared directory, and
-        // are irrelevant if the user has named specific stacks instead.
-        with_unknown_effect.retain(|file| {
-            request.directory.as_ref().is_some_and(|directory| file.starts_with(directory))
-        });
+        let files_without_stack = paths.record_changed_files(project, &mut today.chosen);
 
         let mut gaps = NotChecked::default();
-        gaps.add(
-            GapKind::ChangedFiles,
-            with_unknown_effect.into_iter().map(|it| relative(it).display().to_string()),
-        );
+        // There is no directory if the user asks only about specific stacks, as in `diff -c shop.yml`.
+        if let Some(directory) = &request.directory {
+            let files = files_without_stack.into_iter().filter(|it| it.starts_with(directory));
+            gaps.add(GapKind::ChangedFiles, files.map(|it| relative(it).display().to_string()));
+        }
 
         Self {
             paths,
@@ -210,12 +218,15 @@ impl RepositoryChange {
             only_neighbors_differ: false,
             gaps,
             broken: Vec::new(),
-            branch,
+            base_history,
             loose: Vec::new(),
         }
     }
 
     /// Searches each revision for its stacks, and pairs them with those of `today`.
+    ///
+    /// A merge has one revision for each parent. Only the first decides which deploy commands the change breaks and
+    /// which stacks it removes, and adds to `today` the stacks that discovery no longer finds.
     fn add_bases(
         &mut self,
         revisions: Vec<Arc<Revision>>,
@@ -224,6 +235,7 @@ impl RepositoryChange {
         project: &mut Project,
     ) -> Result<(), InputError> {
         for revision in revisions {
+            // Today's `project` is passed because its settings correct the discovery in the revision too.
             let earlier = EarlierProject::of(
                 &project.root,
                 Arc::clone(&revision),
@@ -231,16 +243,15 @@ impl RepositoryChange {
                 Some(project),
             )?;
 
-            // In a merge, only the first parent decides what is broken or removed.
-            let base = if self.bases.is_empty() {
-                // If discovery gives the same result on both sides, an unedited stack can only differ in its neighbors.
+            let is_first_parent = self.bases.is_empty();
+            if is_first_parent {
+                // If both sides have the same deploys, an unedited stack is only affected through other stacks, as
+                // when a neighbor takes its port.
                 self.only_neighbors_differ = earlier.project().has_deploys_of(project);
                 self.broken = lost::broken_commands(&earlier, &revision, project);
-                ChangeBase::new(earlier, request, today, Some(project))?
-            } else {
-                ChangeBase::new(earlier, request, today, None)?
-            };
-            self.bases.push(base);
+            }
+            let project_if_first_parent = is_first_parent.then_some(&mut *project);
+            self.bases.push(ChangeBase::new(earlier, request, today, project_if_first_parent)?);
         }
         Ok(())
     }
@@ -316,7 +327,7 @@ impl RepositoryChange {
     pub(crate) fn history(&self, index: usize) -> Option<Arc<StackHistory>> {
         let deploy = self.bases.first()?.version(index)?.clone();
         let is_edited = self.relations[index] >= ChangeProximity::Touched;
-        Some(Arc::new(StackHistory::new(self.branch.clone()?, deploy, is_edited)))
+        Some(Arc::new(StackHistory::new(self.base_history.clone()?, deploy, is_edited)))
     }
 
     /// Returns the stacks that the change removes, each with whether a deploy may still have its name.

@@ -13,7 +13,8 @@ use crate::deploy::{DeployInputs, lookups};
 use crate::remote::engine::may_hide_objects;
 use crate::rules::framework::change::ChangeFacts;
 
-/// Returns the checks that could not be made for the services that change.
+/// Returns what could not be checked about deploying `stack` after `old`: the skipped checks of the services that start
+/// tasks, and what is unknown about images, the deploy tool, the changed files and the running state.
 pub(crate) fn not_checked(
     inputs: &DeployInputs,
     old: &OldState,
@@ -23,10 +24,10 @@ pub(crate) fn not_checked(
     change: &ChangeFacts,
     has_simulated_placement: bool,
 ) -> NotChecked {
-    let changed = started_services(diff);
-    let mut part = stack.clone();
-    part.services.retain(|it| changed.contains(it.name.value.as_str()));
-    let mut gaps = inputs.not_checked(&part, sources, has_simulated_placement);
+    let started = started_services(diff);
+    let mut started_part = stack.clone();
+    started_part.services.retain(|it| started.contains(it.name.value.as_str()));
+    let mut gaps = inputs.not_checked(&started_part, sources, has_simulated_placement);
 
     // Failed registry lookups matter for all services, because a new digest restarts an otherwise unchanged one.
     gaps.add(GapKind::ImageLookups, lookups::failures(stack, sources));
@@ -46,24 +47,30 @@ pub(crate) fn not_checked(
         gaps.remove(GapKind::StackName);
     }
     // External objects only matter here for tasks that will start.
-    if changed.is_empty() {
+    if started.is_empty() {
         for kind in [GapKind::ExternalNetworks, GapKind::ExternalSecrets, GapKind::ExternalConfigs]
         {
             gaps.remove(kind);
         }
     }
 
-    // Add the changed files whose effect is unknown, and the inputs that the change removes.
-    gaps.add(GapKind::ChangedFiles, &change.unfollowed);
-    gaps.add(GapKind::ChangedFiles, change.stale_configs.values().flatten());
+    let files_with_unknown_effect = &change.unfollowed;
+    let configs_not_reloaded = change.stale_configs.values().flatten();
+    gaps.add(GapKind::ChangedFiles, files_with_unknown_effect);
+    gaps.add(GapKind::ChangedFiles, configs_not_reloaded);
     gaps.add_lost(&change.lost, &inputs.deploy.label());
 
-    // A version that Docker rejects never ran, so we do not know what runs.
-    let lacks_history = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
-    if lacks_history || old.stack.as_ref().is_some_and(|it| it.is_refused) {
+    if is_rejected_version(old) {
         gaps.add(GapKind::RunningState, [&inputs.name]);
     }
     gaps
+}
+
+/// Whether `old` comes from stack files that Docker rejects. Such files do not show what is running.
+fn is_rejected_version(old: &OldState) -> bool {
+    let has_no_accepted_version = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
+    let fails_to_load = old.stack.as_ref().is_some_and(|it| it.is_refused);
+    has_no_accepted_version || fails_to_load
 }
 
 /// Returns the keys of the services of which a deploy may start a task.

@@ -153,7 +153,8 @@ impl OldState {
 
     /// Builds the state that deploying the earlier files in `inputs` would give, and returns Docker's error if it cannot
     /// load them. Reports call the state `name`. `loaded` saves parsing the files again. `unversioned` has the paths of
-    /// the configs and secrets whose earlier content is unknown, for example because Git ignores them.
+    /// the configs and secrets whose earlier content is unknown, for example because Git ignores them. `depth` says
+    /// whether to build only the specs, or also to read the files that the stack names and find the secrets to mask.
     fn prepared(
         inputs: &DeployInputs,
         loaded: Option<(Sources, Stack)>,
@@ -161,44 +162,44 @@ impl OldState {
         unversioned: &BTreeSet<PathBuf>,
         depth: PreparationDepth,
     ) -> (Self, Option<Box<RejectedFiles>>) {
-        let (mut sources, stack) = inputs.to_prepare(loaded);
+        let (mut sources, parsed_stack) = inputs.to_prepare(loaded);
         let contents = ContentLoading::Earlier(unversioned);
         // Today's swarm says nothing about what existed at the time, so the specs are built without it.
-        let empty = Cluster::default();
-        let context =
-            DeployContext { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
+        let empty_swarm = Cluster::default();
+        let context = DeployContext {
+            contents,
+            depth,
+            loaded: Some(&parsed_stack),
+            ..inputs.context_on(&empty_swarm)
+        };
         let mut prepared = analysis::prepare(&mut sources, context);
 
-        let hidden = secrets(inputs, &sources, &prepared.stack, depth);
+        let secrets_to_mask = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
         // A network with an invalid subnet never existed, so fixing the subnet must not look like an update.
         remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);
         let facts = std::mem::take(&mut prepared.facts);
 
-        // A deploy can also fail after Docker has loaded the files, as for a missing config file. This quick test tells
-        // the search of the history whether it has to look closer.
-        let object_names = inputs.object_names(&prepared.stack);
+        let object_names_by_file = inputs.object_names(&prepared.stack);
         let is_missing =
-            |it: &PathBuf| !unversioned.contains(it) && inputs.tree().size(it).is_err();
+            |file: &PathBuf| !unversioned.contains(file) && inputs.tree().size(file).is_err();
         let has_docker_error = prepared.verdict.is_some();
-        let may_be_rejected = has_docker_error || object_names.keys().any(is_missing);
+        // Even if the stack files load, the deploy fails if the `file:` of a config or secret is missing.
+        let may_be_rejected = has_docker_error || object_names_by_file.keys().any(is_missing);
 
         let load_error = RejectedFiles::require_loadable(prepared, &sources).err();
-        let is_refused = load_error.is_some();
-        let inputs = Some(inputs.clone());
-        let findings = OnceLock::new();
         let stack = OldStack {
             sources,
-            hidden,
-            is_refused,
+            hidden: secrets_to_mask,
+            is_refused: load_error.is_some(),
             may_be_rejected,
-            object_names,
+            object_names: object_names_by_file,
             routing,
             specs,
             facts,
-            inputs,
-            findings,
+            inputs: Some(inputs.clone()),
+            findings: OnceLock::new(),
         };
         (Self::of_files(name, stack), load_error)
     }

@@ -32,9 +32,10 @@ impl DeployInputs {
             let value = self.environment.get(&used.name);
             caller_may_set && value.is_some() && value == old.environment.get(&used.name)
         };
-        let passed = self.passed_variables(stack);
+        // `environment: [LEVEL]` uses a variable without a `$`.
+        let bare_uses = self.passed_variables(stack);
         let mut uses: Vec<_> =
-            stack.variables.iter().chain(&passed).filter(may_be_overridden).cloned().collect();
+            stack.variables.iter().chain(&bare_uses).filter(may_be_overridden).cloned().collect();
         if uses.is_empty() {
             return uses;
         }
@@ -51,11 +52,11 @@ impl DeployInputs {
         let mut seen = BTreeSet::new();
         uses.retain(|used| {
             let is_edited = match (old_committed.get(&used.name), new_committed.get(&used.name)) {
+                (Some(old_value), new_value) => new_value != Some(old_value),
+                // A newly committed `TAG=2` is only overridden if the deploy gets another value, such as `TAG=3`.
+                (None, Some(added_value)) => self.environment.get(&used.name) != Some(added_value),
                 // The repository has at most a default, which can change from `${TAG:-1}` to `${TAG:-2}`.
                 (None, None) => used.has_default && self.has_new_default(used, &old_uses, old),
-                // Adding `TAG=2` to the repository does not count if the caller passes `TAG=2` too.
-                (None, after) => after != self.environment.get(&used.name),
-                (before, after) => before != after,
             };
             is_edited && seen.insert(used.name.clone())
         });
@@ -78,19 +79,18 @@ impl DeployInputs {
     /// `new` edits the content, the object is renamed to `config-${old VERSION}` in `running`, which `self` deployed.
     pub(super) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
         let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
-        // `diff old.yml new.yml` compares two files with the same variables, and has no earlier deploy.
-        let is_from_commit = || {
-            self.deploy.files.iter().any(|file| !self.tree().committed(&full_path(file)).is_empty())
-        };
-        if !has_objects || !self.may_have_variable_names() || !is_from_commit() {
+        let may_need_renaming =
+            has_objects && self.may_have_variable_names() && self.is_from_commit();
+        if !may_need_renaming {
             return;
         }
 
         let old_stack = self.clone().load();
         let new_stack = LazyCell::new(|| new.clone().load());
-        // We do not know the earlier value of a variable if Git has another one, or has it only in encrypted form.
         let committed = LazyCell::new(|| self.committed_variables());
         let is_encrypted = self.deploy.has_changed_encrypted_values(self.tree());
+        // `VERSION=7` is from outside Git unless the commit sets that value. If an encrypted env file has changed, no
+        // earlier value is certain.
         let is_outside_git =
             |variable: &str, value: &String| is_encrypted || committed.get(variable) != Some(value);
 
@@ -99,6 +99,7 @@ impl DeployInputs {
             (true, &mut running.secrets, &old_stack.secrets),
         ] {
             for declaration in old_declarations {
+                // A name without a variable from outside Git, such as `config-v1`, has no replacement.
                 let Some(replacement) = self.earlier_name(declaration, &old_stack, is_outside_git)
                 else {
                     continue;
@@ -106,13 +107,9 @@ impl DeployInputs {
                 let name = text(declaration.value.name.as_ref());
                 let new_declarations =
                     if is_secret { &new_stack.secrets } else { &new_stack.configs };
-                let is_edited = objects.get(name).is_some_and(|object| {
-                    let is_old_content_known = matches!(object.content, Content::Hash(..));
-                    is_old_content_known
-                        && new
-                            .content_of(new_declarations, name)
-                            .is_some_and(|content| content != object.content)
-                });
+                let is_edited = objects
+                    .get(name)
+                    .is_some_and(|old| new.edits_content(new_declarations, name, &old.content));
 
                 if is_edited && let Some(object) = objects.remove(name) {
                     for service in running.services.values_mut() {
@@ -122,6 +119,17 @@ impl DeployInputs {
                 }
             }
         }
+    }
+
+    /// Whether the stack files are read from a commit, unlike `old.yml` in `diff old.yml new.yml`.
+    fn is_from_commit(&self) -> bool {
+        self.deploy.files.iter().any(|file| !self.tree().committed(&full_path(file)).is_empty())
+    }
+
+    /// Whether the file of the config or secret `name` is known to differ from the `old` content.
+    fn edits_content(&self, objects: &[Named<FileObject>], name: &str, old: &Content) -> bool {
+        let is_old_known = matches!(old, Content::Hash(..));
+        is_old_known && self.content_of(objects, name).is_some_and(|new| new != *old)
     }
 
     /// Whether a line has a variable next to `name` or an anchor. This is much cheaper than loading the stack.
@@ -191,11 +199,12 @@ impl StackReport {
         };
 
         let mut names = self.outside_values.clone();
-        for text in
-            deploy.all_env_files().filter(is_outside_git).filter_map(|it| text_of(it, &Disk))
-        {
-            let assigned = shell_file::as_meant(&text).assignments.into_iter().map(|it| it.name);
-            names.extend(assigned.filter(|it| self.variables.contains_key(it)));
+        let env_files_outside_git = deploy.all_env_files().filter(is_outside_git);
+        for text in env_files_outside_git.filter_map(|it| text_of(it, &Disk)) {
+            let parsed_env_file = shell_file::as_meant(&text);
+            let assigned_names = parsed_env_file.assignments.into_iter().map(|it| it.name);
+            let is_used_by_stack = |name: &String| self.variables.contains_key(name);
+            names.extend(assigned_names.filter(is_used_by_stack));
         }
 
         // If the change adds `${TAG}` to the stack, the earlier value of `TAG` does not matter.

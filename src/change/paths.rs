@@ -28,7 +28,7 @@ pub(super) struct ChangedPaths {
     /// Set by [`Self::record_changed_files`], if a changed file can reach a deploy.
     pub reach: Option<Arc<ChangeReach>>,
     given: Option<BTreeSet<PathBuf>>,
-    counts_scripts: bool,
+    counts_any_script_edit: bool,
     is_merge: bool,
     /// Set by [`Self::record_changed_files`].
     has_several_stacks: bool,
@@ -65,17 +65,20 @@ fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
 }
 
 impl ChangedPaths {
-    /// Starts with the list of changed files that the hook was given, if any. Without a list, each file is compared with
-    /// the `base` when it is needed.
+    /// Takes the list of changed files that the hook was given, adds those that pre-commit omits, and notes the documents
+    /// in which only prose was edited. Without a list, each file is compared with the `base` on demand.
     pub(super) fn new(request: &ChangeRequest, root: &Path, base: Option<Arc<Revision>>) -> Self {
         let mut given = request.given.clone();
         let is_merge = request.bases.len() > 1;
-        if let Some((given, base)) = given.as_mut().zip(base.as_ref()) {
-            // pre-commit leaves deleted files, links and submodules out of its list. In a merge, it also leaves out the
-            // files that only one side has edited.
-            let staged = base.staged();
-            let left_out = if is_merge { &staged.changed } else { &staged.unpassed };
-            given.extend(left_out.iter().map(|it| root.join(it)));
+        if let (Some(given), Some(base)) = (&mut given, &base) {
+            let omitted_by_pre_commit = if is_merge {
+                // Any file that only one side has edited is omitted, so take all staged changes.
+                &base.staged().changed
+            } else {
+                // Deleted files, links and submodules.
+                &base.staged().unpassed
+            };
+            given.extend(omitted_by_pre_commit.iter().map(|it| root.join(it)));
         }
 
         // An edit to a README cannot affect any stack unless it changes a command there.
@@ -87,7 +90,7 @@ impl ChangedPaths {
             is_commit: request.is_commit,
             searched: Arc::clone(&request.searched),
             // Without a base, we cannot tell what was edited in a deploy script, so any edit affects its stacks.
-            counts_scripts: request.counts_scripts || base.is_none(),
+            counts_any_script_edit: request.counts_scripts || base.is_none(),
             base,
             given,
             is_merge,
@@ -120,10 +123,10 @@ impl ChangedPaths {
     }
 
     /// Lists the changed files, and stores them in the `deploys` so that each can later work out which ones affect it.
+    /// Also sets the two fields that need the `project`: `reach` and `has_several_stacks`.
     ///
     /// Returns the absolute paths of the changed files that might affect a deploy for which discovery has found no stack,
     /// such as a template from which a script generates the stack file.
-    #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
     pub(super) fn record_changed_files(
         &mut self,
         project: &Project,
@@ -134,30 +137,41 @@ impl ChangedPaths {
             return BTreeSet::new();
         }
 
-        // The hook is given a list of files, which saves a scan of the work tree. With a directory or without a list, we
-        // have to ask Git for the unstaged changes.
-        let mut changed = base.staged().changed.clone();
-        match &self.given {
-            Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
-                given.iter().filter(|it| it.starts_with(&self.root)).map(|it| project.relative(it)),
-            ),
-            _ => changed.extend(base.unstaged(&project.overview.files)),
-        }
-        // Git lists the changes of the whole repository. If paths such as `shop/` are given, only those count.
-        if self.given.is_some() {
-            changed.retain(|it| self.has(&project.path(it)));
-        }
-
         self.has_several_stacks = project.stacks.len() > 1;
-        let changed_files = Arc::new(changed.iter().map(|it| project.path(it)).collect());
+
+        let changed = self.list_changed_files(project, base);
+        let absolute_paths = Arc::new(changed.iter().map(|it| project.path(it)).collect());
         self.reach = ChangeReach::new(project, deploys, base, changed).map(Arc::new);
         for deploy in deploys {
             deploy.edit_change_context(|context| {
                 context.reach.clone_from(&self.reach);
-                context.changed_files = Some(Arc::clone(&changed_files));
+                context.changed_files = Some(Arc::clone(&absolute_paths));
             });
         }
         self.reach.as_ref().map(|it| it.changes_to_unfollowed_deploys(project)).unwrap_or_default()
+    }
+
+    /// Returns the files that count as changed since `base`, relative to the root.
+    #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
+    fn list_changed_files(&self, project: &Project, base: &Revision) -> BTreeSet<String> {
+        let mut changed = base.staged().changed.clone();
+        let scan_work_tree = || base.unstaged(&project.overview.files);
+        let Some(given) = &self.given else {
+            changed.extend(scan_work_tree());
+            return changed;
+        };
+
+        // A given directory, such as `shop/`, does not say which of its files have changed.
+        if given.iter().any(|it| it.is_dir()) {
+            changed.extend(scan_work_tree());
+        } else {
+            let in_repository = given.iter().filter(|it| it.starts_with(&self.root));
+            changed.extend(in_repository.map(|it| project.relative(it)));
+        }
+
+        let is_in_given_paths = |file: &String| self.has(&project.path(file));
+        changed.retain(is_in_given_paths);
+        changed
     }
 
     fn is_only_prose(&self) -> bool {
@@ -210,7 +224,7 @@ impl ChangedPaths {
     fn closest_relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> ChangeProximity {
         let mut stack_files = deploy.files.iter().filter(|it| self.has(it)).peekable();
         let has_script = match &deploy.from {
-            Some(Origin::Deployed { path, .. }) if self.counts_scripts => {
+            Some(Origin::Deployed { path, .. }) if self.counts_any_script_edit => {
                 self.has(&deploy.root.join(path))
             }
             _ => false,

@@ -23,6 +23,12 @@ const MAX_MATCHES: usize = 256;
 /// The path of a file, and a text that names the jobs to run in it, such as `("Makefile", "make deploy")`.
 pub(super) type FileCall = (String, String);
 
+/// Returns a call of those jobs of `file` whose names occur in `text_with_job_names`. With an empty text, only the lines
+/// outside all jobs run.
+fn call_jobs_named_in(text_with_job_names: &str, file: &str) -> FileCall {
+    (file.to_owned(), text_with_job_names.to_owned())
+}
+
 /// The files in a call chain, by path. Deploys with the same entry points share one chain.
 #[derive(Debug, Default)]
 pub(super) struct CallChain {
@@ -94,69 +100,71 @@ impl ChainFile {
 }
 
 impl ChangeReach {
-    /// Returns the entry points of a deploy's call chain. If no deploy command was recognized, these are the jobs that
-    /// refer to the stack file.
+    /// Returns the jobs at which a deploy's call chain starts: the runs that discovery found, the job with the deploy
+    /// command, and the jobs in changed scripts that call the deploy script. If no deploy command was recognized, the
+    /// jobs that refer to the last stack file replace the latter two.
     pub(super) fn entry_points(&self, unknowns: &DeployUnknowns) -> BTreeSet<FileCall> {
+        let mut entry_points = BTreeSet::new();
         // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
-        let runs = unknowns.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
-        let mut entry_points: BTreeSet<_> =
-            runs.map(|(file, job)| (file.to_owned(), job.to_owned())).collect();
+        for run in &unknowns.runs {
+            let (file, job) = run.split_once(' ').unwrap_or((run, ""));
+            entry_points.insert(call_jobs_named_in(job, file));
+        }
 
         if let Some((script, line)) = &unknowns.deploy_command {
-            let versions = self.versions(script);
-            // The deploy command belongs to the last job that starts at or above its line.
-            let job = versions.outline().jobs.iter().rfind(|it| it.line <= *line);
-            entry_points
-                .insert((script.clone(), job.map(|it| it.name.to_string()).unwrap_or_default()));
+            entry_points.insert(self.call_of_job_at(script, *line));
 
-            // With GitLab's `include:`, the job of a run can be defined in `script` instead of `.gitlab-ci.yml`.
-            // The second part of an entry point can be any text that has the job's name, so the whole run will do.
+            // With `include:`, the job of the run `.gitlab-ci.yml release` can be defined in `script`.
             let gitlab_runs = unknowns.runs.iter().filter(|run| run.contains("gitlab"));
-            entry_points.extend(gitlab_runs.map(|run| (script.clone(), run.clone())));
+            entry_points.extend(gitlab_runs.map(|run| call_jobs_named_in(run, script)));
 
             // A changed script might call the deploy script with other arguments or variables.
-            entry_points
-                .extend(self.changed_scripts.iter().flat_map(|it| self.calls_of(it, script)));
-        } else if let Some(file) = unknowns.stack_files.last() {
-            // An unknown tool might deploy the file, as in `ship stack.yml`.
-            let scripts =
-                self.overview.scripts.iter().filter(|(_, text)| text.contains(path::name(file)));
-            let callers = self.changed_scripts.iter().chain(scripts.map(|(script, _)| script));
-            entry_points.extend(callers.flat_map(|it| self.calls_of(it, file)));
+            for caller in &self.changed_scripts {
+                entry_points.extend(self.calls_of(caller, script));
+            }
+        } else if let Some(stack_file) = unknowns.stack_files.last() {
+            // An unknown tool might deploy the stack, as in `ship base.yml live.yml`. The last file overrides the
+            // others, and stands for the stack here.
+            let name = path::name(stack_file);
+            let mentions = self.overview.scripts.iter().filter(|(_, text)| text.contains(name));
+            for caller in self.changed_scripts.iter().chain(mentions.map(|(script, _)| script)) {
+                entry_points.extend(self.calls_of(caller, stack_file));
+            }
         }
         entry_points
     }
 
-    /// Returns the jobs of `script` that refer to the file `callee`, except those that are known to run a deploy.
+    /// Returns a call of the job that contains a `line` of `script`: the last job that starts at or above the line.
+    fn call_of_job_at(&self, script: &str, line: usize) -> FileCall {
+        let versions = self.versions(script);
+        let job = versions.outline().jobs.iter().rfind(|it| it.line <= line);
+        call_jobs_named_in(job.map_or("", |it| &*it.name), script)
+    }
+
+    /// Returns the jobs of `script` that refer to the file `callee`. Skips samples, Compose commands, and the runs that
+    /// are already known to deploy, such as `deploy.sh` or `Makefile release`.
     fn calls_of(&self, script: &str, callee: &str) -> Vec<FileCall> {
         let versions = self.versions(script);
-        let name = path::name(callee);
-        let is_known_to_deploy = self.runs.contains(script);
-        if !versions.is_script
-            || is_known_to_deploy
-            || !versions.text().contains(name)
-            || self.is_sample_or_unused(script)
-        {
+        let is_known_run = |run: &str| self.runs.contains(run);
+        if is_known_run(script) {
+            return Vec::new();
+        }
+        let callee_name = path::name(callee);
+        let may_call = versions.is_script && versions.text().contains(callee_name);
+        if !may_call || self.is_sample_or_unused(script) {
             return Vec::new();
         }
 
-        // The path can be relative to the root or to the script. But `./deploy.sh` in `k8s/deploy.sh` means that script
-        // itself, and not the `deploy.sh` at the root.
-        let is_callee = |word: &String| {
-            let matches_from_root = Path::new(word).ends_with(callee) && name != path::name(script);
-            let matches_from_script =
-                || Path::new(path::folder(script)).join(word) == Path::new(callee);
-            matches_from_root || matches_from_script()
-        };
-        let commands =
-            versions.outline().statements_at(versions.outline().commands_by_word.get(name));
-        // `docker compose -f stack.yml up` uses the file without deploying it to a swarm.
-        let calls = commands.filter(|it| !runs_compose(it) && it.paths.iter().any(is_callee));
-
-        // `runs` lists the known entry points, in the form `deploy.sh` or `Makefile release`.
-        let jobs = calls.map(|it| it.scope.job.as_deref().unwrap_or_default());
-        let jobs = jobs.filter(|it| !self.runs.contains(&format!("{script} {it}")));
-        jobs.map(|it| (script.to_owned(), it.to_owned())).collect()
+        let outline = versions.outline();
+        let is_callee = |word: &String| is_path_to(callee, word, script);
+        outline
+            .statements_at(outline.commands_by_word.get(callee_name))
+            // `docker compose -f stack.yml up` uses the file without deploying it to a swarm.
+            .filter(|command| !runs_compose(command) && command.paths.iter().any(is_callee))
+            .map(|command| command.scope.job.as_deref().unwrap_or_default())
+            .filter(|job| !is_known_run(&format!("{script} {job}")))
+            .map(|job| call_jobs_named_in(job, script))
+            .collect()
     }
 
     /// Returns the call chain that starts at `entry_points`. It covers both the old and the new version of each script.
@@ -204,7 +212,8 @@ impl ChangeReach {
         }
     }
 
-    /// Adds the files that a statement of `script` refers to. Those that it might run are also queued in `pending`.
+    /// Adds to `chain` the files that a statement of `script` refers to, with how each is used, and the changed files in
+    /// the directories that the statement names. Files that might be run are also queued in `pending`.
     fn add_named_files(
         &self,
         script: &str,
@@ -213,7 +222,7 @@ impl ChangeReach {
         pending: &mut Vec<FileCall>,
     ) {
         /// The number of characters of a statement that are searched for the names of jobs and targets.
-        const MAX_CALL: usize = 512;
+        const MAX_CALL_CHARS: usize = 512;
 
         let ReferencedPaths { files, changed_in_directories, .. } =
             self.referenced_paths(script, statement);
@@ -221,20 +230,23 @@ impl ChangeReach {
 
         for file in files {
             let usage = chain.files.entry(file.clone()).or_default();
-            usage.is_loaded |= statement.file_use >= FileUse::LoadsVariables;
-            usage.is_shared |= self.stack_folder(file) != self.stack_folder(script);
+            usage.is_loaded |= statement.may_load_files();
+            // If `shop/deploy.sh` reads `blog/common.env`, that file matters to more than the stack in `blog/`.
+            let crosses_stack_folders = self.stack_folder(file) != self.stack_folder(script);
+            usage.is_shared |= crosses_stack_folders;
 
             let may_be_run =
                 !is_application_file(file) && kind(file) != Some(ScriptFormat::Document);
             if may_be_run {
                 // The text of the call selects the jobs that run, as in `make release`.
-                let call_text = format!("{:.MAX_CALL$}", statement.text);
-                pending.push((file.clone(), call_text));
+                let truncated_call = format!("{:.MAX_CALL_CHARS$}", statement.text);
+                pending.push((file.clone(), truncated_call));
             }
         }
     }
 
-    /// Resolves the paths in a statement of `script`.
+    /// Returns what a statement of `script` refers to: stack files, other files, and the changed files in directories.
+    /// The result is cached in the statement.
     pub(super) fn referenced_paths<'s>(
         &self,
         script: &str,
@@ -244,7 +256,7 @@ impl ChangeReach {
             let mut referenced_paths = ReferencedPaths::default();
             for word in &statement.paths {
                 let names_one_stack_file =
-                    self.stack_names.contains(path::name(word)) && !word.contains('*');
+                    self.stack_file_names.contains(path::name(word)) && !word.contains('*');
                 if names_one_stack_file {
                     referenced_paths.stacks.push(word.clone());
                 }
@@ -310,22 +322,26 @@ impl ChangeReach {
             }
         }
 
-        // A bare name is ambiguous if several files have it, or if it could be an ordinary word (`build`, unlike
-        // `web.conf` or `VERSION`). It then matches only in a directory that the script enters: `cd sizes; cat web.conf`.
         let is_bare_name = !wanted.contains(['/', '*']);
-        let looks_like_file = word.contains('.') || !word.contains(char::is_lowercase);
-        let is_ambiguous = candidates.len() > 1 || !looks_like_file;
-        if is_bare_name && is_ambiguous {
+        // `build` and `make` might not be file names at all, unlike `web.conf` and `VERSION`.
+        let is_ordinary_word = !word.contains('.') && word.contains(char::is_lowercase);
+        let is_ambiguous = is_bare_name && (is_ordinary_word || candidates.len() > 1);
+        if is_ambiguous {
+            // Keep `sizes/web.conf` for `cd sizes; cat web.conf`. Requiring a dot rules out `tools/build` for
+            // `cd tools; npm run build`.
             let versions = self.versions(script);
             candidates.retain(|file| {
-                // Without a dot, the file `tools/build` would match the word in `cd tools; npm run build`.
                 file.contains('.') && may_enter_directory(versions.outline(), path::folder(file))
             });
             return candidates;
         }
 
-        // Otherwise, compare the ends of the paths. The file `ops/sites/live.env` matches
-        // `/srv/shop/ops/sites/live.env` (a checkout on a server), `sites/live.env` and `sites/*.env`.
+        self.with_matching_end(candidates, wanted)
+    }
+
+    /// Returns the `candidates` whose paths end like `wanted`. The file `ops/sites/live.env` matches
+    /// `/srv/shop/ops/sites/live.env` (a checkout on a server), `sites/live.env` and `sites/*.env`.
+    fn with_matching_end<'f>(&self, candidates: Vec<&'f String>, wanted: &str) -> Vec<&'f String> {
         let glob = format!("**/{}", wanted.trim_start_matches('/'));
         let has_matching_end = |file: &&String| {
             Path::new(wanted).ends_with(file)
@@ -358,6 +374,16 @@ impl ChangeReach {
         let known = memchr::memmem::Finder::new(known.unwrap_or_default());
         self.files().filter(|it| known.find(it.as_bytes()).is_some()).collect()
     }
+}
+
+/// Whether `word`, a word of a command in `script`, is a path to `file` from the root or from the script's directory.
+fn is_path_to(file: &str, word: &str, script: &str) -> bool {
+    let matches_from_script = || Path::new(path::folder(script)).join(word) == Path::new(file);
+    // `./deploy.sh` in `k8s/deploy.sh` means the script itself, and not the `deploy.sh` at the root.
+    if path::name(file) == path::name(script) {
+        return matches_from_script();
+    }
+    Path::new(word).ends_with(file) || matches_from_script()
 }
 
 /// Whether a file is a script, or has settings with a command substitution.

@@ -104,7 +104,7 @@ pub(crate) struct ChangeReach {
     /// The files that a deploy loads with `.` or `source`.
     sourced: BTreeSet<String>,
     /// The names of the stack files, without their directories.
-    stack_names: BTreeSet<String>,
+    stack_file_names: BTreeSet<String>,
     /// The changed files that no longer exist.
     removed: Vec<String>,
     /// The hash of each file's name with its index in [`Self::files`], sorted.
@@ -135,6 +135,7 @@ impl ChangeReach {
             return None;
         }
 
+        let ways_to_deploy = deploys.iter().flat_map(|it| &it.routes);
         let loaded_env_files = deploys.iter().flat_map(|it| &it.method.loaded.files);
         // `overview.files` is the sorted list of the files that exist after the change.
         let removed = changed.iter().filter(|it| overview.files.binary_search(it).is_err());
@@ -143,7 +144,7 @@ impl ChangeReach {
             base: Arc::clone(base),
             removed: removed.cloned().collect(),
             overview,
-            stack_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
+            stack_file_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
             // `kind` recognizes the names of files that can hold commands, such as `*.sh`, `*.yml` and `Makefile`.
             changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
             // Commands are split at spaces, so these paths need a separate search.
@@ -156,7 +157,7 @@ impl ChangeReach {
                 .filter_map(|it| deployed_by(&it.from))
                 .map(str::to_owned)
                 .collect(),
-            runs: deploys.iter().flat_map(|it| &it.routes).map(|it| it.run.clone()).collect(),
+            runs: ways_to_deploy.map(|it| it.run.clone()).collect(),
             sourced: loaded_env_files
                 .filter(|it| it.is_sourced())
                 .map(|it| it.path.clone())
@@ -181,14 +182,15 @@ impl ChangeReach {
     }
 
     /// Returns the absolute paths of the changed files that might affect a deploy that discovery could not follow, such
-    /// as `render | docker stack deploy -c - shop`. Logs the reason for each file.
+    /// as `render | docker stack deploy -c - shop`, and of the scripts that a shell can no longer run. Logs the reason
+    /// for each file.
     pub(super) fn changes_to_unfollowed_deploys(&self, project: &Project) -> BTreeSet<PathBuf> {
-        let unresolved_deploys = &self.overview.gaps;
+        let unfollowed_deploys = &self.overview.gaps;
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
-        // the files that unresolved deploy commands read.
+        // the files that the unfollowed deploys read.
         let mut possible_inputs = project.declarations.rewriters();
         possible_inputs.extend(project.skipped().filter(|it| it.may_be_deployed).map(|it| it.path));
-        possible_inputs.extend(unresolved_deploys.iter().flat_map(|it| it.reads.iter().cloned()));
+        possible_inputs.extend(unfollowed_deploys.iter().flat_map(|it| it.reads.iter().cloned()));
 
         // A file that the user has excluded is never reported.
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
@@ -211,7 +213,7 @@ impl ChangeReach {
                 add(self.root.join(file), "a shell can no longer run it");
             }
         }
-        for deploy in unresolved_deploys {
+        for deploy in unfollowed_deploys {
             for path in self.of_deploy(&self.unknowns_of(deploy)) {
                 add(path, "it feeds a deploy command whose stack file was not found");
             }

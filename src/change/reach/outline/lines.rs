@@ -126,7 +126,7 @@ fn is_assigned(before: &str, name: &str, after: &str) -> bool {
         || is_set_without_operator
 }
 
-/// Returns the text of a value that might span several lines.
+/// Returns the text of a value that might span several lines, without indentation and `description` lines.
 ///
 /// `after_name` is the rest of its first line, including the operator: `="a` for `TEXT="a`, or `:` for `ports:`.
 /// `first_indent` is the indentation of that line, and `following` are the lines below it.
@@ -137,14 +137,15 @@ fn with_continuation_lines(after_name: &str, first_indent: usize, following: &[&
     let starts_quoted_value =
         |line: &str| ["=\"", "='", "=$("].iter().any(|opening| line.contains(opening));
     let mut text = after_name.to_owned();
-    let mut is_in_quotes = after_name.starts_with('=') && starts_quoted_value(after_name);
+    let mut may_be_in_quotes = after_name.starts_with('=') && starts_quoted_value(after_name);
 
     for line in following.iter().take(MAX_LINES) {
         // A quote or `$(` continues until it is closed. In case it never is, stop at the next `OTHER="…`.
-        is_in_quotes = is_in_quotes
+        let is_in_quotes = may_be_in_quotes
             && !starts_quoted_value(line)
             && text.len() < MAX_QUOTED_BYTES
             && has_unclosed_quote(&text);
+        may_be_in_quotes = is_in_quotes;
 
         // Two kinds of line belong to the value without being indented further: `- 80` below `ports:`, and
         // `value: 1` below `name: TAG`.

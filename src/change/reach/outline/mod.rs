@@ -102,6 +102,14 @@ impl Statement {
         self.commands.iter().any(ParsedCommand::is_deploy)
     }
 
+    /// Whether it loads the files that it names as variables, or passes them to an unknown program.
+    pub(super) fn may_load_files(&self) -> bool {
+        matches!(
+            self.file_use,
+            FileUse::LoadsVariables | FileUse::UnknownProgram | FileUse::GeneratesVariables
+        )
+    }
+
     /// Whether the script goes on normally if a file that the statement names is missing.
     pub(super) fn allows_missing_files(&self) -> bool {
         match self.on_failure {
@@ -271,34 +279,17 @@ impl ScriptOutline {
         target: &str,
         recipe: &MakeRule,
     ) -> StatementScope {
-        /// Each `$@` becomes a copy of the target, so a huge target name would multiply the size of the script.
-        const MAX_TARGET_BYTES: usize = 256;
-        /// The prefixes that Make removes before it passes a line to the shell, as in `@echo done`.
-        const LINE_PREFIXES: [char; 3] = ['@', '-', '+'];
+        /// The start of a rule without commands, so that no line of the file is attributed to that rule.
+        const AFTER_LAST_LINE: usize = usize::MAX;
         /// The shell's command that does nothing.
         const NO_OP: &str = ":";
-
-        // Rebuild the script that the shell receives.
-        let mut script = String::new();
-        let mut prerequisites = recipe.needs.clone();
-        for (_, command) in &recipe.commands {
-            script.extend([command.trim_start().trim_start_matches(LINE_PREFIXES), "\n"]);
-            // `$(MAKE) build` runs another target, as a prerequisite does. Target names are picked out later.
-            if command.contains("MAKE") {
-                prerequisites.extend([" ", command]);
-            }
-        }
-        if kind == ScriptFormat::Make && target.len() < MAX_TARGET_BYTES {
-            script = script.replace("$@", target).replace("$$", "$");
-        }
 
         // A rule for `deploy-%` or `$(STACKS)` cannot be looked up by name, so it applies to all jobs.
         let scope = if recipe.targets.contains(['%', '$']) {
             StatementScope::default()
         } else {
-            // This is used to find the job that contains a line. A rule without commands contains none.
-            let first_line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
-            self.add_job(&recipe.targets, first_line, prerequisites)
+            let first_line = recipe.commands.first().map_or(AFTER_LAST_LINE, |(line, _)| *line);
+            self.add_job(&recipe.targets, first_line, text_naming_prerequisites(recipe))
         };
 
         // The header `out.yml: site.conf` says that `out.yml` is made from `site.conf`. Record that as if it were the
@@ -307,7 +298,8 @@ impl ScriptOutline {
         let header_text = format!("{} > {}", recipe.needs, recipe.targets);
         self.add_command(header_text, vec![header], FileUse::Reads, &scope);
 
-        // A syntax error is reported at its line in the file, and not in the rebuilt script.
+        let script = shell_script_of(kind, target, recipe);
+        // A syntax error is reported at its line in the file, and not in `script`.
         let position_in_file = |script_line: usize| {
             let mut file_lines = recipe
                 .commands
@@ -406,4 +398,33 @@ impl ScriptOutline {
             referenced_paths,
         });
     }
+}
+
+/// Returns the script that the shell receives when Make or just runs `recipe` for `target`.
+fn shell_script_of(kind: ScriptFormat, target: &str, recipe: &MakeRule) -> String {
+    /// Each `$@` becomes a copy of the target, so a huge target name would multiply the size of the script.
+    const MAX_TARGET_BYTES: usize = 256;
+    /// The prefixes that Make removes before it passes a line to the shell, as in `@echo done`.
+    const LINE_PREFIXES: [char; 3] = ['@', '-', '+'];
+
+    let mut script = String::new();
+    for (_, command) in &recipe.commands {
+        script.extend([command.trim_start().trim_start_matches(LINE_PREFIXES), "\n"]);
+    }
+    if kind == ScriptFormat::Make && target.len() < MAX_TARGET_BYTES {
+        script = script.replace("$@", target).replace("$$", "$");
+    }
+    script
+}
+
+/// Returns a text that names the other targets that `recipe` runs. For `deploy: test` with the command
+/// `$(MAKE) build`, the text is `test $(MAKE) build`.
+fn text_naming_prerequisites(recipe: &MakeRule) -> String {
+    let mut text = recipe.needs.clone();
+    for (_, command) in &recipe.commands {
+        if command.contains("MAKE") {
+            text.extend([" ", command]);
+        }
+    }
+    text
 }
