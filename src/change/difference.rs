@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use swarm_plan_core::source::Files;
+
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::tally::TallyEntry;
 use crate::change::base::{ChangeBase, Predecessor};
@@ -11,7 +13,7 @@ use crate::change::history::StackHistory;
 use crate::change::lost::ReportedVersion;
 use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, excuses, lost};
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
-use crate::deploy::{InputError, StackDeploy, full_path};
+use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
@@ -72,7 +74,8 @@ impl RepositoryChange {
         difference
     }
 
-    /// Checks the first base, subtracts its findings from `report`, and compares its routes and inputs with today's.
+    /// Decides which findings of today's `report` are new since the first base, and tells the deploys of `today` what
+    /// their neighbors ran there. Returns the number of fixed problems, and the differences in routes and inputs.
     fn compare_with_first_base(
         &mut self,
         today: &mut StacksToCheck,
@@ -82,26 +85,25 @@ impl RepositoryChange {
         let relations = &self.relations;
         let Some(base) = self.bases.first_mut() else { return difference };
 
-        // Decide which findings are new.
-        let (earlier, fully_checked) = base.check(today, report, relations);
-        let mut gone = base.subtract(&earlier, &fully_checked, report, relations);
-        self.keep_hidden_findings_old(&earlier, today, report);
+        let (old_report, fully_checked_stacks) = base.check(today, report, relations);
+        let mut gone_findings =
+            base.subtract(&old_report, &fully_checked_stacks, report, relations);
+        self.keep_hidden_findings_old(&old_report, today, report);
         let base = &self.bases[0];
-        excuses::raise_new_refusals_to_errors(base, today, &earlier, report);
+        excuses::raise_new_refusals_to_errors(base, today, &old_report, report);
 
-        // Count the problems that the change fixes.
-        base.drop_fixes_in_unread_routing(&earlier, report, &mut gone);
-        difference.repaired = count_fixed_problems(&gone, report);
+        base.drop_fixes_in_unread_routing(&old_report, report, &mut gone_findings);
+        difference.repaired = count_fixed_problems(&gone_findings, report);
 
         // Each deploy is later simulated on its own, and needs to know what its neighbors ran before.
         base.give_old_specs_to_simulations(today, relations);
-        base.record_services_leaving_neighbors(&earlier, report, today);
+        base.record_services_leaving_neighbors(&old_report, report, today);
 
-        for (index, routes) in base.compare_routes(&earlier, today, report, relations) {
+        for (index, routes) in base.compare_routes(&old_report, today, report, relations) {
             difference.facts.entry(index).or_default().routes = routes;
         }
         base.record_input_differences(
-            earlier,
+            old_report,
             today,
             report,
             &self.paths.searched,
@@ -160,6 +162,21 @@ fn count_fixed_problems(gone: &[TallyEntry], report: &RepositoryReport) -> usize
     gone.iter().filter(is_repaired).map(|it| (it.rule, it.identity)).collect::<BTreeSet<_>>().len()
 }
 
+/// The services that have left one stack of the base.
+struct Departure<'a> {
+    stack_name: String,
+    old_deploy: &'a StackDeploy,
+    services: Arc<DepartedServices>,
+}
+
+impl Departure<'_> {
+    /// Whether the services have left another stack that might share a swarm with `deploy`.
+    fn is_from_neighbor_of(&self, deploy: &StackDeploy) -> bool {
+        let is_other_stack = deploy.stack_name() != self.stack_name;
+        is_other_stack && !deploy.site().is_apart_from(self.old_deploy.site())
+    }
+}
+
 impl ChangeBase {
     /// Returns today's stacks that have a report in both states, each after its earlier one.
     fn pairs<'a>(
@@ -192,42 +209,51 @@ impl ChangeBase {
         report: &RepositoryReport,
         today: &mut StacksToCheck,
     ) {
+        let departures = self.possible_departures(earlier, report, &today.workspace.files);
+        for deploy in &mut today.chosen {
+            let from_neighbors = departures.iter().filter(|it| it.is_from_neighbor_of(deploy));
+            let services: Vec<_> = from_neighbors.map(|it| Arc::clone(&it.services)).collect();
+            deploy.edit_change_context(|context| context.departed.extend(services));
+        }
+    }
+
+    /// Returns an entry for each stack of the base that has lost a service, or might have.
+    fn possible_departures<'a>(
+        &'a self,
+        earlier: &'a RepositoryReport,
+        report: &'a RepositoryReport,
+        new_files: &SharedFileSource,
+    ) -> Vec<Departure<'a>> {
         let old_files = &self.stacks.workspace.files;
-        let new_files = &today.workspace.files;
-
-        // Collect the old stacks that might have lost a service, each with the services that it keeps. For an edited
-        // stack that was not checked, those are `None`, and are read when they are needed.
-        let shrunk =
-            self.shrunk_stacks(earlier, report).map(|(old, kept)| (old, Some(kept.clone())));
-        let removed =
-            self.removed.iter().map(|it| (&self.stacks.chosen[it.index], Some(BTreeSet::new())));
-        let edited = self
-            .unjudged_stacks(earlier, report)
-            .filter(|old| DepartedServices::has_edit(old, old_files, new_files))
-            .map(|old| (old, None));
-
-        let mut departures = Vec::new();
-        for (old, kept) in shrunk.chain(removed).chain(edited) {
+        let departure_from = |old_deploy: &'a StackDeploy, kept_services| {
             let services = DepartedServices::new(
-                old.clone(),
+                old_deploy.clone(),
                 Arc::clone(old_files),
                 Arc::clone(new_files),
-                kept,
+                kept_services,
             );
-            departures.push((old.stack_name(), old, Arc::new(services)));
-        }
-
-        for deploy in &mut today.chosen {
-            let mut from_neighbors = Vec::new();
-            for (name, old, services) in &departures {
-                let is_neighbor =
-                    deploy.stack_name() != *name && !deploy.site().is_apart_from(old.site());
-                if is_neighbor {
-                    from_neighbors.push(Arc::clone(services));
-                }
+            Departure {
+                stack_name: old_deploy.stack_name(),
+                old_deploy,
+                services: Arc::new(services),
             }
-            deploy.edit_change_context(|context| context.departed.extend(from_neighbors));
+        };
+
+        let mut departures = Vec::new();
+        for (old_deploy, kept_services) in self.shrunk_stacks(earlier, report) {
+            departures.push(departure_from(old_deploy, Some(kept_services.clone())));
         }
+        for removed in &self.removed {
+            let no_services = BTreeSet::new();
+            departures.push(departure_from(&self.stacks.chosen[removed.index], Some(no_services)));
+        }
+        for old_deploy in self.stacks_lacking_report(earlier, report) {
+            if DepartedServices::has_edit(old_deploy, old_files, new_files) {
+                // With `None`, the kept services are read from today's files on first use.
+                departures.push(departure_from(old_deploy, None));
+            }
+        }
+        departures
     }
 
     /// Returns the earlier stacks that have lost a service, each with today's services.
@@ -245,7 +271,7 @@ impl ChangeBase {
     }
 
     /// Returns the earlier stacks that are not chosen, or that lack a report in one of the two states.
-    fn unjudged_stacks(
+    fn stacks_lacking_report(
         &self,
         earlier: &RepositoryReport,
         report: &RepositoryReport,
@@ -261,42 +287,54 @@ impl ChangeBase {
         chosen.chain(&self.stacks.others)
     }
 
-    /// Records in `out` how the inputs of each stack differ between the `earlier` report and today's `report`.
+    /// Records in `difference` how the deploy of each stack has changed, and what the `earlier` report could not check
+    /// or read.
     fn record_input_differences(
         &self,
         earlier: RepositoryReport,
         today: &StacksToCheck,
         report: &RepositoryReport,
         current_files: &ReadAhead,
-        out: &mut Difference,
+        difference: &mut Difference,
     ) {
         let old_files = &*self.stacks.workspace.files;
-        for (old, new) in self.pairs(&earlier, report) {
-            out.old_gaps.insert(new.index, old.not_checked.clone());
-            // A new stack can be paired with one that shares its file, but has no earlier deploy of its own.
-            let Some(old_deploy) = self.version(new.index) else { continue };
-            let new_deploy = &today.chosen[new.index];
-            let before = ReportedVersion { deploy: old_deploy, report: old };
-            let after = ReportedVersion { deploy: new_deploy, report: new };
+        for (old_report, new_report) in self.pairs(&earlier, report) {
+            let index = new_report.index;
+            difference.old_gaps.insert(index, old_report.not_checked.clone());
 
-            let facts = out.facts.entry(new.index).or_default();
-            facts.lost = lost::inputs(before, after, current_files, old_files);
-            // A lost env file is also an unread one, and must not be reported twice.
-            if facts.lost.is_empty() {
-                facts.unread_env_files = lost::unread_env_files(before, after);
-            }
-            facts.fixes_rejection = fixes_rejection(old, new);
-            facts.destination = destination::between(old_deploy, new_deploy);
-            facts.earlier_name = old_deploy.other_inferred_name(new_deploy).cloned();
-            // The rule `stack-removed-before-deploy` finds today's `docker stack rm` itself. It only asks whether
-            // that command is new, which depends on the old script alone.
-            let would_removal_be_new = old_deploy.method.removal.is_none();
-            facts.would_removal_be_new = would_removal_be_new;
+            // A new stack `staging` can be paired with `prod` because both use `stack.yml`, but has no old deploy.
+            let Some(old_deploy) = self.version(index) else { continue };
+            let old = ReportedVersion { deploy: old_deploy, report: old_report };
+            let new = ReportedVersion { deploy: &today.chosen[index], report: new_report };
+            let facts = difference.facts.entry(index).or_default();
+            record_deploy_facts(old, new, current_files, old_files, facts);
         }
 
-        let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);
-        out.unreadable = earlier.unreadable.into_iter().map(label).collect();
+        let with_label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);
+        difference.unreadable = earlier.unreadable.into_iter().map(with_label).collect();
     }
+}
+
+/// Records in `facts` how two deploys of a stack differ: in their inputs, destination and name, in whether Docker
+/// accepts them, and in whether they remove the stack first.
+fn record_deploy_facts(
+    old: ReportedVersion,
+    new: ReportedVersion,
+    current_files: &ReadAhead,
+    old_files: &dyn Files,
+    facts: &mut ChangeFacts,
+) {
+    facts.lost = lost::inputs(old, new, current_files, old_files);
+    // A missing `prod.env` could be in both lists, so unread env files are listed only if no input at all is lost.
+    if facts.lost.is_empty() {
+        facts.unread_env_files = lost::unread_env_files(old, new);
+    }
+    facts.destination = destination::between(old.deploy, new.deploy);
+    facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();
+    facts.fixes_rejection = fixes_rejection(old.report, new.report);
+
+    let already_ran_stack_rm = old.deploy.method.removal.is_some();
+    facts.would_removal_be_new = !already_ran_stack_rm;
 }
 
 /// Whether Docker rejects the `old` version of a stack, and accepts the `new` one.

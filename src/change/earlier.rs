@@ -350,25 +350,37 @@ impl StackDeploy {
         self
     }
 
-    /// Makes this deploy the old side of a comparison with `new`, whose stack is called `name`.
-    /// Both sides then have the same rules, nodes and neighbors, so that their findings differ
-    /// only because of the files.
-    pub(crate) fn before(mut self, new: &Self, name: &str) -> Self {
-        // Variables that are set at deploy time today presumably were before too, except those that `sudo` dropped.
+    /// Assumes that the variables which `new` gets at deploy time, such as `$TAG` from CI, were set for this deploy too.
+    /// The exceptions are the variables that this deploy loses through `sudo`.
+    fn adopt_deploy_time_variables(&mut self, new: &Self) {
         let lost = &self.method.lost_variables;
-        let was_dropped = |name: &String| {
-            lost.iter().any(|it| it.cause == VariableLoss::Sudo && it.name == *name)
-        };
-        self.given.names.extend(new.given.names.iter().filter(|it| !was_dropped(it)).cloned());
+        for name in &new.given.names {
+            let is_dropped_by_sudo =
+                lost.iter().any(|it| it.cause == VariableLoss::Sudo && it.name == *name);
+            if !is_dropped_by_sudo {
+                self.given.names.insert(name.clone());
+            }
+        }
+    }
+
+    /// Adds the settings `placeholders` and `rewritten-by` of `new`. This deploy's own `rewritten-by` takes precedence.
+    fn adopt_rendering_settings(&mut self, new: &Self) {
         self.rendering.placeholders.extend(new.rendering.placeholders.iter().cloned());
         if self.rendering.rewritten_by.is_none() {
             self.rendering.rewritten_by.clone_from(&new.rendering.rewritten_by);
         }
+    }
+
+    /// Makes this deploy the old side of a comparison with `new`. Both sides then share the stack name, deploy-time
+    /// variables, settings, nodes and neighbors, so that their findings differ only because of the files.
+    pub(crate) fn before(mut self, new: &Self, stack_name: &str) -> Self {
+        self.adopt_deploy_time_variables(new);
+        self.adopt_rendering_settings(new);
 
         Self {
-            name: Some(name.to_owned()),
+            name: Some(stack_name.to_owned()),
             strict: new.strict,
-            // The same variables must be unknown on both sides, or every use would be a change.
+            // If `$TAG` were unknown on only one side, `image: web:$TAG` would look like a change.
             unknown: Unknown {
                 variables: new.unknown.variables,
                 is_name_inferred: new.is_name_inferred(),

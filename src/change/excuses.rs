@@ -3,13 +3,15 @@
 //! `check` assumes that a repository works: two stacks with the same port are probably on different swarms, and an invalid
 //! file is probably fixed by a step of the deploy. Neither is a good assumption about a line that was just edited.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::debug_log::rule_and_location;
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::footprint::{Footprint, LoadPurpose};
-use crate::deploy::report::{RepositoryReport, StacksToCheck};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::discovery::ingress_ports;
 use crate::rules::framework::assumption::Assumption;
@@ -34,8 +36,45 @@ pub(super) fn mark_disputed_ports(
     }
 }
 
-/// Returns the stacks that the change gives a new port, and the stacks that already publish that port. Pairs that had
-/// a port in common before are left out. The indexes count today's chosen stacks, and then the others.
+/// Ingress ports with their protocols, such as `(80, "tcp")`.
+type IngressPortSet = BTreeSet<(u32, &'static str)>;
+
+/// Loads a stack, and returns its ingress ports.
+fn published_ports(deploy: &StackDeploy, workspace: &Workspace) -> IngressPortSet {
+    let (footprint, ..) = Footprint::load(deploy, LoadPurpose::FootprintOnly, workspace);
+    ingress_ports(&footprint.stack)
+}
+
+/// A stack that publishes a port today that it did not publish in the base.
+struct PortGain {
+    stack_index: usize,
+    ports_before: IngressPortSet,
+    ports_today: IngressPortSet,
+}
+
+impl PortGain {
+    /// Compares one of today's chosen stacks with the base. Returns `None` if the stack gains no port, or is new.
+    fn of(stack_index: usize, base: &ChangeBase, today: &StacksToCheck) -> Option<Self> {
+        let ports_today = published_ports(&today.chosen[stack_index], &today.workspace);
+        if ports_today.is_empty() {
+            return None;
+        }
+        let old_deploy = base.version(stack_index)?;
+        let ports_before = published_ports(old_deploy, &base.stacks.workspace);
+        if ports_today.is_subset(&ports_before) {
+            return None;
+        }
+        Some(Self { stack_index, ports_before, ports_today })
+    }
+
+    /// Whether the stack published none of `other_ports` before, and publishes one of them today.
+    fn starts_conflict_with(&self, other_ports: &IngressPortSet) -> bool {
+        other_ports.is_disjoint(&self.ports_before) && !other_ports.is_disjoint(&self.ports_today)
+    }
+}
+
+/// Returns both stacks of each port conflict that starts because an existing stack gains a port. The results are
+/// indexes into `today.chosen` followed by `today.others`, and can repeat.
 fn stacks_with_disputed_ports(
     base: &ChangeBase,
     today: &StacksToCheck,
@@ -49,33 +88,20 @@ fn stacks_with_disputed_ports(
         return Vec::new();
     }
 
-    let published_ports = |deploy: &StackDeploy, workspace: &Workspace| {
-        let (footprint, ..) = Footprint::load(deploy, LoadPurpose::FootprintOnly, workspace);
-        ingress_ports(&footprint.stack)
-    };
     let touched =
         (0..relations.len()).filter(|index| relations[*index] == ChangeProximity::Touched);
-    // Load the edited stacks first. The others are only needed if one of these gains a port.
-    let gains = in_parallel(touched.collect(), |index| {
-        let new = published_ports(deploys[index], &today.workspace);
-        if new.is_empty() {
-            return None;
-        }
-        let old = published_ports(base.version(index)?, &base.stacks.workspace);
-        let gains_port = !new.is_subset(&old);
-        gains_port.then_some((index, old, new))
-    });
+    let gains = in_parallel(touched.collect(), |index| PortGain::of(index, base, today));
+    // Avoid loading every stack if no stack gains a port.
     if gains.iter().all(Option::is_none) {
         return Vec::new();
     }
 
-    let published = in_parallel(deploys, |deploy| published_ports(deploy, &today.workspace));
+    let ports_by_stack = in_parallel(deploys, |deploy| published_ports(deploy, &today.workspace));
     let mut disputed = Vec::new();
-    for (gainer, old, new) in gains.into_iter().flatten() {
-        for (owner, owned) in published.iter().enumerate() {
-            let is_newly_shared = owned.is_disjoint(&old) && !owned.is_disjoint(&new);
-            if owner != gainer && is_newly_shared {
-                disputed.extend([gainer, owner]);
+    for gain in gains.into_iter().flatten() {
+        for (other_index, other_ports) in ports_by_stack.iter().enumerate() {
+            if other_index != gain.stack_index && gain.starts_conflict_with(other_ports) {
+                disputed.extend([gain.stack_index, other_index]);
             }
         }
     }
@@ -104,34 +130,39 @@ pub(super) fn raise_new_refusals_to_errors(
     report: &mut RepositoryReport,
 ) {
     for stack in &mut report.stacks {
-        let Predecessor::SameStack(old) = base.predecessors[stack.index] else { continue };
+        let Predecessor::SameStack(old_index) = base.predecessors[stack.index] else { continue };
         let deploy = &today.chosen[stack.index];
-        // The owner says that this program changes the files, so it can also repair what is new.
+        // A program that the settings name, as in `rewritten-by = "expand.py"`, might also repair a new mistake.
         if deploy.rendering.rewritten_by.is_some() {
             continue;
         }
 
-        let has_same_steps = base.stacks.chosen[old].unknown.steps == deploy.unknown.steps;
-        let was_accepted = earlier.stack(old).is_some_and(|it| !it.findings.iter().any(is_refusal));
-        if !has_same_steps || !was_accepted {
-            continue;
+        let old_deploy = &base.stacks.chosen[old_index];
+        let passes_through_same_programs = old_deploy.unknown.steps == deploy.unknown.steps;
+        let was_accepted =
+            earlier.stack(old_index).is_some_and(|it| !it.findings.iter().any(is_refusal));
+        if was_accepted && passes_through_same_programs {
+            withdraw_repair_excuses(stack);
         }
+    }
+}
 
-        for finding in &mut stack.findings {
-            let is_excused_only_by_repair =
-                matches!(&finding.assumptions[..], [only] if is_about_repair(only));
-            if finding.is_new() && is_excused_only_by_repair {
-                log::debug!(
-                    "{} is an error again, because Docker accepted the file before this change",
-                    rule_and_location(finding, &stack.sources)
-                );
-                finding.assumptions.clear();
-                finding.severity = Severity::Error;
-                finding.is_certain = true;
-                finding.note(
-                    "That is unlikely: before this change, Docker accepted the file as it stood.",
-                );
-            }
+/// Makes each new finding a certain error if its only excuse is that a program might repair the file.
+fn withdraw_repair_excuses(stack: &mut StackReport) {
+    for finding in &mut stack.findings {
+        let is_excused_only_by_repair =
+            matches!(&finding.assumptions[..], [only] if is_about_repair(only));
+        if finding.is_new() && is_excused_only_by_repair {
+            log::debug!(
+                "{} is an error again, because Docker accepted the file before this change",
+                rule_and_location(finding, &stack.sources)
+            );
+            finding.assumptions.clear();
+            finding.severity = Severity::Error;
+            finding.is_certain = true;
+            finding.note(
+                "That is unlikely: before this change, Docker accepted the file as it stood.",
+            );
         }
     }
 }

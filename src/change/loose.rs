@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::not_checked::GapKind;
@@ -54,42 +54,41 @@ impl RepositoryChange {
         drafts.extend(self.orphaned_stacks(today));
         drafts.extend(self.unknown_effects(project));
 
-        drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
+        drafts.into_iter().filter_map(|it| it.into_finding(request, project)).collect()
     }
 
     /// Returns a finding for each stack that was removed from the repository, and will keep running. If a command still
     /// deploys its missing file, the finding about that command is enough.
     fn orphaned_stacks(&self, today: &StacksToCheck) -> Vec<Draft> {
-        let remaining = LazyCell::new(|| {
+        let remaining_stacks = LazyCell::new(|| {
             today.chosen.iter().map(|it| (it, specs(it, today))).collect::<Vec<_>>()
         });
-        let is_still_deployed =
+        let is_named_by_broken_command =
             |file: &PathBuf| self.broken.iter().any(|it| file == Path::new(&it.file));
 
         let mut drafts = Vec::new();
-        for (old, is_name_possibly_in_use) in self.removed() {
-            let Some(file) = old.files.last() else { continue };
-            if old.files.iter().any(is_still_deployed) {
+        for (removed, is_name_possibly_in_use) in self.removed() {
+            let Some(reported_file) = removed.files.last() else { continue };
+            if removed.files.iter().any(is_named_by_broken_command) {
                 continue;
             }
 
             let action = SuggestedAction::RemoveOrphanedStack {
-                specs: &specs(old, &self.bases[0].stacks),
-                others: &neighbors(old, &remaining),
+                specs: &specs(removed, &self.bases[0].stacks),
+                others: &neighbors(removed, &remaining_stacks),
             };
             let diagnostic = if is_name_possibly_in_use {
-                // Another file might still deploy a stack of this name. Use the label to tell the two apart, and do not
-                // suggest `docker stack rm`.
-                rules::orphaned_stack(&old.label(), None, &action)
+                // `docker stack rm` could hit another stack of this name. Passing no swarm omits that advice.
+                rules::orphaned_stack(&removed.label(), None, &action)
             } else {
-                let swarm_to_remove_from = old.swarm().cloned().unwrap_or_default();
-                rules::orphaned_stack(&old.stack_name(), Some(&swarm_to_remove_from), &action)
+                let swarm_to_remove_from = removed.swarm().cloned().unwrap_or_default();
+                rules::orphaned_stack(&removed.stack_name(), Some(&swarm_to_remove_from), &action)
             };
             drafts.push(Draft {
                 diagnostic,
                 doubt: ChangeDoubt::Other,
-                stack: Some(old.label()),
-                file: file.clone(),
+                stack: Some(removed.label()),
+                file: reported_file.clone(),
                 line: 1,
             });
         }
@@ -158,47 +157,65 @@ impl Draft {
     }
 
     /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
-    /// they silence it.
-    fn decide(mut self, request: &ChangeRequest, project: &mut Project) -> Option<LooseFinding> {
-        let name = self.file.display().to_string();
+    /// they silence the finding. The report keeps no text of the file except a deploy command on that line.
+    fn into_finding(
+        mut self,
+        request: &ChangeRequest,
+        project: &mut Project,
+    ) -> Option<LooseFinding> {
+        let shown_path = self.file.display().to_string();
         let path = full_path(&self.file);
-        let label = self.stack.unwrap_or_else(|| name.clone());
-        let files = &request.searched.checkout;
-        let text = read::text(files, &path).unwrap_or_default();
+        let stack_label = self.stack.unwrap_or_else(|| shown_path.clone());
+        let text = read::text(&request.searched.checkout, &path).unwrap_or_default();
+        let deploy = stand_in_deploy(path, &stack_label, request, project);
 
-        // The file belongs to no stack, so a deploy of just this file provides the levels of the rules.
-        let bare =
-            StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
-        let mut deploy = bare
-            .clone()
-            .configured_in(project, &mut Inventories::default(), files)
-            .or_log("a finding about a script gets its default severity")
-            .unwrap_or(bare);
-        (request.apply_options)(&mut deploy);
-
-        // First place the finding in the real text, which has the ignore comments.
         let mut sources = Sources::default();
-        let id = sources.add(name, text);
+        let id = sources.add(shown_path, text);
         let source = sources.get(id);
-        let line = self.line.min(source.lines()).saturating_sub(1);
-        let range = source.line_range(line);
+        let line_index = self.line.min(source.lines()).saturating_sub(1);
+        let range = source.line_range(line_index);
         self.diagnostic.span = Span::new(id, range.start, range.end);
+
         let mut finding = finding_in_file(self.diagnostic, &sources, &deploy.levels)?;
         finding.doubt = self.doubt;
-
-        // Then reduce the text to the deploy command. We cannot mask the secrets in the rest of such a file.
-        let (before, command) = split_command(&source.text[range]);
-        // Padding keeps the command at its line and column.
-        let padding = "\n".repeat(line) + &" ".repeat(before.chars().count());
-        finding.span = Span::new(id, padding.len(), padding.len() + command.len());
-        let text = format!("{padding}{command}\n");
-        sources.replace(id, text);
+        // This step erases the ignore comments, so it must follow `finding_in_file`.
+        finding.span = keep_only_deploy_command(&mut sources, id, line_index);
 
         Some(LooseFinding {
             deploy: deploy.map_paths(relative),
-            report: StackReport::of_file(label, sources, finding),
+            report: StackReport::of_file(stack_label, sources, finding),
         })
     }
+}
+
+/// Returns a deploy that only carries the settings and command-line options for a file of no stack, such as `deploy.sh`.
+fn stand_in_deploy(
+    file: PathBuf,
+    label: &str,
+    request: &ChangeRequest,
+    project: &mut Project,
+) -> StackDeploy {
+    let unconfigured =
+        StackDeploy { files: vec![file], name: Some(label.to_owned()), ..StackDeploy::default() };
+    let mut deploy = unconfigured
+        .clone()
+        .configured_in(project, &mut Inventories::default(), &request.searched.checkout)
+        .or_log("a finding about a script gets its default severity")
+        .unwrap_or(unconfigured);
+    (request.apply_options)(&mut deploy);
+    deploy
+}
+
+/// Erases a source except for the deploy command on one line, because we cannot mask the secrets in a script. Returns
+/// the span of the command, which keeps its line and column. The span is empty if the line has no such command.
+fn keep_only_deploy_command(sources: &mut Sources, id: SourceId, line_index: usize) -> Span {
+    let source = sources.get(id);
+    let (before_command, command) = split_command(&source.text[source.line_range(line_index)]);
+    let padding = "\n".repeat(line_index) + &" ".repeat(before_command.chars().count());
+    let span = Span::new(id, padding.len(), padding.len() + command.len());
+    let text = format!("{padding}{command}\n");
+    sources.replace(id, text);
+    span
 }
 
 /// Returns the text before `stack deploy` in a line, and that command as far as it has only plain words.

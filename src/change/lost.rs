@@ -87,29 +87,21 @@ pub(super) fn broken_commands(
     commands
 }
 
-/// Takes a deploy `command` whose stack file does not exist today, and describes it if this change is the cause.
-/// `before` is the result of discovery in the `base`.
+/// Describes the command that deploys an `absent` stack file, if the change removes that file or starts to name it.
+/// `before` and `today` are the results of discovery in the `base` and in today's files.
 fn broken_command(
-    command: &AbsentFile,
+    absent: &AbsentFile,
     before: &Project,
     base: &Revision,
     today: &Project,
 ) -> Option<BrokenCommand> {
-    // Either the change removes the file of a stack, or it makes the command name a file that does not exist.
-    let removed = before.stacks.iter().enumerate().find_map(|(index, stack)| {
-        let file = stack.files.iter().find(|it| command.is(it))?;
+    let old_stack_and_file = before.stacks.iter().enumerate().find_map(|(index, stack)| {
+        let file = stack.files.iter().find(|it| absent.is(it))?;
         Some((index, file))
     });
-    // Discovery says that the file is needed if the command is more than an example, and no step generates the file.
-    let is_newly_needed = || {
-        command.is_needed
-            && !before.absent.iter().any(|it| it.path() == command.path())
-            && !is_in_generated_directory(command, base, today)
-            && !is_found_from_other_directory(command, today)
-    };
-    let (stack, file) = match removed {
+    let (stack, file) = match old_stack_and_file {
         Some((index, file)) => (Some(before.label(index)), file.as_str()),
-        None if is_newly_needed() => (None, command.path()),
+        None if is_newly_needed(absent, before, base, today) => (None, absent.path()),
         None => return None,
     };
     // A file that Git ignores, or that is outside the repository, is expected to be absent here.
@@ -118,24 +110,40 @@ fn broken_command(
         return None;
     }
 
-    let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
+    let change_removes_file = old_stack_and_file.is_some();
     // The command might still work if it names a copy on the server, such as `/srv/shop/stack.yml`, or if the script
     // is prepared for a missing file, as with `[ -f stack.yml ]`.
-    let is_relative = !command.path().starts_with(['/', '~']);
+    let is_relative = !absent.path().starts_with(['/', '~']);
     let script_fails_without_it =
-        || is_required(file, &command.script, &today.root, base, current_files);
+        || is_required(file, &absent.script, &today.root, base, current_files);
     let is_certain =
-        removed.is_some() && command.is_needed && is_relative && script_fails_without_it();
+        change_removes_file && absent.is_needed && is_relative && script_fails_without_it();
 
+    let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
     Some(BrokenCommand {
-        script: display_path(&today.path(&command.script)),
-        line: command.line,
+        script: display_path(&today.path(&absent.script)),
+        line: absent.line,
         file: display_path(&today.path(file)),
         new_name: renamed.map(|(new, _)| display_path(&today.path(new))),
         stack,
         is_certain,
-        is_generated: command.is_generated,
+        is_generated: absent.is_generated,
     })
+}
+
+/// Whether the change makes a script depend on a file that nothing provides, as with the typo `-c stacks.yml`.
+fn is_newly_needed(
+    absent: &AbsentFile,
+    before: &Project,
+    base: &Revision,
+    today: &Project,
+) -> bool {
+    let was_already_absent = || before.absent.iter().any(|it| it.path() == absent.path());
+    let may_exist_at_deploy_time = || {
+        is_in_generated_directory(absent, base, today)
+            || is_found_from_other_directory(absent, today)
+    };
+    absent.is_needed && !was_already_absent() && !may_exist_at_deploy_time()
 }
 
 /// Whether the same command finds its file when we follow another of its callers. We have then probably just guessed the
@@ -221,40 +229,49 @@ impl ReportedVersion<'_> {
     }
 }
 
-/// Returns the files, variables and commands that the deploy of a stack had, and lacks today. `base` has
-/// the files before the change.
+/// Returns what the deploy of a stack had and lacks today: its files, or else its command, or else its variables. Each
+/// kind of loss can cause the next, so only the first is reported. `base` has the files before the change.
 pub(super) fn inputs(
     old: ReportedVersion,
     new: ReportedVersion,
     current_files: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
-    // A document shows one way to deploy, and need not show all of it.
+    // An example command in a README can leave out env files and variables.
     let is_only_documented =
         [old, new].iter().any(|it| it.deploy.evidence == DeployEvidence::Described);
 
-    // A lost file explains a lost command, and both explain lost variables. Only the cause is reported.
     let files = lost_files(old, new, is_only_documented, current_files, base);
     if !files.is_empty() {
         return files;
     }
 
-    // Files that the user names with `-c` say nothing about what the script deploys.
-    if let (Some(script), None) = (old.deploy.script(), new.deploy.script())
-        && !new.deploy.is_unrelated_to_repository
-    {
-        return vec![LostInput::Command(display_path(&new.deploy.root.join(script)))];
+    if let Some(script) = script_that_stops_deploying(old.deploy, new.deploy) {
+        return vec![LostInput::Command(display_path(&script))];
     }
 
-    // If the script now runs something like `doppler run`, that can provide the variables that it used to set.
-    let gains_unknown_variables = new.deploy.given.others && !old.deploy.given.others;
-    if is_only_documented || gains_unknown_variables {
+    // A new wrapper such as `doppler run` might provide the variables that the script used to set.
+    let has_unread_variables = |deploy: &StackDeploy| deploy.given.others;
+    let gains_unread_variables =
+        has_unread_variables(new.deploy) && !has_unread_variables(old.deploy);
+    if is_only_documented || gains_unread_variables {
         return Vec::new();
     }
     lost_variables(old, new)
 }
 
-/// Returns the files that the `new` deploy still refers to, and that are missing because of the change.
+/// Returns the script that deployed a stack before the change, if no script deploys the stack today.
+fn script_that_stops_deploying(old: &StackDeploy, new: &StackDeploy) -> Option<PathBuf> {
+    // Files that the user names with `-c` say nothing about what the script deploys.
+    if new.is_unrelated_to_repository {
+        return None;
+    }
+    let old_script = old.script()?;
+    new.script().is_none().then(|| new.root.join(old_script))
+}
+
+/// Returns the files that the `new` deploy still refers to, and that are missing because of the change. An env file
+/// without which the script certainly fails is a [`LostInput::RequiredFile`].
 fn lost_files(
     old: ReportedVersion,
     new: ReportedVersion,
@@ -264,29 +281,30 @@ fn lost_files(
 ) -> Vec<LostInput> {
     let root = &new.deploy.root;
     let checkout = &current_files.checkout;
-    let mut files = BTreeSet::new();
+    let mut candidates = BTreeSet::new();
 
-    // Env files that the script loads. An example in a README can name any file, so it does not count.
+    // An example in a README can name env files that were never meant to exist.
     let newly_absent_env_files = if is_only_documented {
         BTreeSet::new()
     } else {
-        new.absent_env_files_except(&old.absent_env_files(root), old)
+        let already_absent = old.absent_env_files(root);
+        new.absent_env_files_except(&already_absent, old)
     };
     for file in &newly_absent_env_files {
-        // Adding `[ -f .env ] && . ./.env` loses nothing if there never was such a file.
-        let never_existed = base.committed(file).is_empty();
-        if never_existed && is_optional_for(new.deploy, file, checkout) {
+        // Adding `[ -f .env ] && . ./.env` loses nothing if the base has no `.env` either.
+        let is_absent_from_base = base.committed(file).is_empty();
+        if is_absent_from_base && is_optional_for(new.deploy, file, checkout) {
             continue;
         }
-        files.insert(file.clone());
+        candidates.insert(file.clone());
     }
 
     // Files that the old stack needed, such as that of a config, and that are now listed under "Not checked".
     let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
-    files.extend(newly_unchecked.intersection(&old.report.files).cloned());
+    candidates.extend(newly_unchecked.intersection(&old.report.files).cloned());
 
-    // Scripts and env files that another script still mentions.
-    files.extend(removed_but_named(old.deploy, new.deploy, current_files));
+    candidates.extend(removed_script_still_called(old.deploy, root, current_files));
+    candidates.extend(removed_env_files_still_named(old.deploy, new.deploy, checkout));
 
     let describe = |file: &PathBuf| {
         if newly_absent_env_files.contains(file) && fails_without(file, new.deploy, base, checkout)
@@ -296,7 +314,7 @@ fn lost_files(
             LostInput::File(display_path(file))
         }
     };
-    files.iter().filter(|file| is_missing(checkout, root, file)).map(describe).collect()
+    candidates.iter().filter(|file| is_missing(checkout, root, file)).map(describe).collect()
 }
 
 /// Whether a deploy loads an env file only if that exists.
@@ -330,32 +348,34 @@ pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Ve
     files
 }
 
-/// Returns the removed script of `old` if a caller still names it, and its removed env files that the script of `new`
-/// names.
-fn removed_but_named(
+/// Returns the script of the `old` deploy if it is gone, but a file such as a CI workflow still names it.
+fn removed_script_still_called(
+    old: &StackDeploy,
+    root: &Path,
+    current_files: &ReadAhead,
+) -> Option<PathBuf> {
+    let checkout = &current_files.checkout;
+    let script = root.join(old.script()?);
+    if checkout.has(&script) {
+        return None;
+    }
+
+    let is_still_called = current_files
+        .paths()
+        .iter()
+        .any(|caller| !is_document(caller) && is_named_by(&script, caller, root, checkout));
+    is_still_called.then_some(script)
+}
+
+/// Returns the env files of the `old` deploy that are gone, but that the script of the `new` deploy still names.
+fn removed_env_files_still_named(
     old: &StackDeploy,
     new: &StackDeploy,
-    current_files: &ReadAhead,
+    checkout: &Checkout,
 ) -> Vec<PathBuf> {
-    let root = &new.root;
-    let checkout = &current_files.checkout;
-    let mut files = Vec::new();
-
-    if let Some(script) = old.script().map(|it| root.join(it))
-        && !checkout.has(&script)
-        && current_files
-            .paths()
-            .iter()
-            .any(|caller| !is_document(caller) && is_named_by(&script, caller, root, checkout))
-    {
-        files.push(script);
-    }
-
-    if let Some(script) = new.script().map(|it| root.join(it)) {
-        let removed = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
-        files.extend(removed.filter(|file| is_named_by(file, &script, root, checkout)));
-    }
-    files
+    let Some(script) = new.script().map(|it| new.root.join(it)) else { return Vec::new() };
+    let removed = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
+    removed.filter(|file| is_named_by(file, &script, &new.root, checkout)).collect()
 }
 
 /// Whether the `base` has an env file without which the script of `deploy` certainly fails.

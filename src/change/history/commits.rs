@@ -51,38 +51,43 @@ impl OpenCommits {
         commit.clone()
     }
 
-    /// Runs discovery to learn how a commit deploys the stack of a `later` version. If the commit has no such stack,
-    /// its files are assumed to be deployed like the later ones.
+    /// Runs discovery to learn how a commit deploys the stack of a `later` version, and makes the result [`comparable`]
+    /// with that version. Returns the later deploy if the commit has no such stack.
     ///
     /// This is slow, so use it only if one of the [`deploy_files`] differs, or a stack file is missing.
     pub(super) fn discover(&self, commit: &OpenCommit, later: &DeployInputs) -> StackDeploy {
+        let Some(mut deploy) = self.find_same_stack(commit, &later.deploy) else {
+            return later.deploy.clone();
+        };
+
+        // Discovery does not see our command line, such as `--prune` or `--env-file prod.env`.
+        deploy.requested_flags = later.deploy.requested_flags;
+        let is_in_commit = |path: &Path| commit.tree.size(path).is_ok();
+        for path in later.deploy.env_files.iter().map(|it| full_path(it)) {
+            if !deploy.env_files.contains(&path) && is_in_commit(&path) {
+                deploy.env_files.push(path);
+            }
+        }
+
+        let with_later_settings = deploy.described_like(&later.deploy);
+        comparable(with_later_settings, later)
+    }
+
+    /// Returns the deploy that a commit has for the stack of `later`. Discovery runs only once for each commit.
+    fn find_same_stack(&self, commit: &OpenCommit, later: &StackDeploy) -> Option<StackDeploy> {
         let project = commit.project.get_or_init(|| {
             let tree = Arc::clone(&commit.tree);
             EarlierProject::of(&self.root, tree, self.settings.clone(), None)
                 .or_log("an earlier commit is assumed to deploy its stacks as the next one does")
                 .map(Mutex::new)
         });
-        let found = project.as_ref().and_then(|project| {
-            let mut project = project.lock().unwrap_or_else(PoisonError::into_inner);
-            // Other stacks share this project, so their matches are forgotten first.
-            let matches = project.pair_again(std::slice::from_ref(&later.deploy));
-            let index = matches[0]?;
-            project
-                .deploy(index)
-                .or_log("an earlier commit is assumed to have the settings of the next one")
-        });
+        let mut project = project.as_ref()?.lock().unwrap_or_else(PoisonError::into_inner);
 
-        let Some(mut deploy) = found else { return later.deploy.clone() };
-        // Discovery does not know the flags and env files on our command line. Add those files that the commit has.
-        deploy.requested_flags = later.deploy.requested_flags;
-        for path in later.deploy.env_files.iter().map(|it| full_path(it)) {
-            if !deploy.env_files.contains(&path) && commit.tree.size(&path).is_ok() {
-                deploy.env_files.push(path);
-            }
-        }
-        // Give it the name and the neighbors of the later version, and what `swarm-plan.toml` has said about it since, so
-        // that only real edits make the two differ.
-        comparable(deploy.described_like(&later.deploy), later)
+        // Unlike `pair`, `pair_again` also considers the stacks that a previous search has matched.
+        let stack_index = project.pair_again(std::slice::from_ref(later))[0]?;
+        project
+            .deploy(stack_index)
+            .or_log("an earlier commit is assumed to have the settings of the next one")
     }
 }
 

@@ -20,8 +20,10 @@ use crate::rules::framework::finding::Finding;
 const MAX_AGE: usize = MAX_LOOK_BACK - MAX_VERSIONS;
 
 impl StackImpact {
-    /// Makes this change responsible for the problems of earlier commits that failed CI at the severity `fail_on`, unless
-    /// they were reverted or accepted since. Returns the highest severity among them.
+    /// Makes this change responsible for the problems of earlier commits that were probably never deployed, because
+    /// Docker rejects them or because they failed CI at the severity `fail_on`. Reverted and accepted problems are left out.
+    ///
+    /// If there are such problems, marks the stack as touched and returns their highest severity.
     pub(crate) fn add_undeployed_findings(
         &mut self,
         new: &StackDeploy,
@@ -37,28 +39,25 @@ impl StackImpact {
         let filter = FailureFilter::from_level(fail_on.max(Severity::Warning));
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
-        // A running swarm is better evidence, and a version that Docker rejects deploys nothing.
-        if new.context().running().is_some()
-            || timeline.versions[NEW].acceptance == Acceptance::Rejected
-        {
+        let knows_what_is_deployed = new.context().running().is_some();
+        let deploys_nothing = timeline.versions[NEW].acceptance == Acceptance::Rejected;
+        if knows_what_is_deployed || deploys_nothing {
             return None;
         }
 
-        // A problem in the files, such as a password, is already among the findings. It counts as new if it came with a
-        // base that Docker rejects.
-        let mut highest = None;
-        if let Some(are_added) = timeline.added_since_deployable(&new, &self.findings) {
-            highest = age::mark_never_deployed(&mut self.findings, are_added, fail_on);
-        }
+        // If Docker rejects the base, this change is the first to deploy what the base added, such as a password.
+        let is_undeployed_by_finding = timeline.added_since_deployable(&new, &self.findings);
+        let mut highest_severity = is_undeployed_by_finding
+            .and_then(|it| age::mark_never_deployed(&mut self.findings, it, fail_on));
 
-        // A problem with an earlier update, such as a PostgreSQL upgrade, has to be added.
+        // If CI blocked an earlier update, such as PostgreSQL 16 to 17, this change would deploy that update too.
         for warning in repeated_warnings(&mut timeline) {
-            highest = highest.max(Some(warning.severity));
+            highest_severity = highest_severity.max(Some(warning.severity));
             self.findings.push(warning);
         }
 
-        self.is_touched |= highest.is_some();
-        highest
+        self.is_touched |= highest_severity.is_some();
+        highest_severity
     }
 }
 

@@ -184,34 +184,55 @@ fn compare_object(
     prepared: &PreparedDeploy,
     inputs: &DeployInputs,
 ) -> CommitComparison {
-    let differing = drift::certain_fields(change).filter(|it| is_setting(it));
-    let mut paths: BTreeSet<_> = differing.map(|it| it.path.clone()).collect();
-    let is_image_different = paths.remove(IMAGE_PATH);
-    let (outside_git, other_fields): (BTreeSet<_>, _) =
-        paths.into_iter().partition(|it| is_from_outside_git(it, change, prepared, inputs));
+    let differing_settings = drift::certain_fields(change).filter(|it| is_setting(it));
+    let mut differing_fields: BTreeSet<_> = differing_settings.map(|it| it.path.clone()).collect();
+    let would_change_image = differing_fields.remove(IMAGE_PATH);
+    let (fields_outside_git, fields_in_git): (BTreeSet<_>, _) = differing_fields
+        .into_iter()
+        .partition(|it| is_from_outside_git(it, change, prepared, inputs));
 
-    // An image such as `web:${TAG}` is set at deploy time, so it neither confirms the commit nor rules it out.
-    let mut has_image = None;
-    let mut may_be_last_deploy = true;
-    if change.object == Object::Service
-        && let Some(spec) = change.key.as_ref().and_then(|key| prepared.specs.services.get(key))
-        && let Some(committed_image) = spec.labels.get(IMAGE_LABEL)
-        && !committed_image.contains("${")
-        && let Some(running) = diff.running.services.get(&change.name)
-    {
-        // With `--resolve-image never`, Docker keeps a manually set image, so the diff alone would call it the same.
-        has_image =
-            Some(is_same_image(committed_image, &running.spec.task_template.container_spec.image));
-        // Only `docker stack deploy` sets this label, so it survives `docker service update --image`.
-        may_be_last_deploy = running.spec.labels.get(IMAGE_LABEL) == Some(committed_image);
-    }
-
+    let image = compare_image(change, diff, prepared);
     CommitComparison {
-        other_fields,
-        has_image: if is_image_different { Some(false) } else { has_image },
-        may_be_last_deploy,
-        differs_outside_git: !outside_git.is_empty(),
+        other_fields: fields_in_git,
+        has_image: if would_change_image { Some(false) } else { image.map(|it| it.is_running) },
+        may_be_last_deploy: image.is_none_or(|it| it.was_last_deployed),
+        differs_outside_git: !fields_outside_git.is_empty(),
     }
+}
+
+/// How the image in a commit relates to the running service.
+#[derive(Clone, Copy)]
+struct ImageComparison {
+    is_running: bool,
+    was_last_deployed: bool,
+}
+
+/// Compares the image in a commit with the running service. Returns `None` for a config, and for an image such as
+/// `web:${TAG}`, which is set at deploy time.
+///
+/// The diff alone is not enough: with `--resolve-image never`, Docker keeps a manually set image.
+fn compare_image(
+    change: &Change,
+    diff: &Diff,
+    prepared: &PreparedDeploy,
+) -> Option<ImageComparison> {
+    if change.object != Object::Service {
+        return None;
+    }
+    let committed_spec = prepared.specs.services.get(change.key.as_ref()?)?;
+    let committed_image = committed_spec.labels.get(IMAGE_LABEL)?;
+    if committed_image.contains("${") {
+        return None;
+    }
+
+    let running_spec = &diff.running.services.get(&change.name)?.spec;
+    let running_image = &running_spec.task_template.container_spec.image;
+    // `docker stack deploy` sets this label, and `docker service update --image` leaves it alone.
+    let last_deployed_image = running_spec.labels.get(IMAGE_LABEL);
+    Some(ImageComparison {
+        is_running: is_same_image(committed_image, running_image),
+        was_last_deployed: last_deployed_image == Some(committed_image),
+    })
 }
 
 /// Whether a field might come from an ignored or encrypted file. Every commit seems to have today's content of such a

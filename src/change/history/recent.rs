@@ -69,9 +69,9 @@ fn named_settings(deploy: &StackDeploy, directory: &Path) -> Option<PathBuf> {
 pub(super) struct RecentVersions {
     repository: Arc<SearchedRepository>,
     /// The version that was read last. The next one is probably deployed in the same way.
-    later: DeployInputs,
+    last_read: DeployInputs,
     /// The commit of that version, until it has been checked for renamed files.
-    later_commit: Option<Arc<OpenCommit>>,
+    last_read_commit: Option<Arc<OpenCommit>>,
     /// The absolute paths of the inputs of all versions so far.
     files: BTreeSet<PathBuf>,
     pending: VecDeque<CommitLabel>,
@@ -84,6 +84,7 @@ pub(super) struct RecentVersions {
 impl RecentVersions {
     /// Starts at today's version of a stack. Returns `None` if its files have no history in Git.
     pub(super) fn of(deploy: &StackDeploy) -> Option<Self> {
+        // Standard input and `<(envsubst < stack.yml)` can be read only once.
         let is_from_pipe = !deploy.is_repeatable();
         let is_from_running_swarm = deploy.exported.is_some();
         if is_from_pipe || is_from_running_swarm {
@@ -105,8 +106,8 @@ impl RecentVersions {
         Some(Self {
             repository,
             files: input_files(&today),
-            later: today.inputs,
-            later_commit: None,
+            last_read: today.inputs,
+            last_read_commit: None,
             pending: VecDeque::new(),
             is_listed: false,
             seen: BTreeSet::new(),
@@ -155,9 +156,9 @@ impl RecentVersions {
 
     /// Continues with the earlier names of the stack files, if the oldest commit so far has renamed them.
     fn follow_renames(&mut self) {
-        let Some(commit) = self.later_commit.take() else { return };
+        let Some(commit) = self.last_read_commit.take() else { return };
         let renamed = commit.tree.renamed_files();
-        for path in &mut self.later.deploy.files {
+        for path in &mut self.last_read.deploy.files {
             if let Some(earlier) = renamed.get(&full_path(path)) {
                 path.clone_from(earlier);
                 self.is_listed &= !self.files.insert(earlier.clone());
@@ -169,23 +170,23 @@ impl RecentVersions {
     fn read(&mut self, id: &str) -> Option<LoadedStack> {
         let repository = Arc::clone(&self.repository);
         let commit = repository.commits.get(id, || repository.head.other_commit(id))?;
-        if commit.missing_stack_files(&self.later.deploy) > 0 {
+        if commit.missing_stack_files(&self.last_read.deploy) > 0 {
             self.follow_renames();
         }
 
-        let differs = |it: &PathBuf| read::differs(&*commit.tree, self.later.tree(), it);
-        let deploy = if deploy_files(&self.later.deploy).iter().any(differs) {
-            repository.commits.discover(&commit, &self.later)
+        let differs = |it: &PathBuf| read::differs(&*commit.tree, self.last_read.tree(), it);
+        let deploy = if deploy_files(&self.last_read.deploy).iter().any(differs) {
+            repository.commits.discover(&commit, &self.last_read)
         } else {
-            self.later.deploy.clone()
+            self.last_read.deploy.clone()
         };
         let version = read_committed_values(&deploy, commit.tree.clone())?;
 
         for file in input_files(&version) {
             self.is_listed &= !self.files.insert(file);
         }
-        self.later = version.inputs.clone();
-        self.later_commit = Some(commit);
+        self.last_read = version.inputs.clone();
+        self.last_read_commit = Some(commit);
         self.has_version = true;
         Some(version)
     }

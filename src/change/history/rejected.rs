@@ -36,9 +36,15 @@ pub(super) enum Acceptance {
 impl Acceptance {
     /// Decides how far Docker would get with the stack files of a `state`. Only errors that `check` is certain of count.
     pub(super) fn of(state: &OldState) -> Self {
-        let suspect = state.stack.as_ref().filter(|it| it.may_be_rejected);
-        let Some(inputs) = suspect.and_then(|it| it.inputs.as_ref()) else { return Self::Accepted };
+        let Some(stack) = &state.stack else { return Self::Accepted };
+        match &stack.inputs {
+            Some(inputs) if stack.may_be_rejected => Self::of_inputs(inputs),
+            _ => Self::Accepted,
+        }
+    }
 
+    /// Checks a stack without its swarm, and returns how far Docker gets despite the certain errors.
+    fn of_inputs(inputs: &DeployInputs) -> Self {
         // Today's inventory does not say which external objects existed then.
         let inputs =
             &DeployInputs { cluster: None, existing: Existing::default(), ..inputs.clone() };
@@ -50,32 +56,41 @@ impl Acceptance {
         };
         let prepared = analysis::prepare(&mut sources, context);
         let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
-        let mut errors = analysis::judge(&prepared, &sources, scope).report.findings;
-        errors.retain(|it| it.is_certain && it.stops == Stops::Deploy);
+        let mut certain_errors = analysis::judge(&prepared, &sources, scope).report.findings;
+        certain_errors.retain(|it| it.is_certain && it.stops == Stops::Deploy);
 
         let mut acceptance = Self::Accepted;
         for problem in &prepared.stack.problems {
             let Some(refusal) = &problem.refusal else { continue };
-            // Docker loads the files before it looks up networks. We can report a mistake in that phase on another line
-            // than Docker does, so any certain error confirms it.
-            let fails_while_loading = refusal.step < Step::Networks;
-            let is_certain =
-                errors.iter().any(|error| fails_while_loading || overlap(error.span, problem.span));
+            if !is_confirmed(problem, refusal.step, &certain_errors) {
+                continue;
+            }
             // The commit lacks a file such as an ignored `db_password.txt`, but the real deploy probably had it.
-            if !is_certain || lacks_untracked_file(problem) {
+            if lacks_untracked_file(problem) {
                 continue;
             }
 
-            // The manager validates one service at a time, so it might already have updated others.
             let manager_rejects_service =
                 refusal.step == Step::Manager && problem.service.is_some();
-            if !manager_rejects_service {
+            if manager_rejects_service {
+                // The manager validates one service at a time, so other services might already be updated.
+                acceptance = Self::Partial;
+            } else {
                 return Self::Rejected;
             }
-            acceptance = Self::Partial;
         }
         acceptance
     }
+}
+
+/// Whether one of the `certain_errors` confirms a problem that would stop Docker at `failing_step`.
+fn is_confirmed(problem: &Problem, failing_step: Step, certain_errors: &[Finding]) -> bool {
+    let first_step_after_loading = Step::Networks;
+    if failing_step < first_step_after_loading {
+        // We can report a mistake in loading on another line than Docker does, so any error counts.
+        return !certain_errors.is_empty();
+    }
+    certain_errors.iter().any(|error| overlap(error.span, problem.span))
 }
 
 fn overlap(one: Span, other: Span) -> bool {
@@ -112,45 +127,54 @@ impl FixedRejection {
 impl OldState {
     /// Replaces this base with the last deployable version, if the base cannot have been deployed but `new` can.
     ///
-    /// Docker can reject either the files of the base, or the update to them: a commit that edits a config without renaming
-    /// it is valid alone. We suspect the latter if `new` renames that config. Other commits do not search the history.
+    /// Docker rejects either the files of the base, or only the update to the base, as when a config is edited without
+    /// being renamed. Sets `fixed_rejection` if the base is replaced, or if its rejected files have no replacement.
     pub(crate) fn skip_rejected_versions(&mut self, new: &DeployInputs, workspace: &Workspace) {
         let Some(history) = self.edited_history().cloned() else { return };
-        let is_rejected = Acceptance::of(self) == Acceptance::Rejected;
-        if !is_rejected && !self.has_object_renamed_in(new, workspace) {
+        let are_base_files_rejected = Acceptance::of(self) == Acceptance::Rejected;
+        let may_be_undeployable =
+            are_base_files_rejected || self.has_object_renamed_in(new, workspace);
+        if !may_be_undeployable {
             return;
         }
 
         let Some(mut timeline) = history.timeline_of_errors(new) else { return };
-        let is_still_rejected = timeline.versions[NEW].acceptance == Acceptance::Rejected;
-        if is_still_rejected {
+        let are_new_files_rejected = timeline.versions[NEW].acceptance == Acceptance::Rejected;
+        if are_new_files_rejected {
             return;
         }
 
-        let last_deployable =
-            if is_rejected { timeline.previous(BASE) } else { timeline.before_rejected_update() };
+        let last_deployable = if are_base_files_rejected {
+            timeline.previous(BASE)
+        } else {
+            timeline.before_rejected_update()
+        };
         if let Some(index) = last_deployable
-            && let Some(mut state) = timeline.reportable_state(index, new)
+            && let Some(deployable) = timeline.reportable_state(index, new)
         {
-            // Keep what we know about the change, but let further searches start at the new base.
-            let history = Some(Arc::new(timeline.history_from(index)));
-            state.impact = self.impact.take().map(|it| StackImpact { history, ..it });
-            state.fixed_rejection = Some(FixedRejection::ComparedWith(state.running.name.clone()));
-            debug_log::stack(
-                &new.deploy,
-                format_args!(
-                    "Docker rejects the base, so commit {} replaces it",
-                    state.running.name
-                ),
-            );
-            *self = state;
-        } else if is_rejected {
+            self.replace_base(deployable, timeline.history_from(index), new);
+        } else if are_base_files_rejected {
             debug_log::stack(
                 &new.deploy,
                 "Docker rejects the base, and the history has no version that it accepts",
             );
             self.fixed_rejection = Some(FixedRejection::WithoutHistory);
         }
+    }
+
+    /// Makes the `deployable` version the base of the change to `new`. The impact of the change is kept, but further
+    /// searches use `history`, which starts at that version.
+    fn replace_base(&mut self, mut deployable: Self, history: StackHistory, new: &DeployInputs) {
+        let commit = deployable.running.name.clone();
+        debug_log::stack(
+            &new.deploy,
+            format_args!("Docker rejects the base, so commit {commit} replaces it"),
+        );
+
+        let history = Some(Arc::new(history));
+        deployable.impact = self.impact.take().map(|it| StackImpact { history, ..it });
+        deployable.fixed_rejection = Some(FixedRejection::ComparedWith(commit));
+        *self = deployable;
     }
 
     /// Returns the earlier versions, if the state is the base of a change to its stack.

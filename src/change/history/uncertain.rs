@@ -65,20 +65,16 @@ impl UncertainBase {
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
 
         for finding in failing {
-            // Find the index of the older version that the new one returns to. Without one, this is not a revert.
             let failure = FailureKey::of(finding, diff);
-            let Some(restored) = timeline.restored_by(NEW, &failure) else {
-                continue;
-            };
-            let condition = format!(
-                "this reverts {:.8}, which fails this check and probably never ran; if it did",
-                timeline.commit_replacing(restored).commit
+            let Some(restored_index) = timeline.restored_by(NEW, &failure) else { continue };
+            let reverted_commit = &timeline.commit_replacing(restored_index).commit;
+            let restored_specs = timeline.versions[restored_index].state.specs();
+
+            let message_prefix = format!(
+                "this reverts {reverted_commit:.8}, which fails this check and probably never ran; if it did"
             );
-            self.add_warning(finding, &condition);
-            self.assume_not_updated(
-                changed_object(finding, diff),
-                timeline.versions[restored].state.specs(),
-            );
+            self.add_warning(finding, &message_prefix);
+            self.assume_not_updated(changed_object(finding, diff), restored_specs);
         }
     }
 
@@ -97,14 +93,16 @@ impl UncertainBase {
         if !change_fixes_deploy {
             return;
         }
-        let Some(complete) = timeline.deployable_before(BASE, Acceptance::Accepted) else { return };
-        let after_complete = timeline.reportable_transition(complete);
+        let Some(accepted_index) = timeline.deployable_before(BASE, Acceptance::Accepted) else {
+            return;
+        };
+        let accepted_to_new = timeline.reportable_transition(accepted_index);
 
-        // Lower the errors that need the base to be running. The rest of the analysis assumes that it is not.
+        // Lower the errors that occur only if the base runs, and assume from here on that the accepted version runs.
         for finding in findings.iter().filter(|it| would_fail(it)) {
-            let key = FailureKey::of(finding, diff);
+            let failure = FailureKey::of(finding, diff);
             let applies_only_after_base =
-                timeline.transition(BASE, NEW).has(&key) && !after_complete.has(&key);
+                timeline.transition(BASE, NEW).has(&failure) && !accepted_to_new.has(&failure);
             if applies_only_after_base {
                 self.add_warning(
                     finding,
@@ -112,23 +110,25 @@ impl UncertainBase {
                 );
                 self.assume_not_updated(
                     changed_object(finding, diff),
-                    timeline.versions[complete].state.specs(),
+                    timeline.versions[accepted_index].state.specs(),
                 );
             }
         }
 
-        // These apply only after the complete version.
-        let condition = format!(
+        // Add the problems that occur only if the accepted version still runs.
+        let message_prefix = format!(
             "Docker stops partway through the previous version; if commit {:.8} still runs",
-            timeline.last_commit_with(complete)
+            timeline.last_commit_with(accepted_index)
         );
-        for (_, finding) in &after_complete.failures {
-            if !findings.iter().any(|it| it.is_at_place_of(finding)) {
-                self.add_warning(finding, &condition);
+        for (_, finding) in &accepted_to_new.failures {
+            let is_already_reported = findings.iter().any(|it| it.is_at_place_of(finding));
+            if !is_already_reported {
+                self.add_warning(finding, &message_prefix);
             }
         }
     }
 
+    /// Adds a warning that replaces any finding at the same place. Its message is `condition`, then that of `finding`.
     fn add_warning(&mut self, finding: &Finding, condition: &str) {
         if !self.warnings.iter().any(|it| it.is_at_place_of(finding)) {
             let mut warning = conditional_warning(finding, condition);
