@@ -19,25 +19,13 @@ pub(super) fn add_warnings_after_rejected_base(
     findings: &mut Vec<Finding>,
 ) {
     let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
-    let assumed = rejected.as_if_accepted(&old.running.name);
+    let assumed_state = rejected.as_if_accepted(&old.running.name);
 
-    let trial = TrialDeploy {
-        inputs,
-        parsed: None,
-        context: DeployContext {
-            earlier: assumed.facts(),
-            depth: PreparationDepth::Surroundings,
-            ..inputs.context_on(assumed.on(inputs))
-        },
-        scope: JudgmentScope { rules: RulesToRun::AssumedChange, simulation: None },
-        allows_rejection: true,
-        observe: &|_, _| ChangeFacts::default(),
-    };
-    let warnings = trial.run(|_, outcome, sources| {
+    let trial_result = trial_after(&assumed_state, inputs).run(|_, outcome, new_sources| {
         let mut warnings = outcome.report.findings;
-        // A setting that the old files already had only seems new, as when the fix corrects the indentation of `volumes`.
+        // If the fix corrects the indentation of `volumes`, the mounts only seem new.
         let only_seems_new =
-            |warning: &Finding| points_at_old_text(warning, sources, &rejected.sources);
+            |warning: &Finding| points_at_old_text(warning, new_sources, &rejected.sources);
         let is_already_reported =
             |warning: &Finding| findings.iter().any(|known| known.is_at_place_of(warning));
         warnings.retain(|warning| {
@@ -48,7 +36,28 @@ pub(super) fn add_warnings_after_rejected_base(
         });
         warnings
     });
-    findings.extend(warnings.into_iter().flatten());
+    if let Ok(warnings) = trial_result {
+        findings.extend(warnings);
+    }
+}
+
+/// Returns a simulated deploy of the new files, `inputs`, to a swarm in the `assumed_state`. The trial uses only the
+/// rules that depend on what is running, and continues even if Docker rejects the new files too.
+fn trial_after<'a>(assumed_state: &'a OldState, inputs: &'a DeployInputs) -> TrialDeploy<'a> {
+    let swarm_before_deploy = assumed_state.on(inputs);
+    TrialDeploy {
+        inputs,
+        parsed: None,
+        context: DeployContext {
+            earlier: assumed_state.facts(),
+            // Read the files that the stack refers to, but skip the search for secrets.
+            depth: PreparationDepth::Surroundings,
+            ..inputs.context_on(swarm_before_deploy)
+        },
+        scope: JudgmentScope { rules: RulesToRun::AssumedChange, simulation: None },
+        allows_rejection: true,
+        observe: &|_, _| ChangeFacts::default(),
+    }
 }
 
 /// Whether the `old` files already had the setting of a service that a finding points at. If `volumes` was indented

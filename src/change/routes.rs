@@ -74,7 +74,7 @@ impl ChangeBase {
 
         let mut changes = Changes::new();
         while let Some(stack) = pending.pop() {
-            self.compare_swarm(&stack, &mut pending, today, &mut changes);
+            self.compare_swarm(&stack, &mut pending, &today.workspace, &mut changes);
         }
 
         attach_routes_to_findings(&mut changes, report, today);
@@ -106,27 +106,30 @@ impl ChangeBase {
         Some(Edited { name: deploy.stack_name(), deploy, report, earlier })
     }
 
-    /// Compares the old and the new routing table of the swarm that `stack` is on, and adds the differences to `out`. Other
-    /// edited stacks with the same table are handled too, and are removed from `pending`.
+    /// Compares the old and the new routing table of the swarm that `stack` is on. The comparison also covers the
+    /// `pending` stacks that share the table, and removes those from `pending`.
+    ///
+    /// Adds each difference to `out`, under the compared stack that causes the difference or else owns the route.
+    /// Secrets in lost routes are masked.
     fn compare_swarm<'a>(
         &self,
         stack: &Edited<'a>,
         pending: &mut Vec<Edited<'a>>,
-        today: &StacksToCheck,
+        new_workspace: &Workspace,
         out: &mut Changes,
     ) {
-        let Some((files, neighbors)) = load(stack.deploy, &today.workspace) else { return };
-        let old_version =
-            self.version(stack.report.index).and_then(|it| load(it, &self.stacks.workspace));
-        let new = RoutingState::of_files(&files, &stack.name, &neighbors);
-        let old = match &old_version {
+        let Some((files, neighbors)) = load(stack.deploy, new_workspace) else { return };
+        let old_workspace = &self.stacks.workspace;
+        let old_version = self.version(stack.report.index).and_then(|it| load(it, old_workspace));
+        let new_table = RoutingState::of_files(&files, &stack.name, &neighbors);
+        let old_table = match &old_version {
             Some((files, neighbors)) => RoutingState::of_files(files, &stack.name, neighbors),
-            None => new.without_stack(),
+            None => new_table.without_stack(),
         };
 
-        // A new stack has no neighbors in the base, so its old side says nothing about them.
+        // For a new stack, `old_table` is derived from `new_table`, and so cannot show the edits of other stacks.
         let with_same_table = if old_version.is_some() {
-            take_stacks_with_same_table(pending, &stack.name, &new, &neighbors)
+            take_stacks_with_same_table(pending, &stack.name, &new_table, &neighbors)
         } else {
             Vec::new()
         };
@@ -135,24 +138,22 @@ impl ChangeBase {
         let is_pruned =
             |name: &str| compared.get(name).is_some_and(|it| it.deploy.removes_left_services());
 
-        for mut change in route_change::between(&old, new, &is_pruned) {
+        for mut change in route_change::between(&old_table, new_table, &is_pruned) {
             let causing_name = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
             let causing = compared.get(causing_name.as_str());
             let owner = change.route.owner.as_ref().and_then(|it| compared.get(it.stack.as_str()));
 
-            // A stack that is not part of this comparison reports what it causes in its own, if it has one.
-            let will_be_compared = || pending.iter().any(|it| it.name == *causing_name);
-            let is_already_reported =
+            let is_cause_pending = || pending.iter().any(|it| it.name == *causing_name);
+            let is_cause_reported =
                 || out.values().flatten().any(|reported| reported.cause == change.cause);
-            if causing.is_none() && (will_be_compared() || is_already_reported()) {
-                continue;
-            }
-            let Some(reporter) = causing.or(owner) else {
-                // None of the compared stacks causes the change or owns the route.
-                continue;
+            let reporter = match (causing, owner) {
+                (Some(causing), _) => causing,
+                // If an edit of `proxy` breaks a route of `shop`, prefer to report the route in the comparison for `proxy`.
+                (None, Some(owner)) if !is_cause_pending() && !is_cause_reported() => owner,
+                _ => continue,
             };
 
-            // A lost route comes from the earlier files, so it can contain their secrets.
+            // A lost route comes from the old files, and can contain secrets that only the old reports know.
             if change.is_loss() {
                 for old_report in owner.into_iter().chain([reporter]).filter_map(|it| it.earlier) {
                     change.hide(old_report.hidden());
@@ -184,14 +185,11 @@ fn attach_routes_to_findings(
     }
 }
 
-/// Removes and returns the `pending` stacks whose routes are all in the routing `table` of the stack `name` and its
-/// `neighbors`. They need no comparison of their own.
-///
-/// A route comes from a stack's labels and a proxy that reads them. So the table must have the other stack, all of
-/// its proxies, and, if it runs a proxy itself, the stacks that this serves.
+/// Removes and returns the `pending` stacks whose routes are all in `table`, and which therefore need no comparison
+/// of their own. `table` was built from the stack called `compared_name` and that stack's `neighbors`.
 fn take_stacks_with_same_table<'a>(
     pending: &mut Vec<Edited<'a>>,
-    name: &str,
+    compared_name: &str,
     table: &RoutingState,
     neighbors: &Neighbors,
 ) -> Vec<Edited<'a>> {
@@ -199,25 +197,28 @@ fn take_stacks_with_same_table<'a>(
     let neighbors_per_name = count_names(neighbors);
     let stack_count = |Neighbors(stacks): &Neighbors| stacks.len();
 
-    // The table identifies stacks by name. That is ambiguous for `shop (staging)` and `shop (production)`, which
-    // have a qualifier.
-    let is_in_table = |other: &Edited| {
-        other.name != name
-            && neighbors_per_name.get(other.name.as_str()) == Some(&1)
-            && other.deploy.qualifier.is_none()
+    // The table identifies stacks by name, and cannot tell `shop (staging)` from `shop (production)`.
+    let is_unambiguous_neighbor = |other: &Edited| {
+        let is_unique_in_table =
+            other.name != compared_name && neighbors_per_name.get(other.name.as_str()) == Some(&1);
+        let shares_name_in_repository = other.deploy.qualifier.is_some();
+        is_unique_in_table && !shares_name_in_repository
     };
     let are_proxies_in_table = |other: &Edited| {
         let mut proxies = other.deploy.neighbors.services(ProxyKind::Traefik);
         proxies.all(|proxy| proxy_stacks.contains(&proxy.stack.name))
     };
-    // A Traefik stack that serves both staging and production has more neighbors than either of them.
+    // If a Traefik stack has more neighbors than the compared stack, the table lacks some of those neighbors. This
+    // happens when one Traefik serves both staging and production.
     let serves_stacks_outside_table = |other: &Edited| {
         other.runs_proxy() && stack_count(&other.deploy.neighbors.all()) > stack_count(neighbors)
     };
 
     pending
         .extract_if(.., |other| {
-            is_in_table(other) && are_proxies_in_table(other) && !serves_stacks_outside_table(other)
+            is_unambiguous_neighbor(other)
+                && are_proxies_in_table(other)
+                && !serves_stacks_outside_table(other)
         })
         .collect()
 }

@@ -27,10 +27,11 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
     match kind(file) {
         Some(ScriptFormat::Make | ScriptFormat::Just) => true,
         Some(ScriptFormat::Shell) => {
-            // A file without an extension, such as `VERSION`, needs a `#!` line. An `env.sh` with only lines such as
-            // `export TAG=1` is a settings file.
-            (path::name(file).contains('.') || text.starts_with("#!"))
-                && !text.lines().all(is_setting_or_comment)
+            // `kind` guesses `Shell` for most names without an extension, such as `deploy` and `REPLICAS`.
+            let has_extension = path::name(file).contains('.');
+            let is_certainly_shell = has_extension || text.starts_with("#!");
+            // An `env.sh` with only lines such as `export TAG=1` is a settings file.
+            is_certainly_shell && !text.lines().all(is_setting_or_comment)
         }
         Some(ScriptFormat::Yaml) => {
             // A Compose file can also have `command:`.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::change::reach::names::{referenced_variables, words};
 use crate::change::reach::outline::command::ParsedCommand;
+use crate::change::reach::outline::{ScriptOutline, Statement};
 use crate::change::reach::{ChangeReach, DeployUnknowns};
 
 /// The services that the scripts of one deploy restart or reload.
@@ -25,36 +26,49 @@ impl ChangeReach {
         service_keys: &[&str],
     ) -> ScriptedReloads {
         let mut reloads = ScriptedReloads::default();
-        // Search the scripts that the deploy runs. `usage` selects the jobs or targets that it runs in each one.
-        for (file, usage) in &self.call_chain(&self.entry_points(deploy)).files {
+        let chain = self.call_chain(&self.entry_points(deploy));
+        for (file, usage) in &chain.files {
             let versions = self.versions(file);
             if !versions.is_script {
                 continue;
             }
 
-            let outline = versions.outline();
-            let statements = outline.statements.iter().filter(|it| usage.includes(it));
-            for statement in statements.filter(|it| it.commands.iter().any(is_reload)) {
-                // The service can be named in the command or in the value of one of its variables, as in
-                // `for name in web api; do docker service update --force "shop_$name"; done`.
-                let variables = referenced_variables(&statement.text);
-                let assignments = variables
-                    .iter()
-                    .flat_map(|it| outline.statements_at(outline.assignments_by_name.get(it)));
-                let named_services: Vec<_> = assignments
-                    .chain([statement])
-                    .flat_map(|it| words(&it.text))
-                    .map(|(_, word)| without_stack_prefix(word, stack_name))
-                    .filter(|key| service_keys.contains(key))
-                    .collect();
-
-                // `docker restart "$1"` and `docker ps -q | xargs docker restart` could restart any service.
-                let is_computed = !variables.is_empty() || statement.runs("xargs");
-                reloads.has_unknown_service |= named_services.is_empty() && is_computed;
-                reloads.services.extend(named_services.into_iter().map(str::to_owned));
+            let new_outline = versions.outline();
+            let run_by_deploy = new_outline.statements.iter().filter(|it| usage.includes(it));
+            for reload in run_by_deploy.filter(|it| it.commands.iter().any(is_reload)) {
+                reloads.add_targets(reload, new_outline, stack_name, service_keys);
             }
         }
         reloads
+    }
+}
+
+impl ScriptedReloads {
+    /// Adds the services that the statement `reload` of `script` names, or records that its service is unknown.
+    fn add_targets(
+        &mut self,
+        reload: &Statement,
+        script: &ScriptOutline,
+        stack_name: &str,
+        service_keys: &[&str],
+    ) {
+        // The service can be named in the command or in the value of one of its variables, as in
+        // `for name in web api; do docker service update --force "shop_$name"; done`.
+        let variables = referenced_variables(&reload.text);
+        let assignments = variables
+            .iter()
+            .flat_map(|it| script.statements_at(script.assignments_by_name.get(it)));
+        let named_services: Vec<_> = assignments
+            .chain([reload])
+            .flat_map(|it| words(&it.text))
+            .map(|(_, word)| without_stack_prefix(word, stack_name))
+            .filter(|key| service_keys.contains(key))
+            .collect();
+
+        // `docker restart "$1"` and `docker ps -q | xargs docker restart` could restart any service.
+        let is_target_computed = !variables.is_empty() || reload.runs("xargs");
+        self.has_unknown_service |= named_services.is_empty() && is_target_computed;
+        self.services.extend(named_services.into_iter().map(str::to_owned));
     }
 }
 

@@ -15,7 +15,7 @@ use crate::repository::discovery::programs::ProgramAction;
 /// Whether `script`, which is known to read the removed `file`, cannot work without it. That is the case unless the
 /// script handles its absence or might create it.
 ///
-/// `old` and `new` are the repository before and after the change. Both paths are relative to `root`.
+/// `old` and `new` are the repository before and after the change. `file` and `script` are relative to `root`.
 pub(in crate::change) fn is_required(
     file: &str,
     script: &str,
@@ -26,43 +26,34 @@ pub(in crate::change) fn is_required(
     let read =
         |files: &dyn Files, file: &str| read::text(files, &root.join(file)).unwrap_or_default();
     let name = path::name(file);
-    let text = read(new, script);
 
-    let is_script = true;
-    let new_outline = ScriptOutline::of(script, &text, is_script);
-    // As in `[ -f .env ] && . ./.env`.
-    if allows_missing(&new_outline, name) {
-        return false;
-    }
-
-    // The script creates the file itself, with a Make rule for `.env` or a command such as `cp live.env .env`.
-    let is_make_target = new_outline.jobs.iter().any(|it| path::name(&it.name) == name);
-    if is_make_target || new_outline.writers_by_path.keys().any(|it| path::name(it) == name) {
+    let new_outline = script_outline(script, &read(new, script));
+    if allows_missing(&new_outline, name) || creates_file(&new_outline, name) {
         return false;
     }
 
     // An unknown program might create the file too. We assume so if the change adds its command, if the command
-    // mentions the file, or if it refers to a helper such as `./setup.sh` that mentions the file.
-    let old_outline = ScriptOutline::of(script, &read(old, script), is_script);
+    // mentions the file, or if the command names an existing helper such as `./setup.sh` that mentions the file.
+    let old_outline = script_outline(script, &read(old, script));
     let old_steps: BTreeSet<_> = old_outline.statements.iter().map(|it| &it.text).collect();
-    let is_helper_naming_file = |helper: String| {
-        let is_committed = !old.committed(&root.join(&helper)).is_empty();
-        is_committed && read(new, &helper).contains(name)
+    let helper_mentions_file = |helper: String| {
+        let existed_before = !old.committed(&root.join(&helper)).is_empty();
+        existed_before && read(new, &helper).contains(name)
     };
     let may_create = |step: &Statement| {
         // A path can start at the root, or at the directory of the script.
         let mut helpers =
             step.paths.iter().flat_map(|it| [it.clone(), path::join(path::folder(script), it)]);
         let is_new = !old_steps.contains(&step.text);
-        is_new || step.text.contains(name) || helpers.any(is_helper_naming_file)
+        is_new || step.text.contains(name) || helpers.any(helper_mentions_file)
     };
-    !new_outline.statements.iter().filter(|it| runs_unknown_program(it)).any(may_create)
+    let mut unknown_steps = new_outline.statements.iter().filter(|it| runs_unknown_program(it));
+    !unknown_steps.any(may_create)
 }
 
 /// Whether `script`, which has this `text`, loads the env file called `name` only if that exists.
 pub(in crate::change) fn is_optional(name: &str, script: &str, text: &str) -> bool {
-    let is_script = true;
-    let outline = ScriptOutline::of(script, text, is_script);
+    let outline = script_outline(script, text);
 
     // Task and just skip a missing `dotenv` file, but their commands can also source one.
     let has_dotenv_setting = ["task", "just"]
@@ -73,7 +64,19 @@ pub(in crate::change) fn is_optional(name: &str, script: &str, text: &str) -> bo
         || has_dotenv_setting && !commands.any(|it| it.runs(".") || it.runs("source"))
 }
 
-/// Whether a script is prepared for the file called `name` to be missing.
+/// Returns the outline of a file that is known to be a script.
+fn script_outline(script: &str, text: &str) -> ScriptOutline {
+    let is_script = true;
+    ScriptOutline::of(script, text, is_script)
+}
+
+/// Whether a script creates the file called `name`, with a Make rule or a command such as `cp live.env .env`.
+fn creates_file(script: &ScriptOutline, name: &str) -> bool {
+    let is_make_target = script.jobs.iter().any(|it| path::name(&it.name) == name);
+    is_make_target || script.writers_by_path.keys().any(|it| path::name(it) == name)
+}
+
+/// Whether a script is prepared for the file called `name` to be missing, as in `[ -f .env ] && . ./.env`.
 fn allows_missing(script: &ScriptOutline, name: &str) -> bool {
     let names_file = |statement: &Statement| {
         let mut names = statement.paths.iter().map(|it| path::name(it));

@@ -38,11 +38,33 @@ enum TracedDependency {
     /// The path of a file, if a command is seen to write it.
     WrittenFile(String),
     /// The name of a script or a function whose arguments become values.
-    Arguments(String),
+    ArgumentsOf(String),
     /// The environment as a whole, to which a command such as `eval "$(load-settings)"` can add any variable.
-    Environment,
+    GeneratedEnvironment,
     /// A stack that Docker reads from another command, as in `render | docker stack deploy -c - shop`.
     PipedStack,
+}
+
+impl TracedDependency {
+    /// Whether this stands for one value, such as a tag, as opposed to a whole file or environment.
+    fn is_single_value(&self) -> bool {
+        matches!(self, Self::Variable(_) | Self::ArgumentsOf(_) | Self::Placeholder(_))
+    }
+}
+
+/// The parts of a defining statement that are compared between two versions of a file.
+#[derive(PartialEq, Eq)]
+struct DefiningStatement {
+    text: String,
+    /// A hash of the conditions that enclose the statement.
+    conditions_hash: u64,
+}
+
+/// How one version of a file defines a dependency.
+struct VersionDefinitions {
+    statements: Vec<DefiningStatement>,
+    /// Whether the dependency is a variable that one of the statements sets regardless of the environment.
+    sets_variable: bool,
 }
 
 /// The search for the changed files that reach one deploy.
@@ -53,7 +75,7 @@ struct Trace<'a> {
     /// The traced variables that the call chain does not set, and that must come from its environment.
     inherited_variables: BTreeSet<String>,
     /// The settings files that assign a traced variable.
-    assigning_files: BTreeSet<&'a str>,
+    assigning_settings_files: BTreeSet<&'a str>,
     /// The result: the changed files that might affect the deploy.
     affecting_files: BTreeSet<String>,
 }
@@ -88,28 +110,12 @@ pub(super) fn find_affecting_files(
         .map(|(path, usage)| (reach.versions(path), usage))
         .collect();
     trace.trace_dependencies(&variables, &chain_files);
-
-    // Two kinds of change touch no defining statement: a script loads `large.conf` instead of `small.conf`, or
-    // the input of an unknown program is edited.
-    for (file, usage) in chain_files.iter().filter(|(file, _)| file.is_changed()) {
-        if trace.loads_different_settings(file, usage) || trace.may_be_generator_input(file, usage)
-        {
-            trace.affecting_files.insert(file.path.clone());
-        }
-    }
-
+    trace.record_indirect_changes(&chain_files);
     // With `render parts/`, any file in that directory might be the source of the stack.
     if unknowns.is_stack_source_unknown {
         trace.record_changes_in_directories(&script_chain);
     }
-
-    // A file that no command refers to, such as `.envrc`, can still set the variables that the chain does not set.
-    let is_in_chain = |path: &str| chain_files.iter().any(|(file, _)| file.path == path);
-    for file in changed_settings {
-        if file.changes_any(&trace.inherited_variables) && !is_in_chain(&file.path) {
-            trace.affecting_files.insert(file.path.clone());
-        }
-    }
+    trace.record_settings_outside_chain(&changed_settings, &chain_files);
     trace.affecting_files
 }
 
@@ -131,7 +137,7 @@ impl<'a> Trace<'a> {
             unknowns,
             dependencies: IndexSet::default(),
             inherited_variables: BTreeSet::new(),
-            assigning_files: BTreeSet::new(),
+            assigning_settings_files: BTreeSet::new(),
             affecting_files: BTreeSet::new(),
         }
     }
@@ -141,6 +147,33 @@ impl<'a> Trace<'a> {
         !chain.changed_in_directories.is_empty()
             || chain.changed.iter().any(|it| !self.is_unrelated_to_deploy(it, &chain.files[it]))
             || !settings.is_empty() && chain.uses_changed_variable(self.reach)
+    }
+
+    /// Records the `chain_files` whose edits matter without touching a defining statement: a script that now loads
+    /// `large.conf` instead of `small.conf`, or an edited input of an unknown program.
+    fn record_indirect_changes(&mut self, chain_files: &[(Arc<FileVersions>, &ChainFile)]) {
+        for (file, usage) in chain_files.iter().filter(|(file, _)| file.is_changed()) {
+            if self.loads_different_settings(file, usage)
+                || self.may_be_generator_input(file, usage)
+            {
+                self.affecting_files.insert(file.path.clone());
+            }
+        }
+    }
+
+    /// Records the settings files outside the call chain, such as `.envrc`, that change a variable which the chain
+    /// inherits from the environment. [`Self::trace_dependencies`] must have found those variables first.
+    fn record_settings_outside_chain(
+        &mut self,
+        changed_settings: &[&Arc<FileVersions>],
+        chain_files: &[(Arc<FileVersions>, &ChainFile)],
+    ) {
+        let is_in_chain = |path: &str| chain_files.iter().any(|(file, _)| file.path == path);
+        for file in changed_settings {
+            if file.changes_any(&self.inherited_variables) && !is_in_chain(&file.path) {
+                self.affecting_files.insert(file.path.clone());
+            }
+        }
     }
 
     /// Records the changed files in the directories from which an unknown program might generate the stack file.
@@ -197,34 +230,41 @@ impl<'a> Trace<'a> {
                 .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
     }
 
-    /// Adds the placeholders, rewriting programs and files of the deploy to the work list.
+    /// Adds to the work list what the deploy depends on besides variables: placeholders such as `__TAG__`, programs
+    /// that might rewrite the stack files, files that a command might write, and a stack that is piped to Docker.
     fn add_non_variable_dependencies(&mut self) {
-        let DeployUnknowns {
-            placeholders,
-            rewriters,
-            generated_files,
-            is_stack_source_unknown,
-            ..
-        } = self.unknowns;
-        self.dependencies.extend(placeholders.iter().cloned().map(TracedDependency::Placeholder));
-        self.dependencies.extend(
-            rewriters.iter().map(|it| TracedDependency::Rewriter(path::name(it).to_owned())),
-        );
-        self.dependencies.extend(
-            generated_files.iter().flat_map(|it| paths(it)).map(TracedDependency::GeneratedFile),
-        );
-
-        // A command can overwrite a committed file, as in `render extra.conf >> stack.yml`.
-        let rewritable_stack_files =
-            if rewriters.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
-        for file in rewritable_stack_files.iter().chain(&self.unknowns.service_files) {
-            self.dependencies.extend(
-                [file, path::name(file)].map(|it| TracedDependency::WrittenFile(it.to_owned())),
-            );
+        let unknowns = self.unknowns;
+        for placeholder in &unknowns.placeholders {
+            self.dependencies.insert(TracedDependency::Placeholder(placeholder.clone()));
+        }
+        for program in &unknowns.rewriters {
+            self.dependencies.insert(TracedDependency::Rewriter(path::name(program).to_owned()));
+        }
+        for file in unknowns.generated_files.iter().flat_map(|it| paths(it)) {
+            self.dependencies.insert(TracedDependency::GeneratedFile(file));
         }
 
-        if *is_stack_source_unknown {
+        // As in `render extra.conf >> stack.yml`.
+        let may_rewrite_stack_files = !unknowns.rewriters.is_empty();
+        if may_rewrite_stack_files {
+            for file in &unknowns.stack_files {
+                self.add_written_file(file);
+            }
+        }
+        // As in `render site.conf > nginx.conf`, where `nginx.conf` is the file of a config.
+        for file in &unknowns.service_files {
+            self.add_written_file(file);
+        }
+
+        if unknowns.is_stack_source_unknown {
             self.dependencies.insert(TracedDependency::PipedStack);
+        }
+    }
+
+    /// Adds `file` to the work list by path and by name, to find both `> shop/app.conf` and `> app.conf`.
+    fn add_written_file(&mut self, file: &str) {
+        for spelling in [file, path::name(file)] {
+            self.dependencies.insert(TracedDependency::WrittenFile(spelling.to_owned()));
         }
     }
 
@@ -244,7 +284,7 @@ impl<'a> Trace<'a> {
             .filter(|(file, _)| !file.is_container_manifest && !is_application_file(&file.path))
             .collect();
 
-        // Tracing appends to the list. The loop ends because the list is a set.
+        // `trace_in_file` appends to the work list. No dependency is added twice, so the loop ends even for `A=$B; B=$A`.
         let mut index = 0;
         while let Some(dependency) = self.dependencies.get_index(index).cloned() {
             let mut is_set_in_chain = false;
@@ -272,7 +312,7 @@ impl<'a> Trace<'a> {
         // might export it without naming it, so those commands are traced too.
         let is_interpolated_by_docker = self.unknowns.variables.contains(&name);
         if is_interpolated_by_docker {
-            self.dependencies.insert(TracedDependency::Environment);
+            self.dependencies.insert(TracedDependency::GeneratedEnvironment);
         }
         self.inherited_variables.insert(name);
     }
@@ -292,29 +332,28 @@ impl<'a> Trace<'a> {
             return false;
         }
 
-        let (old, new) = match file.outlines() {
-            [old, new] => (Some(old), new),
-            // An unchanged file has only one version. It is still traced, because it can lead to changed files.
-            _ => (None, file.outline()),
-        };
-        let before =
-            old.map(|old| self.trace_in_version(dependency, file, old, usage, chain_files));
-        let (after, is_set) = self.trace_in_version(dependency, file, new, usage, chain_files);
+        if !file.is_changed() {
+            // An unchanged `TAG=$(cat VERSION)` can still lead to a changed `VERSION`.
+            let unchanged =
+                self.trace_in_version(dependency, file, file.outline(), usage, chain_files);
+            return unchanged.sets_variable;
+        }
 
-        // A script that the change adds is an additional way to deploy, and does not alter the existing one.
+        let old = self.trace_in_version(dependency, file, file.old_outline(), usage, chain_files);
+        let new = self.trace_in_version(dependency, file, file.outline(), usage, chain_files);
+
+        // A script that the change adds is an additional way to deploy, and does not alter the existing deploy.
         let is_new_script = file.is_script && file.is_new();
-        if !is_new_script && before.is_some_and(|(before, _)| before != after) {
+        if !is_new_script && old.statements != new.statements {
             self.affecting_files.insert(file.path.clone());
         }
-        is_set
+        new.sets_variable
     }
 
-    /// Finds the defining statements of a dependency in `outline`, which is one version of `file`. Adds what they use
+    /// Returns the defining statements of a dependency in `outline`, which is one version of `file`. Adds what they use
     /// to the work list, and records the changed files that they read. Jobs that `usage` does not include are skipped.
     ///
-    /// Returns two things:
-    /// - The text of each statement with a hash of its enclosing conditions, for comparison with the other version.
-    /// - Whether the dependency is a variable that one of the statements sets regardless of the environment.
+    /// If `file` is a settings file that assigns the traced variable, also adds `file` to `assigning_settings_files`.
     fn trace_in_version(
         &mut self,
         dependency: &TracedDependency,
@@ -322,12 +361,11 @@ impl<'a> Trace<'a> {
         outline: &'a ScriptOutline,
         usage: &ChainFile,
         chain_files: &[(Arc<FileVersions>, &ChainFile)],
-    ) -> (Vec<(String, u64)>, bool) {
-        let mut definitions = Vec::new();
-        let mut is_set = false;
-        for statement in
-            candidate_statements(dependency, outline).into_iter().filter(|it| usage.includes(it))
-        {
+    ) -> VersionDefinitions {
+        let mut statements = Vec::new();
+        let mut sets_variable = false;
+        let candidates = candidate_statements(dependency, outline);
+        for statement in candidates.into_iter().filter(|it| usage.includes(it)) {
             let Some(text) = self.defining_text(dependency, &file.path, statement) else {
                 continue;
             };
@@ -336,21 +374,21 @@ impl<'a> Trace<'a> {
             if let TracedDependency::Variable(name) = dependency {
                 // Make's `TAG ?= 1` and the shell's `TAG=${TAG:-1}` are only defaults, which the environment overrides.
                 let is_default = text.contains("?=") || used_variables.contains(name);
-                is_set |= !is_default;
-                // Remember the settings file, to notice later if a script has only now started to load it.
+                sets_variable |= !is_default;
                 if !file.is_script {
-                    self.assigning_files.insert(&file.path);
+                    self.assigning_settings_files.insert(&file.path);
                 }
             }
 
-            definitions.push((text, statement.scope.conditions_hash));
+            let conditions_hash = statement.scope.conditions_hash;
+            statements.push(DefiningStatement { text, conditions_hash });
             self.add_dependencies_of(&file.path, statement, used_variables);
             self.record_changed_inputs(dependency, &file.path, statement, chain_files);
         }
 
-        // Repeating a statement does not change the value, so it must not make the versions differ.
-        definitions.dedup();
-        (definitions, is_set)
+        // `TAG=1; TAG=1` must compare equal to `TAG=1`.
+        statements.dedup();
+        VersionDefinitions { statements, sets_variable }
     }
 
     /// Adds the variables and the files that a defining statement of `script` uses to the work list.
@@ -365,7 +403,7 @@ impl<'a> Trace<'a> {
             // `$1`, and the `$OPTARG` of `getopts`, come from the caller of the enclosing function or script.
             let is_argument = name == "OPTARG" || name.parse::<u8>().is_ok();
             let dependency = if is_argument {
-                TracedDependency::Arguments(callee.to_owned())
+                TracedDependency::ArgumentsOf(callee.to_owned())
             } else {
                 TracedDependency::Variable(name)
             };
@@ -399,38 +437,33 @@ impl<'a> Trace<'a> {
         script: &str,
         statement: &Statement,
     ) -> Option<String> {
-        let commands = &statement.commands;
+        let whole_text = || statement.text.clone();
         // A command that names only the files of other stacks, such as `render blog.yml`, does not count.
         let concerns_deploy = || self.concerns_deploy(script, statement);
 
-        let defines = match dependency {
-            // Every assignment to the variable counts.
-            TracedDependency::Variable(_) => true,
+        match dependency {
             // `{{ tag }}` might be an expression of the CI system, so it counts only in `sed 's/{{ tag }}/1/'`.
-            TracedDependency::Placeholder(placeholder) => {
-                !placeholder.starts_with("{{") || statement.runs("sed")
+            TracedDependency::Placeholder(placeholder) if placeholder.starts_with("{{") => {
+                statement.runs("sed").then(whole_text)
             }
-            TracedDependency::Rewriter(_) | TracedDependency::WrittenFile(_) => concerns_deploy(),
+            TracedDependency::Variable(_) | TracedDependency::Placeholder(_) => Some(whole_text()),
+            TracedDependency::Rewriter(_) | TracedDependency::WrittenFile(_) => {
+                concerns_deploy().then(whole_text)
+            }
             // `render > out.yml` defines the file, but `cat out.yml` does not.
             TracedDependency::GeneratedFile(name) => {
-                may_write(statement, name) && concerns_deploy()
+                (may_write(statement, name) && concerns_deploy()).then(whole_text)
             }
-            // `render | docker stack deploy -c - shop`, or `docker stack deploy -c <(render) shop`.
-            TracedDependency::PipedStack => {
-                let pipes_to_deploy = commands.iter().skip(1).any(ParsedCommand::is_deploy);
-                pipes_to_deploy
-                    || statement.deploys() && commands.iter().any(ParsedCommand::has_computed_input)
-            }
+            TracedDependency::PipedStack => deploys_command_output(statement).then(whole_text),
             // In `load live.conf -- docker stack deploy …`, only the words before `docker` supply variables.
-            TracedDependency::Environment => {
-                return concerns_deploy().then(|| before_deploy(statement));
+            TracedDependency::GeneratedEnvironment => {
+                concerns_deploy().then(|| before_deploy(statement))
             }
             // In `./deploy.sh 3`, only the `3` defines `$1`.
-            TracedDependency::Arguments(callee) => {
-                return arguments_for(callee, statement).filter(|_| concerns_deploy());
+            TracedDependency::ArgumentsOf(callee) => {
+                arguments_for(callee, statement).filter(|_| concerns_deploy())
             }
-        };
-        defines.then(|| statement.text.clone())
+        }
     }
 
     /// Records the changed files that `statement` reads as affecting the deploy, such as `VERSION` for
@@ -442,56 +475,38 @@ impl<'a> Trace<'a> {
         statement: &Statement,
         chain_files: &[(Arc<FileVersions>, &ChainFile)],
     ) {
-        // A literal value such as `CONFIG=app.conf` reads no file. The exception is a helper variable, which the stack
-        // does not use itself: `FILE=VERSION` can be followed by `TAG=$(cat $FILE)`.
-        let is_single_value = matches!(
-            dependency,
-            TracedDependency::Variable(_)
-                | TracedDependency::Arguments(_)
-                | TracedDependency::Placeholder(_)
-        );
-        let is_literal = is_single_value && !may_run_command(&statement.text);
-        let is_helper_variable = matches!(dependency, TracedDependency::Variable(name) if !self.unknowns.variables.contains(name));
-        if is_literal && !is_helper_variable {
+        // `CONFIG=app.conf` reads no file. But a helper variable such as `FILE=VERSION` can lead to `TAG=$(cat $FILE)`.
+        let is_literal = dependency.is_single_value() && !may_run_command(&statement.text);
+        if is_literal && !self.is_helper_variable(dependency) {
             return;
         }
 
-        let edit_matters = |file: &&FileVersions| {
-            if is_literal && file.is_container_manifest {
-                // `STACK_FILE=compose.dev.yml` selects a file for Compose, and reads no value from it.
-                false
-            } else if file.is_script {
-                // `TAG=$(./version.sh)`: any edit of the script can change its output.
-                true
-            } else if is_single_value {
-                // `TAG=$(jq .version site.json)`: only the key `version` matters.
-                reads_changed_key(&statement.text, file)
-            } else if *dependency == TracedDependency::Environment {
-                // `eval "$(load FILE)"`: any edit of code such as `size.js` matters. A settings file is compared
-                // variable by variable in another step.
-                is_application_file(&file.path)
-            } else {
-                // `render site.conf > out.yml`: the whole input can end up in the generated file.
-                true
-            }
-        };
+        // `STACK_FILE=compose.dev.yml` selects a Compose file without reading a value from the file.
+        let is_only_selected = |file: &FileVersions| is_literal && file.is_container_manifest;
         let reach = self.reach;
         let referenced = reach.referenced_paths(script, statement);
         let inputs = self.inputs_in_chain(dependency, &referenced.files, chain_files);
-        let changed_inputs =
-            inputs.into_iter().filter(|file| file.is_changed()).filter(edit_matters);
-        // `render parts/` might read any file in that directory.
+        let changed_inputs = inputs
+            .into_iter()
+            .filter(|file| file.is_changed() && !is_only_selected(file))
+            .filter(|file| edit_may_affect(file, dependency, statement));
+        // `render parts/` might read any file in that directory. `is_changed` leaves out edits of only comments.
         let in_directories = referenced
             .changed_in_directories
             .iter()
             .filter(|path| reach.versions(path).is_changed());
 
         for path in changed_inputs.map(|file| &file.path).chain(in_directories) {
-            // The script itself and the deploy's env files are already compared statement by statement.
-            if path != script && !self.unknowns.env_files.contains(path) {
+            let is_compared_by_statement = path == script || self.unknowns.env_files.contains(path);
+            if !is_compared_by_statement {
                 self.affecting_files.insert(path.clone());
             }
         }
+    }
+
+    /// Whether a dependency is a variable other than the stack's own unknown variables, like `FILE` in `TAG=$(cat $FILE)`.
+    fn is_helper_variable(&self, dependency: &TracedDependency) -> bool {
+        matches!(dependency, TracedDependency::Variable(name) if !self.unknowns.variables.contains(name))
     }
 
     /// Returns the `named` files that are in the call chain, and the changed files that the scripts among them refer
@@ -505,7 +520,7 @@ impl<'a> Trace<'a> {
         let reach = self.reach;
         let find_in_chain = |file: &String| chain_files.iter().find(|(it, _)| it.path == *file);
         let mut files: Vec<_> = named.iter().filter_map(find_in_chain).collect();
-        if let TracedDependency::Arguments(callee) = dependency {
+        if let TracedDependency::ArgumentsOf(callee) = dependency {
             // In `./deploy.sh $(cat SIZE)`, `deploy.sh` receives the argument, and is not an input of it.
             files.retain(|(file, _)| !file.path.ends_with(callee));
         }
@@ -521,7 +536,7 @@ impl<'a> Trace<'a> {
     /// Whether an existing script has started to refer to a settings file that assigns a traced variable, as when
     /// `with-settings small.conf` becomes `with-settings large.conf`.
     fn loads_different_settings(&self, file: &FileVersions, usage: &ChainFile) -> bool {
-        if self.assigning_files.is_empty() {
+        if self.assigning_settings_files.is_empty() {
             return false;
         }
 
@@ -532,7 +547,8 @@ impl<'a> Trace<'a> {
                 .collect::<BTreeSet<_>>()
         });
         let assigns_traced_variable = |it: &&String| {
-            self.assigning_files.contains(it.as_str()) && !self.unknowns.env_files.contains(*it)
+            self.assigning_settings_files.contains(it.as_str())
+                && !self.unknowns.env_files.contains(*it)
         };
         !file.is_new() && new.difference(&old).any(assigns_traced_variable)
     }
@@ -540,13 +556,7 @@ impl<'a> Trace<'a> {
     /// Whether a changed `file` of the call chain might be used to generate a file or variables for the deploy, even
     /// if no defining statement reads it. `usage` says how the chain uses the file.
     fn may_be_generator_input(&self, file: &FileVersions, usage: &ChainFile) -> bool {
-        let DeployUnknowns {
-            is_stack_source_unknown,
-            generated_files,
-            env_files,
-            service_files,
-            ..
-        } = self.unknowns;
+        let DeployUnknowns { generated_files, env_files, service_files, .. } = self.unknowns;
         let path = file.path.as_str();
         // The deploy's env files, configs and secrets are compared directly.
         let is_used_directly = env_files.contains(path) || service_files.contains(path);
@@ -560,31 +570,71 @@ impl<'a> Trace<'a> {
             return !self.reach.is_sample_or_unused(path);
         }
 
-        // Shell scripts, Makefiles and pipelines were already traced command by command. We cannot parse a program
-        // such as `render.py`, so it counts if it mentions the missing stack file, as in `write('out.yml')`.
         if file.is_script || is_application_file(path) {
-            let is_unparsed_language = matches!(kind(path), None | Some(ScriptFormat::Code));
-            return is_unparsed_language
-                && *is_stack_source_unknown
-                && generated_files.iter().any(|name| file.text().contains(name));
+            return self.may_be_stack_generator(file);
         }
 
-        // What remains is a settings file, which matters only if a command loads it, as in `render site.conf`.
-        if !usage.is_loaded || is_used_directly || self.reach.is_sample_or_unused(path) {
-            return false;
-        }
-        // That command might be the one that generates the stack file.
-        if *is_stack_source_unknown {
-            return true;
-        }
-
-        // It might also turn a line such as `web 3` into a variable for which we found no assignment. If the file
-        // uses ordinary assignments instead, the search has already compared the relevant ones.
-        let has_unassigned_variable = self.dependencies.contains(&TracedDependency::Environment);
-        has_unassigned_variable
-            && !self.assigning_files.contains(path)
-            && !file.changes_only_assignments()
+        // A settings file might be turned into the stack file or into variables, as by `render site.conf`.
+        let is_program_input =
+            usage.is_loaded && !is_used_directly && !self.reach.is_sample_or_unused(path);
+        is_program_input
+            && (self.unknowns.is_stack_source_unknown || self.may_supply_unassigned_variable(file))
     }
+
+    /// Whether `program` might generate a stack file of unknown source, as a `render.py` with `write('out.yml')` might.
+    fn may_be_stack_generator(&self, program: &FileVersions) -> bool {
+        // Shell scripts, Makefiles and pipelines are traced command by command instead.
+        let is_unparsed_language = matches!(kind(&program.path), None | Some(ScriptFormat::Code));
+        is_unparsed_language
+            && self.unknowns.is_stack_source_unknown
+            && self.unknowns.generated_files.iter().any(|name| program.text().contains(name))
+    }
+
+    /// Whether a program might turn an edited line of `settings`, such as `web 3`, into a variable of the stack that the
+    /// call chain does not set.
+    fn may_supply_unassigned_variable(&self, settings: &FileVersions) -> bool {
+        // `record_inherited_variable` adds this dependency when it finds such a variable.
+        let has_unassigned_variable =
+            self.dependencies.contains(&TracedDependency::GeneratedEnvironment);
+        // The search has already compared lines such as `TAG=1`.
+        let uses_assignments = || {
+            self.assigning_settings_files.contains(settings.path.as_str())
+                || settings.changes_only_assignments()
+        };
+        has_unassigned_variable && !uses_assignments()
+    }
+}
+
+/// Whether the edit of `input` might affect `dependency`, given that the defining `statement` reads `input`.
+fn edit_may_affect(
+    input: &FileVersions,
+    dependency: &TracedDependency,
+    statement: &Statement,
+) -> bool {
+    // `TAG=$(./version.sh)`: any edit of the script can change the output.
+    if input.is_script {
+        return true;
+    }
+    // `TAG=$(jq .version site.json)`: only the key `version` matters.
+    if dependency.is_single_value() {
+        return reads_changed_key(&statement.text, input);
+    }
+    match dependency {
+        // `eval "$(node size.js live.env)"`: any edit of `size.js` matters. `trace_in_file` compares the variables
+        // of `live.env` one by one.
+        TracedDependency::GeneratedEnvironment => is_application_file(&input.path),
+        // `render site.conf > out.yml`: the whole input can end up in the generated file.
+        _ => true,
+    }
+}
+
+/// Whether a statement deploys the output of a command, as `render | docker stack deploy -c - shop` and
+/// `docker stack deploy -c <(render) shop` do.
+fn deploys_command_output(statement: &Statement) -> bool {
+    let commands = &statement.commands;
+    let pipes_to_deploy = commands.iter().skip(1).any(ParsedCommand::is_deploy);
+    pipes_to_deploy
+        || (statement.deploys() && commands.iter().any(ParsedCommand::has_computed_input))
 }
 
 /// Returns the names that a placeholder is built from. The alias `*small` needs the anchor `small` of another file.
@@ -655,28 +705,27 @@ fn candidate_statements<'o>(
     outline: &'o ScriptOutline,
 ) -> Vec<&'o Statement> {
     let all = outline.statements.iter();
+    let assignments_to = |name: &str| outline.statements_at(outline.assignments_by_name.get(name));
+    let commands_with = |word: &str| outline.statements_at(outline.commands_by_word.get(word));
     match dependency {
-        TracedDependency::Variable(name) => {
-            outline.statements_at(outline.assignments_by_name.get(name)).collect()
-        }
+        TracedDependency::Variable(name) => assignments_to(name).collect(),
+        // `./render.sh out.yml` is found by the name of the program, and by the name of the generated file.
         TracedDependency::Rewriter(name)
         | TracedDependency::GeneratedFile(name)
-        | TracedDependency::Arguments(name) => {
-            outline.statements_at(outline.commands_by_word.get(path::name(name))).collect()
+        | TracedDependency::ArgumentsOf(name) => commands_with(path::name(name)).collect(),
+        // As in `__TAG__: 1` and `sed s/__TAG__/1/`.
+        TracedDependency::Placeholder(placeholder) => {
+            let mentions = all.filter(|it| it.text.contains(placeholder));
+            assignments_to(placeholder).chain(mentions).collect()
         }
-        TracedDependency::Placeholder(placeholder) => outline
-            .statements_at(outline.assignments_by_name.get(placeholder))
-            .chain(all.filter(|it| it.text.contains(placeholder)))
-            .collect(),
         TracedDependency::WrittenFile(path) => {
             outline.statements_at(outline.writers_by_path.get(path)).collect()
         }
-        TracedDependency::Environment => {
+        // As in `eval "$(load live.conf)"`.
+        TracedDependency::GeneratedEnvironment => {
             all.filter(|it| it.file_use == FileUse::GeneratesVariables).collect()
         }
-        TracedDependency::PipedStack => {
-            // The word `stack` finds the `docker stack deploy` commands.
-            outline.statements_at(outline.commands_by_word.get("stack")).collect()
-        }
+        // As in `render | docker stack deploy -c - shop`.
+        TracedDependency::PipedStack => commands_with("stack").collect(),
     }
 }

@@ -27,6 +27,47 @@ const MAX_REDIRECTIONS: usize = 256;
 /// The most bytes of a pipeline whose commands are added to each statement of a block in it.
 const MAX_CONSUMERS: usize = 1024;
 
+/// The program that a pipeline stage runs, after wrappers such as `sudo`.
+struct ProgramCall<'a> {
+    /// The name of the program, without its directory.
+    program: &'a str,
+    arguments: &'a [String],
+    target: WrapperTarget,
+}
+
+impl<'a> ProgramCall<'a> {
+    /// Finds the call in `stage`. `has_substitution` says whether the pipeline contains `$(…)`.
+    fn of(stage: &'a SimpleCommand, has_substitution: bool) -> Self {
+        let unwrapped = without_wrappers(&stage.words);
+        let env_wrapper = unwrapped.wrappers.iter().find(|it| exports_arguments(it.name));
+        let program_index = match env_wrapper {
+            // In `env $(cat .env) docker …`, `env` counts as the program, so that `.env` is seen to supply variables.
+            Some(env) if has_substitution => env.words.start,
+            _ => unwrapped.start,
+        };
+        let words = &stage.words[program_index..];
+        Self {
+            program: words.first().map_or("", |it| path::name(unquoted(it))),
+            arguments: words.get(1..).unwrap_or_default(),
+            target: unwrapped.target,
+        }
+    }
+
+    /// Classifies how the call uses its files. `exports_output` says that the call's output becomes variables.
+    fn file_use(&self, exports_output: bool) -> FileUse {
+        let use_by_program = || classify_file_use(self.program, self.arguments, exports_output);
+        match self.target {
+            // `bash -n deploy.sh` and `command -v render` run nothing.
+            WrapperTarget::Nothing => FileUse::Reads,
+            // The script in `eval "$(sh vars.sh)"` can print any variable.
+            WrapperTarget::ScriptFile if exports_output => FileUse::GeneratesVariables,
+            // `sh render.sh` counts at least as an unknown program, even without arguments.
+            WrapperTarget::ScriptFile => use_by_program().max(FileUse::UnknownProgram),
+            _ => use_by_program(),
+        }
+    }
+}
+
 impl ScriptOutline {
     /// Adds text that a shell certainly runs, and records its first syntax error. `locate` converts a zero-based line
     /// of `text` to a position in the file.
@@ -89,15 +130,24 @@ impl ScriptOutline {
                     self.add_block(body, &StatementScope { function, ..scope.clone() });
                 }
                 ShellCommand::Redirected(inner, redirects) => {
-                    // In `{ a; b; } > out.yml`, both commands write the file. Represent the redirection as a
-                    // command without words that receives the output of each one.
-                    let mut consumer = ParsedCommand::default();
-                    consumer.redirect(redirects);
-                    let scope = redirected_scope(scope, &redirections(redirects), vec![consumer]);
-                    self.add_block(from_ref(inner), &scope);
+                    self.add_redirected_block(inner, redirects, scope);
                 }
             }
         }
+    }
+
+    /// Adds a block such as `{ a; b; } > out.yml`, so that both `a` and `b` count as writing `out.yml`.
+    fn add_redirected_block(
+        &mut self,
+        block: &ShellCommand,
+        redirects: &[Redirect],
+        scope: &StatementScope,
+    ) {
+        // `> out.yml` becomes an extra pipeline stage, without a program, after each command of the block.
+        let mut last_stage = ParsedCommand::default();
+        last_stage.redirect(redirects);
+        let scope = redirected_scope(scope, &redirects_text(redirects), vec![last_stage]);
+        self.add_block(from_ref(block), &scope);
     }
 
     /// Adds the simple stages of a pipeline as one statement, and then each block as if it were piped into them.
@@ -115,7 +165,7 @@ impl ScriptOutline {
     /// Adds an `if` statement, or an `&&` or `||` list, which the parser represents in the same way. Also records how
     /// the script handles a failed command, which later shows whether a file is optional.
     ///
-    /// `arms` has the condition (`head`) and the body of the `if` and of each `elif`. `otherwise` is the `else` body.
+    /// `arms` has the condition and the body of the `if` and of each `elif`. `otherwise` is the `else` body.
     fn add_branches(
         &mut self,
         arms: &[(Vec<ShellCommand>, Vec<ShellCommand>)],
@@ -123,27 +173,31 @@ impl ScriptOutline {
         scope: &StatementScope,
     ) {
         let mut scope = scope.clone();
-        for (head, body) in arms {
-            // `. ./.env || true` is parsed as `. ./.env`, followed by an arm with no condition and the body `true`. So
-            // it is the previous statement that is allowed to fail.
-            if head.is_empty()
+        let has_single_condition = arms.len() == 1;
+        for (condition, body) in arms {
+            // In `. ./.env || true`, the parser makes `true` an arm without a condition. `. ./.env` is then the
+            // previous statement.
+            let depends_on_previous = condition.is_empty();
+            if depends_on_previous
                 && ignores_failure(body)
                 && let Some(previous) = self.statements.last_mut()
             {
                 previous.on_failure = OnFailure::Continues;
             }
 
-            let head_start = self.statements.len();
-            self.add_block(head, &scope);
-            // `if [ ! -f .env ]; then exit 1; fi` tests for a file in order to require it.
+            let first_test = self.statements.len();
+            self.add_block(condition, &scope);
+            let tests = &mut self.statements[first_test..];
+
+            // `if [ ! -f .env ]; then exit 1; fi` makes `.env` required.
             let is_precondition =
-                arms.len() == 1 && (exits_with_error(body) || exits_with_error(otherwise));
-            for condition in &mut self.statements[head_start..] {
+                has_single_condition && (exits_with_error(body) || exits_with_error(otherwise));
+            for test in tests {
                 if is_precondition {
-                    condition.on_failure = OnFailure::Exits;
+                    test.on_failure = OnFailure::Exits;
                 }
                 // Conditions accumulate, because an `elif` or `else` body also depends on all earlier tests.
-                scope = scope.with_condition(&condition.text);
+                scope = scope.with_condition(&test.text);
             }
             self.add_block(body, &scope);
         }
@@ -160,62 +214,40 @@ impl ScriptOutline {
         let exports_output = scope.exports_output || exports_to_github;
         let has_substitution = text.contains("$(");
 
-        // File uses are ordered by how much they can influence a deploy, starting with the harmless `Reads`. The pipeline
-        // gets the highest of its stages.
-        let mut file_use = FileUse::Reads;
-        let mut outer_stages = Vec::new();
+        let mut strongest_file_use = FileUse::Reads;
+        let mut stages_without_scripts = Vec::new();
         for stage in stages {
-            // Skip wrappers such as `sudo` and `env` to find the program. But in `env $(cat .env) docker …`, treat
-            // `env` as the program, so that the substitution is recognized as a source of variables.
-            let unwrapped = without_wrappers(&stage.words);
-            let env_wrapper = unwrapped
-                .wrappers
-                .iter()
-                .find(|it| ProgramAction::of(it.name) == ProgramAction::Exports);
-            let program_index = match env_wrapper {
-                Some(env) if has_substitution => env.words.start,
-                _ => unwrapped.start,
-            };
-            let words = &stage.words[program_index..];
-            let program = words.first().map_or("", |it| path::name(unquoted(it)));
-            let arguments = words.get(1..).unwrap_or_default();
-
-            let use_by_stage = match unwrapped.target {
-                // `bash -n deploy.sh` and `command -v render` run nothing.
-                WrapperTarget::Nothing => FileUse::Reads,
-                // The script in `eval "$(sh vars.sh)"` can print any variable.
-                WrapperTarget::ScriptFile if exports_output => FileUse::GeneratesVariables,
-                // `sh render.sh` counts at least as an unknown program, even without arguments.
-                WrapperTarget::ScriptFile => classify_file_use(program, arguments, exports_output)
-                    .max(FileUse::UnknownProgram),
-                _ => classify_file_use(program, arguments, exports_output),
-            };
-            file_use = file_use.max(use_by_stage);
+            let call = ProgramCall::of(stage, has_substitution);
+            strongest_file_use = strongest_file_use.max(call.file_use(exports_output));
 
             // `read -r TAG < VERSION` assigns a variable without `=`.
-            if program == "read" {
-                self.add_read_variables(words, &text, scope);
+            if call.program == "read" {
+                self.add_read_variables(call.arguments, &text, scope);
             }
-            outer_stages.push(self.extract_inline_scripts(stage, program, scope));
+            stages_without_scripts.push(self.extract_inline_scripts(stage, call.program, scope));
         }
+        self.add_pipeline_statement(&stages_without_scripts, strongest_file_use, scope);
+    }
 
-        // Inside `{ …; } | tee out.yml`, the pipeline continues with the commands that consume the block's output.
-        let outer_stages: Vec<_> = outer_stages.iter().collect();
-        let own_commands = outer_stages.iter().copied().map(ParsedCommand::of);
+    /// Adds one statement for `stages` and the commands that receive the output of the enclosing block. In
+    /// `{ a | b; } | tee out.yml`, the stages `a` and `b` give the statement `a | b | tee out.yml`.
+    fn add_pipeline_statement(
+        &mut self,
+        stages: &[SimpleCommand],
+        file_use: FileUse,
+        scope: &StatementScope,
+    ) {
+        let text = pipeline_text(&stages.iter().collect::<Vec<_>>()) + &scope.redirections;
+        let own_commands = stages.iter().map(ParsedCommand::of);
         let commands = own_commands.chain(scope.block_consumers.iter().cloned()).collect();
-        self.add_command(
-            pipeline_text(&outer_stages) + &scope.redirections,
-            commands,
-            file_use,
-            scope,
-        );
+        self.add_command(text, commands, file_use, scope);
     }
 
     /// Adds the variables that the command `read NAME…` sets. The start of its `pipeline` stands for their value.
-    fn add_read_variables(&mut self, words: &[String], pipeline: &str, scope: &StatementScope) {
+    fn add_read_variables(&mut self, arguments: &[String], pipeline: &str, scope: &StatementScope) {
         const MAX_NAMES: usize = 16;
 
-        for name in words.iter().skip(1).take(MAX_NAMES) {
+        for name in arguments.iter().take(MAX_NAMES) {
             // The parentheses mark the value as computed by a command, like `$(…)`.
             self.add_assignment(name, format!("({pipeline:.1024})"), scope);
         }
@@ -235,17 +267,10 @@ impl ScriptOutline {
         let starts_shell = command.words.iter().any(|word| runs_script(word));
         let may_run_arguments = !is_read_only_program(program);
         let is_script = |text: &str| {
-            text.contains(' ') && (starts_shell || (may_run_arguments && has_docker_command(text)))
+            has_several_words(text)
+                && (starts_shell || (may_run_arguments && has_docker_command(text)))
         };
-
-        // The scope of an inline script records the words that launch it, so that replacing `ssh staging` with
-        // `ssh live` counts as an edit of the calls in the script.
-        let launcher_words: Vec<_> =
-            command.words.iter().filter(|word| !word.contains(' ')).collect();
-        let inline_scope = StatementScope {
-            launcher_hash: FxBuildHasher.hash_one((scope.launcher_hash, launcher_words)),
-            ..scope.clone()
-        };
+        let inline_scope = scope_launched_by(command, scope);
 
         let mut outer_command = SimpleCommand::default();
         let mut previous_word = "";
@@ -253,7 +278,7 @@ impl ScriptOutline {
             let text = unquoted(word);
             let is_quoted = text != word;
             if let Some(script) = substituted_script(text)
-                && ProgramAction::of(program) == ProgramAction::Exports
+                && exports_arguments(program)
             {
                 // In `export $(cat .env)` and `source <(load)`, the output of the script becomes variables.
                 self.add_possible_script(
@@ -266,7 +291,9 @@ impl ScriptOutline {
                 self.add_possible_script(&script, &inline_scope);
             } else {
                 // `--build-arg TAG=1` sets a variable for an image build, and not for the deploy.
-                if previous_word != "--build-arg" && !word.starts_with("--build-arg") {
+                let is_build_argument =
+                    previous_word == "--build-arg" || word.starts_with("--build-arg");
+                if !is_build_argument {
                     self.add_assignments_in(text, scope);
                 }
                 outer_command.words.push(word.clone());
@@ -277,19 +304,28 @@ impl ScriptOutline {
         for redirect in &command.redirects {
             if let Redirect::Here { text, .. } = redirect {
                 // A here-document is a script if a shell reads it (`ssh manager <<END`) or if it deploys a stack.
-                let is_shell_input = starts_shell && is_script(text);
-                let words: Vec<_> = text.split_whitespace().collect();
-                let deploys_stack = || deploy_start(&words).is_some();
-                if is_shell_input || deploys_stack() {
+                let is_shell_input = starts_shell && has_several_words(text);
+                if is_shell_input || has_deploy_command(text) {
                     self.add_possible_script(&text.replace("\\$", "$"), &inline_scope);
                     continue;
                 }
-                // Any other one is data that can contain assignments, as in `cat > .env <<END`.
+                // Any other here-document is data that can contain assignments, as in `cat > .env <<END`.
                 self.add_settings(text, scope);
             }
             outer_command.redirects.push(redirect.clone());
         }
         outer_command
+    }
+}
+
+/// Returns the scope for the inline scripts of `command`. The scope records the launcher, so that replacing
+/// `ssh staging "./up.sh 3"` with `ssh live "./up.sh 3"` counts as an edit of the call to `up.sh`.
+fn scope_launched_by(command: &SimpleCommand, scope: &StatementScope) -> StatementScope {
+    // An argument of several words might be the script itself.
+    let launcher_words: Vec<_> = command.words.iter().filter(|it| !has_several_words(it)).collect();
+    StatementScope {
+        launcher_hash: FxBuildHasher.hash_one((scope.launcher_hash, launcher_words)),
+        ..scope.clone()
     }
 }
 
@@ -331,6 +367,21 @@ fn substituted_script(word: &str) -> Option<&str> {
     word.strip_prefix(['$', '<'])?.strip_prefix('(')?.strip_suffix(')')
 }
 
+fn has_several_words(text: &str) -> bool {
+    text.contains(' ')
+}
+
+/// Whether `text` contains a command such as `docker stack deploy`.
+fn has_deploy_command(text: &str) -> bool {
+    let words: Vec<_> = text.split_whitespace().collect();
+    deploy_start(&words).is_some()
+}
+
+/// Whether a program turns its arguments into variables, as `export`, `env` and `source` do.
+fn exports_arguments(program: &str) -> bool {
+    ProgramAction::of(program) == ProgramAction::Exports
+}
+
 /// Whether a word names a program that takes a script as an argument or as its input.
 fn runs_script(word: &str) -> bool {
     word == "eval"
@@ -343,7 +394,7 @@ fn runs_script(word: &str) -> bool {
 fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) -> FileUse {
     // `pip install x` gets a package instead of a file, and `TAG := 1` is an assignment in another language.
     let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
-        && ProgramAction::of(program) != ProgramAction::Exports
+        && !exports_arguments(program)
         && !only_reads(program, arguments);
     if !is_unknown {
         return if exports_output { FileUse::LoadsVariables } else { FileUse::Reads };
@@ -367,11 +418,11 @@ fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) 
 
 /// Returns a pipeline as text, without its comments and line breaks.
 fn pipeline_text(stages: &[&SimpleCommand]) -> String {
-    let stages = stages.iter().map(|it| it.words.join(" ") + &redirections(&it.redirects));
+    let stages = stages.iter().map(|it| it.words.join(" ") + &redirects_text(&it.redirects));
     stages.collect::<Vec<_>>().join(" | ")
 }
 
-fn redirections(redirects: &[Redirect]) -> String {
+fn redirects_text(redirects: &[Redirect]) -> String {
     let pieces = redirects.iter().flat_map(|it| match it {
         Redirect::From(text) | Redirect::Here { text, .. } => [" < ", text],
         Redirect::To(file) | Redirect::Append(file) => [" > ", file],

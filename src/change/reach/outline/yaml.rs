@@ -83,7 +83,7 @@ impl ScriptOutline {
 
     /// Adds a job that starts at `line`, with its statements and its references to other jobs.
     fn add_yaml_job(&mut self, name: &str, job: &Node, line: usize) {
-        let text = node_text(job, 0);
+        let text = node_text(job);
         let refers_to_job = |line: &&str| {
             ["needs.", "extends:", "task:", "deps:"].iter().any(|it| line.contains(it))
         };
@@ -107,8 +107,8 @@ impl ScriptOutline {
     /// `scope` identifies its job, and `depth` is its nesting level.
     fn add_node(&mut self, node: &Node, key: &str, scope: &StatementScope, depth: usize) {
         // `name: Deploy stack.yml` and `paths: [live.env]` mention files without using them.
-        let is_metadata = key == "name" || METADATA_KEYS.contains(&key);
-        if depth > MAX_DEPTH || self.exceeds_size_limit() || is_metadata {
+        let has_no_commands = key == "name" || METADATA_KEYS.contains(&key);
+        if depth > MAX_DEPTH || self.exceeds_size_limit() || has_no_commands {
             return;
         }
 
@@ -129,59 +129,68 @@ impl ScriptOutline {
                 }
             }
             Value::Map(map) => {
-                // The mapping as a whole can act as a statement, as a step with `uses:` does.
-                self.add_step(node, key, scope);
-                // Entries such as those of `env: {TAG: 1}` are variables, but the keys of a job or a step are not.
-                // `with:` always holds inputs, even if one called `script` makes it look like a job.
-                let has_variables = key == "with" || !is_job_or_step(map);
-                for entry in &map.entries {
-                    if has_variables && !METADATA_KEYS.contains(&entry.key.text.as_str()) {
-                        self.add_assignment(&entry.key.text, node_text(&entry.node, depth), scope);
-                    }
-                    self.add_node(&entry.node, &entry.key.text, scope, depth + 1);
-                }
+                self.add_mapping_as_statement(node, key, scope);
+                self.add_entries(map, key, scope, depth);
             }
             _ => {}
         }
     }
 
-    /// Adds the statement that a mapping stands for as a whole, if any. `key` is the mapping key above it.
-    fn add_step(&mut self, node: &Node, key: &str, scope: &StatementScope) {
-        let text = |key: &str| node.get(key).and_then(Node::as_text);
-        if let Some(action) = text("uses").and_then(|it| it.split('@').next()) {
+    /// Adds the entries of a mapping such as `env: {TAG: 1}` as assignments, unless the mapping is a job or a step.
+    /// In either case, also adds the statements nested in each value.
+    fn add_entries(&mut self, map: &Map, parent_key: &str, scope: &StatementScope, depth: usize) {
+        // `with: {script: …}` looks like a job, but holds the inputs of an action.
+        let has_variables = parent_key == "with" || !is_job_or_step(map);
+        for entry in &map.entries {
+            let key = entry.key.text.as_str();
+            if has_variables && !METADATA_KEYS.contains(&key) {
+                self.add_assignment(key, node_text_at_depth(&entry.node, depth), scope);
+            }
+            self.add_node(&entry.node, key, scope, depth + 1);
+        }
+    }
+
+    /// Adds one statement for the whole mapping `node` if the mapping runs an action, writes a file or declares a variable.
+    fn add_mapping_as_statement(&mut self, node: &Node, parent_key: &str, scope: &StatementScope) {
+        let field = |key: &str| node.get(key).and_then(Node::as_text);
+        let holds_action_inputs = parent_key == "with";
+        if let Some(action) = field("uses").and_then(|it| it.split('@').next()) {
             // A GitHub step, such as `uses: example/render@v1`.
             self.add_action(action, node, scope);
-        } else if key != "with"
-            && let Some(target) = text("dest").or(text("path"))
-        {
-            // An Ansible module that writes a file, such as `ansible.builtin.template: {src: a.j2, dest: a.yml}`.
-            // It is recorded as `template OPTIONS > a.yml`. A `path` under `with:` is only the input of an action.
-            let module = key.rsplit('.').next().unwrap_or(key);
-            let options = node_text(node, 0);
-            let command = ParsedCommand::synthetic(module, &options, Some(target));
-            // The command records the written file itself. All other files that the module names are only read.
-            self.add_command(
-                format!("{module} {options} > {target}"),
-                vec![command],
-                FileUse::Reads,
-                scope,
-            );
-        } else if let Some(name) = text("register") {
-            // Ansible's `register: size` stores the result of a task. The parentheses mark the value as computed.
-            self.add_assignment(name, format!("({})", node_text(node, 0)), scope);
-        } else if let Some(name) = text("name").or(text("key"))
+        } else if !holds_action_inputs && let Some(written_file) = field("dest").or(field("path")) {
+            // An Ansible module, such as `ansible.builtin.template: {src: a.j2, dest: a.yml}`.
+            let module = parent_key.rsplit('.').next().unwrap_or(parent_key);
+            self.add_ansible_write(module, &node_text(node), written_file, scope);
+        } else if let Some(name) = field("register") {
+            // Ansible's `register: size` stores the result of a task. Parentheses mark a value as computed, like `$(…)`.
+            self.add_assignment(name, format!("({})", node_text(node)), scope);
+        } else if let Some(name) = field("name").or(field("key"))
             && let Some(value) = node.get("value").or(node.get("default"))
         {
             // As in `{name: TAG, value: 1}`.
-            self.add_assignment(name, node_text(value, 0), scope);
+            self.add_assignment(name, node_text(value), scope);
         }
+    }
+
+    /// Adds an Ansible module as a command that, like `cat a.j2 > a.yml`, only reads the files among its `options` and
+    /// redirects its output to `written_file`.
+    fn add_ansible_write(
+        &mut self,
+        module: &str,
+        options: &str,
+        written_file: &str,
+        scope: &StatementScope,
+    ) {
+        let text = format!("{module} {options} > {written_file}");
+        let command = ParsedCommand::synthetic(module, options, Some(written_file));
+        self.add_command(text, vec![command], FileUse::Reads, scope);
     }
 
     /// Adds a GitHub step with `uses:` as a command. If the step has an `id`, its outputs count as computed from its
     /// inputs.
     fn add_action(&mut self, action: &str, step: &Node, scope: &StatementScope) {
         let inputs = step.get("with").filter(|it| it.get("script").is_none());
-        let inputs = inputs.map(|it| node_text(it, 0)).unwrap_or_default();
+        let inputs = inputs.map(node_text).unwrap_or_default();
         if let Some(id) = step.get("id").and_then(Node::as_text) {
             self.add_assignment(&format!("steps.{id}"), format!("({inputs})"), scope);
         }
@@ -205,17 +214,26 @@ fn is_job_or_step(map: &Map) -> bool {
 }
 
 /// Returns a node as text, with a line for each key.
-fn node_text(node: &Node, depth: usize) -> String {
+fn node_text(node: &Node) -> String {
+    node_text_at_depth(node, 0)
+}
+
+/// Like [`node_text`], for a node at nesting level `depth`. Levels beyond [`MAX_DEPTH`] are left out.
+fn node_text_at_depth(node: &Node, depth: usize) -> String {
     match &node.value {
         _ if depth > MAX_DEPTH => String::new(),
         Value::Text(text) => normalize_template_expressions(text),
         Value::Int(number) => number.to_string(),
-        Value::List(items) => items.iter().map(|it| node_text(it, depth + 1) + " ").collect(),
+        Value::List(items) => {
+            items.iter().map(|it| node_text_at_depth(it, depth + 1) + " ").collect()
+        }
         Value::Map(map) => {
             let entries =
                 map.entries.iter().filter(|it| !METADATA_KEYS.contains(&it.key.text.as_str()));
             entries
-                .map(|it| ["\n", &it.key.text, ": ", &node_text(&it.node, depth + 1)].concat())
+                .map(|it| {
+                    ["\n", &it.key.text, ": ", &node_text_at_depth(&it.node, depth + 1)].concat()
+                })
                 .collect()
         }
         other => format!("{other:?}"),
