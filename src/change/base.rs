@@ -169,12 +169,11 @@ impl ChangeBase {
             return ChangeProximity::Reconfigured;
         }
 
-        // Even with the same specs, findings depend on which inputs we cannot see, such as a stack name in `$NAME`.
-        if inputs == InputComparison::Identical && old.unknown == new.unknown {
-            ChangeProximity::Unaffected
-        } else {
-            ChangeProximity::Bystander
-        }
+        // The specs are the same. The findings can still differ if a shared script has changed for another stack, or if
+        // other inputs are unknown now. A bystander is checked again for that, and an unaffected stack is not.
+        let findings_can_differ =
+            inputs == InputComparison::OnlyUnusedDiffer || old.unknown != new.unknown;
+        if findings_can_differ { ChangeProximity::Bystander } else { ChangeProximity::Unaffected }
     }
 
     /// Compares the file names, variables and flags of the `old` and `new` versions of today's stack with this index.
@@ -274,8 +273,8 @@ fn stacks_of_commit(
 
     // If the change adds `nodes.yml`, the commit lacks that file and is checked without an inventory.
     for deploy in chosen.iter_mut().chain(&mut others) {
-        let reads_only_files = deploy.can_load_ahead();
-        if reads_only_files {
+        // Nodes that come from a pipe are in no commit, but still apply. Such a deploy cannot be loaded ahead.
+        if deploy.can_load_ahead() {
             deploy.nodes.take_if(|inventory| files.size(&full_path(inventory)).is_err());
         }
     }

@@ -90,7 +90,13 @@ pub(super) fn ages(report: &RepositoryReport) {
         for finding in
             stack.findings.iter().filter(|it| it.is_new() || it.severity > Severity::Info)
         {
-            debug!("{} is {}", rule_and_location(finding, &stack.sources), age_of(finding));
+            let only_info =
+                if finding.severity == Severity::Info { "; it is only info" } else { "" };
+            debug!(
+                "{} is {}{only_info}",
+                rule_and_location(finding, &stack.sources),
+                age_of(finding)
+            );
         }
     }
 }
@@ -151,7 +157,7 @@ fn changed_objects(deploy: &StackDeploy, diff: &Diff) {
             .collect();
         settings.dedup();
 
-        let key = change.key.as_deref().unwrap_or("without a key");
+        let key = change.key.as_deref().unwrap_or("(name not logged)");
         stack(
             deploy,
             format!(

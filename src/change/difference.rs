@@ -85,13 +85,18 @@ impl RepositoryChange {
         let relations = &self.relations;
         let Some(base) = self.bases.first_mut() else { return difference };
 
+        // So far, every finding that could be new is marked as new. Take that back for those that the base has too,
+        // and for those that a YAML error in the base only kept us from seeing.
         let (old_report, fully_checked_stacks) = base.check(today, report, relations);
         let mut gone_findings =
             base.subtract(&old_report, &fully_checked_stacks, report, relations);
         self.keep_hidden_findings_old(&old_report, today, report);
+
+        // A new unknown key is an error, even if `check` would give the deploy script the benefit of the doubt.
         let base = &self.bases[0];
         excuses::raise_new_refusals_to_errors(base, today, &old_report, report);
 
+        // A Traefik finding is not fixed if it only disappears because we can no longer read Traefik's configuration.
         base.drop_fixes_in_unread_routing(&old_report, report, &mut gone_findings);
         difference.repaired = count_fixed_problems(&gone_findings, report);
 

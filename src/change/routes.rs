@@ -143,14 +143,19 @@ impl ChangeBase {
             let causing = compared.get(causing_name.as_str());
             let owner = change.route.owner.as_ref().and_then(|it| compared.get(it.stack.as_str()));
 
-            let is_cause_pending = || pending.iter().any(|it| it.name == *causing_name);
-            let is_cause_reported =
-                || out.values().flatten().any(|reported| reported.cause == change.cause);
-            let reporter = match (causing, owner) {
-                (Some(causing), _) => causing,
-                // If an edit of `proxy` breaks a route of `shop`, prefer to report the route in the comparison for `proxy`.
-                (None, Some(owner)) if !is_cause_pending() && !is_cause_reported() => owner,
-                _ => continue,
+            let reporter = if let Some(causing) = causing {
+                causing
+            } else {
+                // The cause is outside this comparison, as when an edit of `proxy` breaks a route of `shop`.
+                let will_be_reported = pending.iter().any(|it| it.name == *causing_name);
+                let was_reported =
+                    out.values().flatten().any(|reported| reported.cause == change.cause);
+                if will_be_reported || was_reported {
+                    continue;
+                }
+                // A route that no compared stack causes or owns does not concern them.
+                let Some(owner) = owner else { continue };
+                owner
             };
 
             // A lost route comes from the old files, and can contain secrets that only the old reports know.

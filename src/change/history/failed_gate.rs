@@ -46,9 +46,14 @@ impl StackImpact {
         }
 
         // If Docker rejects the base, this change is the first to deploy what the base added, such as a password.
-        let is_undeployed_by_finding = timeline.added_since_deployable(&new, &self.findings);
-        let mut highest_severity = is_undeployed_by_finding
-            .and_then(|it| age::mark_never_deployed(&mut self.findings, it, fail_on));
+        let mut highest_severity = None;
+        let is_base_rejected = timeline.versions[BASE].acceptance == Acceptance::Rejected;
+        if is_base_rejected
+            && let Some(flag_per_finding) = timeline.added_since_deployable(&new, &self.findings)
+        {
+            highest_severity =
+                age::mark_never_deployed(&mut self.findings, flag_per_finding, fail_on);
+        }
 
         // If CI blocked an earlier update, such as PostgreSQL 16 to 17, this change would deploy that update too.
         for warning in repeated_warnings(&mut timeline) {

@@ -98,7 +98,8 @@ impl UncertainBase {
         };
         let accepted_to_new = timeline.reportable_transition(accepted_index);
 
-        // Lower the errors that occur only if the base runs, and assume from here on that the accepted version runs.
+        // Some errors occur only if the base runs. A warning will replace each of them. The caller then simulates the
+        // deploy again, so the object also gets its accepted spec, which keeps that simulation from failing.
         for finding in findings.iter().filter(|it| would_fail(it)) {
             let failure = FailureKey::of(finding, diff);
             let applies_only_after_base =
