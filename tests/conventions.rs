@@ -110,7 +110,13 @@ fn rules_are_listed_by_their_files() {
     for (_, line) in &lines {
         writeln!(list, "    {line},").unwrap();
     }
-    expect_file("src/rules/list.rs", &(list + "];\n"));
+    list += "];\n";
+    let is_compiled = list == read(&folder.join("list.rs"));
+    expect_file("src/rules/list.rs", &list);
+    // `UPDATE=1` has just rewritten the list, so `rules::ALL` is out of date until the next build.
+    if !is_compiled {
+        return;
+    }
 
     let listed: Vec<_> = rules::ALL.iter().map(|it| it.rule.id).collect();
     let named: Vec<_> = lines.iter().map(|it| it.0.as_str()).collect();
