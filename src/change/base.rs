@@ -113,6 +113,7 @@ impl ChangeBase {
             }
         }
 
+        // Missing stacks are checked too, because their findings can have moved to another stack and are then not new.
         let to_check: BTreeSet<_> =
             predecessors.iter().filter_map(|it| it.index()).chain(missing).collect();
         let stacks = stacks_of_commit(old_deploys, &to_check, earlier.texts(), request);

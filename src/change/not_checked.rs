@@ -60,6 +60,7 @@ pub(crate) fn not_checked(
     gaps.add(GapKind::ChangedFiles, configs_not_reloaded);
     gaps.add_lost(&change.lost, &inputs.deploy.label());
 
+    // If Docker rejects the old stack files, they were never deployed, and we do not know what runs instead.
     if is_rejected_version(old) {
         gaps.add(GapKind::RunningState, [&inputs.name]);
     }

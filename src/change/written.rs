@@ -114,7 +114,7 @@ impl YamlText<'_> {
             }
             // Drop a heading such as `environment:` once a line below it is found.
             lines.pop_if(|previous| {
-                // Only a nested line leaves all keys of the previous line open.
+                // `open_keys` now has only this line's parents, while `previous.keys` includes that line's own key.
                 let is_parent_of_this_line = previous.keys.len() == open_keys.len();
                 is_parent_of_this_line && previous.value.is_empty()
             });

@@ -160,7 +160,7 @@ impl ChangeBase {
     /// Groups the `earlier` findings by the stack of `today` in which to look for them, and records which ones can have
     /// moved to another stack. The findings of removed stacks form a group of their own.
     ///
-    /// `fully_checked` has the indexes of the earlier stacks on which all rules ran.
+    /// `fully_checked` has the indexes of the earlier stacks that the change edits or removes. All rules ran on those.
     fn earlier_findings(
         &self,
         earlier: &RepositoryReport,
@@ -187,7 +187,7 @@ impl ChangeBase {
                     Predecessor::SameStack(_) => {
                         may_have_lost_services || finding.conflict().is_some()
                     }
-                    // A new `staging` stack that shares a file with `prod` only borrows the findings of `prod`.
+                    // A new `staging` stack that shares a file with `prod` is compared with it, but `prod` keeps its findings.
                     Predecessor::SharedFile(_) | Predecessor::None => false,
                 };
                 all.add(new_index as u64, finding, can_move);
