@@ -1,10 +1,10 @@
-//! No node can run a task.
+//! Detects a task that no node can run.
 //!
 //! ## Why
 //!
-//! The deploy succeeds, but the tasks stay pending until a suitable node has free resources.
-//! Docker's message counts each node only once, with the first reason. The notes of the finding
-//! list all reasons.
+//! `docker stack deploy` succeeds, but the task stays pending until a suitable node has room for it.
+//! Docker's error only gives the first reason why each node was ruled out, while swarm-plan lists
+//! all of them.
 //!
 //! ## Example
 //!
