@@ -480,7 +480,7 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), "services: {web: {image: 'web:1', ports: ['80:80']}}\n");
     const { page, done } = await open("lone", spawnSync(program, ["plan", "stack.yml", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
     assert.match(await page.locator("#map").innerText(), /No failure scenario/);
-    assert.match(await page.locator("#nodes").innerText(), /no failure scenario: .* assumes one node.* --live, .*swarm-plan init/);
+    assert.match(await page.locator("#nodes").innerText(), /no failure scenario: .* assumes one node.* --live to read .*swarm-plan init/);
     assert.doesNotMatch(await page.locator("main").innerText(), /Choose a node|Scenario/);
     await done();
   },

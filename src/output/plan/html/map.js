@@ -234,7 +234,7 @@ function buildMap(view, choose) {
   }).observe(canvas);
   const noScenario = make("button", { class: "link", type: "button", onclick: () => reveal(document.getElementById("nodes")) }, "No failure scenario on one assumed node");
   const whole = section({ id: "map", title: "Map", hint: view.isOverview && "the routes, ports and calls of all stacks", isOpen: !view.isOverview },
-    make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows point from the caller. Choose a box for its calls."),
+    make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows show who calls whom. Select a service for details."),
       isLarge ? make("input", { type: "search", placeholder: "find a service or route", "aria-label": "find a service, route or network", oninput: (event) => find(event.target.value.trim()) }) : null,
       view.whyNoScenario ? noScenario : make("label", null, "Scenario ", menu)),
     networks.length ? make("div", { class: "bar" }, "Networks", networkButtons, networks.length > NETWORK_BUTTONS ? `and ${networks.length - NETWORK_BUTTONS} more` : null) : null, canvas);

@@ -40,7 +40,7 @@ function viewOf(plan, answer, stack) {
     /** The failures that can be chosen as a scenario. */
     failures: [...(isOneAssumedNode ? [] : plan.failures), ...(plan.what_if ? [plan.what_if] : [])],
     whyNoScenario: isOneAssumedNode && !plan.what_if
-      ? "There is no failure scenario: without an inventory, the plan assumes one node, so no task has another node to move to." : null,
+      ? "There is no failure scenario: with a single node, tasks have nowhere to move." : null,
     /** Nothing follows from the failure of an assumed node, and it is plain what that of the only node does. */
     judgesFailures: !plan.assumed_nodes && plan.nodes.length > 1,
     /** The sign of what goes wrong in the simulation. It is only a risk if it rests on a guess. */
