@@ -168,7 +168,7 @@ impl UncheckedTopic<'_> {
             GapKind::HiddenObjects => format!("whether Portainer hides {names}"),
             GapKind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
             GapKind::ImageLookups | GapKind::Images => noun("image"),
-            GapKind::PartialStack => format!("override files for {names}"),
+            GapKind::PartialStack => format!("possible override files for {names}"),
             GapKind::Files => noun("missing file"),
             GapKind::StackName => noun("inferred stack name"),
             GapKind::SkippedFiles => noun("skipped file"),
