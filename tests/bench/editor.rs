@@ -157,7 +157,7 @@ fn lenses(what: &str, settings: &str, text: &str) {
         let lenses = client.ask("textDocument/codeLens", params.clone());
         times.push(start.elapsed());
         let title = lenses[0]["command"]["title"].as_str().unwrap();
-        assert!(title.starts_with("restarts 3 tasks"), "{title}");
+        assert!(title.starts_with("will restart 3 tasks"), "{title}");
     }
     print_percentiles("keystroke to lenses", &mut times);
     client.shut_down();
