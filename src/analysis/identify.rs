@@ -116,6 +116,9 @@ fn identity(
         }
         _ => None,
     };
-    let mounted_file = mounted_file.filter(|_| matches!(subject, FindingSubject::Key { .. }));
+    let mounted_file = match subject {
+        FindingSubject::Key { .. } => mounted_file,
+        _ => None,
+    };
     FindingIdentity { image, mounted_file, ..FindingIdentity::of(subject, marked) }
 }

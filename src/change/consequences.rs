@@ -22,7 +22,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 
-/// What a deploy runs into if an earlier version is what runs.
+/// The problems of an update, assuming that the previous version is currently deployed.
 #[derive(Default)]
 pub(crate) struct Consequences {
     /// They rest on that assumption, so they are at most warnings, unless the settings raise them.

@@ -8,7 +8,7 @@ use crate::change::departed::DepartedServices;
 use crate::change::reach::ChangeReach;
 use crate::deploy::StackDeploy;
 
-/// What has changed around one stack.
+/// The changed files and removed services that might affect one stack.
 #[derive(Clone, Default)]
 pub(super) struct ChangeContext {
     /// The absolute paths of all files that Git lists as changed, if it was asked.

@@ -20,20 +20,20 @@ use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 
-/// What a change does besides adding findings. The keys are the indexes of today's chosen stacks.
+/// The results of a comparison, other than the new findings. The keys are the indexes of today's chosen stacks.
 #[derive(Default)]
 pub(crate) struct Difference {
     /// The number of errors and warnings that are gone.
     pub repaired: usize,
-    /// What was not checked before the change either.
+    /// The "Not checked" entries that the base already had.
     pub old_gaps: BTreeMap<usize, NotChecked>,
-    /// What follows from comparing the repositories, and not the specs of one stack.
+    /// The differences that a stack's specs do not show, such as changed routes and lost inputs.
     pub facts: BTreeMap<usize, ChangeFacts>,
     /// The labels of the stacks whose earlier version cannot be read, each with the reason.
     pub unreadable: Vec<(String, InputError)>,
 }
 
-/// What a change does to one stack.
+/// The result of comparing one stack with its version in the base.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StackImpact {
     /// Whether it deploys something else, or has a new finding.
@@ -42,7 +42,7 @@ pub(crate) struct StackImpact {
     pub findings: Vec<Finding>,
     /// Its changed routes, its lost inputs and its new destination.
     pub facts: ChangeFacts,
-    /// What was not checked before the change either.
+    /// The "Not checked" entries that the base already had.
     pub old_gaps: NotChecked,
     /// The way to its earlier versions, if the base has the stack.
     pub history: Option<Arc<StackHistory>>,
@@ -74,8 +74,10 @@ impl RepositoryChange {
         difference
     }
 
-    /// Decides which findings of today's `report` are new since the first base, and tells the deploys of `today` what
-    /// their neighbors ran there. Returns the number of fixed problems, and the differences in routes and inputs.
+    /// Decides which findings of today's `report` are new since the first base. Also stores the old specs of
+    /// neighboring stacks in `today`, for the simulation of each deploy.
+    ///
+    /// Returns the number of fixed problems, and the differences in routes and inputs.
     fn compare_with_first_base(
         &mut self,
         today: &mut StacksToCheck,

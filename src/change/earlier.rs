@@ -30,7 +30,7 @@ pub(crate) struct EarlierProject {
     unmatched: BTreeSet<usize>,
 }
 
-/// What identifies a stack across revisions.
+/// The properties that identify a stack across revisions.
 struct Identity {
     name: String,
     is_guess: bool,

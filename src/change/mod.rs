@@ -59,7 +59,7 @@ use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
 use crate::repository::disk::revision::{Revision, TreeSource};
 
-/// What a command wants to compare. All paths are absolute, unless they are as the user typed them.
+/// The options for a comparison. All paths are absolute, unless they are as the user typed them.
 pub(crate) struct ChangeRequest<'a> {
     /// The trees that the change starts from: none without Git, and several in a merge.
     pub bases: Vec<TreeSource>,

@@ -31,7 +31,7 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::refused::RejectedFiles;
 use crate::models::traefik::route_change::OtherStacks;
 
-/// What runs before a deploy. It belongs to one inventory.
+/// The state of the swarm before a deploy. It belongs to one inventory.
 #[derive(Debug)]
 pub(crate) struct OldState {
     pub running: Running,

@@ -26,7 +26,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group};
 
-/// What a deploy edits in a running swarm.
+/// The objects that a deploy creates in a running swarm, and the fields that it edits.
 pub(super) struct SwarmEdits<'a> {
     diff: &'a Diff<'a>,
     sources: &'a Sources,

@@ -461,7 +461,8 @@ impl<'a> Trace<'a> {
             }
             // In `./deploy.sh 3`, only the `3` defines `$1`.
             TracedDependency::ArgumentsOf(callee) => {
-                arguments_for(callee, statement).filter(|_| concerns_deploy())
+                let arguments = arguments_for(callee, statement)?;
+                concerns_deploy().then_some(arguments)
             }
         }
     }

@@ -37,7 +37,10 @@ impl StackDiffContent {
             problem.help.push(help);
         }
 
-        let finding = problem.finding.as_mut().filter(|_| is_rejected).map(|it| &mut it.finding);
+        let finding = match &mut problem.finding {
+            Some(reported) if is_rejected => Some(&mut reported.finding),
+            _ => None,
+        };
         let is_redundant = finding.is_some() && row.edits.is_empty() && shown.told.is_empty();
         if let (Some(finding), Some(message)) = (finding, &shown.message)
             && (is_redundant || !finding.docker_notes.is_empty())

@@ -155,7 +155,9 @@ impl ChangeTable {
         let mut previous = None;
         for target in &block.targets {
             // One sign shows that the headings share the edits and notes below them.
-            let head = match previous.replace(target.word).filter(|_| block.has_details()) {
+            let word_above = if block.has_details() { previous } else { None };
+            previous = Some(target.word);
+            let head = match word_above {
                 None => format!("{} {}", target.sign.sign(), target.word),
                 Some(word) if word != target.word => format!("  {}", target.word),
                 Some(_) => String::new(),
