@@ -64,13 +64,23 @@ fn script(case: &Path) -> PathBuf {
     support().join(if fields.get("command").is_some() { "findings.py" } else { "repository.py" })
 }
 
-fn run(case: &Path) -> Result<(), Failed> {
+/// Runs a case against a program that prints nothing and succeeds. A case that passes then cannot catch a bug.
+fn must_notice_stub(case: &Path) -> Result<(), Failed> {
+    let programs = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect::<Vec<_>>();
+    let stub = programs.iter().map(|it| it.join("true")).find(|it| it.is_file());
+    match run(case, &stub.ok_or("`true` is not on the PATH")?) {
+        Ok(()) => Err("this case passes with a program that prints nothing".into()),
+        Err(_) => Ok(()),
+    }
+}
+
+fn run(case: &Path, program: &Path) -> Result<(), Failed> {
     let (home, script) = (tempfile::tempdir()?, script(case));
     let work = home.path().join("shop");
     fs::create_dir(&work)?;
     let is_python = script.extension().is_some_and(|it| it == "py");
     let output = Command::new(if is_python { PYTHON.as_str() } else { "bash" })
-        .args([&script, Path::new(PROGRAM)])
+        .args([&script, program])
         .args((script.parent() == Some(&support())).then_some(case))
         .current_dir(work)
         .stdin(Stdio::null())
@@ -82,7 +92,7 @@ fn run(case: &Path) -> Result<(), Failed> {
         .env("PYTHON", &*PYTHON)
         .env("PYTHONPATH", support())
         .env("PYTHONDONTWRITEBYTECODE", "1")
-        .env("SWARM_PLAN", PROGRAM)
+        .env("SWARM_PLAN", program)
         .env("DOCKER_HOST", format!("unix://{}/none.sock", home.path().display()))
         .output()?;
     if output.status.success() {
@@ -175,6 +185,7 @@ fn main() -> ExitCode {
         );
     }
 
+    let uses_stub = env::var_os("SWARM_PLAN_STUB").is_some();
     let trials = cases.iter().cloned().map(|case| {
         let is_skipped = sample.as_ref().is_some_and(|it| *it[kind_and_variant(&case).0] != case);
         let name = test_name(&case);
@@ -183,7 +194,8 @@ fn main() -> ExitCode {
         let need = unmet.iter().find(|it| it.1.iter().any(|it| text.contains(it))).map(|it| it.0);
         Trial::ignorable_test(name, move || match need {
             Some(need) => Ok(Completion::ignored_with(format!("needs {need}"))),
-            None => run(&case).map(|()| Completion::Completed),
+            None if uses_stub => must_notice_stub(&case).map(|()| Completion::Completed),
+            None => run(&case, Path::new(PROGRAM)).map(|()| Completion::Completed),
         })
         .with_ignored_flag(is_skipped)
     });

@@ -5,9 +5,9 @@ echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 commit
 git tag v1
 sed -i 's/1\.4/1.5/' stack.yml; commit; git tag v2
-run diff v1 v3; exits 2; says 'Git has no such revision'
-run diff v1:stack.yml stack.yml; exits 2; says '`swarm-plan diff v1`'
+attempt diff v1 v3; exits 2; says 'Git has no such revision'
+attempt diff v1:stack.yml stack.yml; exits 2; says '`swarm-plan diff v1`'
 git tag shop
 run diff v1 shop; exits 0; says '1\.4 → 1\.5'
-run diff --detailed-exitcode; exits 2; says '`--exit-code`'
-run plan --inventory nodes.yml; exits 2; says 'cannot read nodes.yml'
+attempt diff --detailed-exitcode; exits 2; says '`--exit-code`'
+attempt plan --inventory nodes.yml; exits 2; says 'cannot read nodes.yml'

@@ -3,7 +3,7 @@
 echo 'services: {web: {image: "example/web:1.0"}}' > stack.yml
 while IFS='|' read -r guess tip; do
     read -ra words <<< "$guess"
-    run "${words[@]}"; exits 2; says "$tip"; lacks 'similar argument'
+    attempt "${words[@]}"; exits 2; says "$tip"; lacks 'similar argument'
 done <<'GUESSES'
 check --staged|--new
 check --since=main|--new=main

@@ -1,6 +1,6 @@
 # Options that ask for a node failure lead to `plan --down`.
 . "$LIB/lib.sh"
 for option in --fail-node --without --node-down; do
-    run plan "$option" w1; exits 2; says '--down NODE'
+    attempt plan "$option" w1; exits 2; says '--down NODE'
 done
-run check --down w1; exits 2; says 'swarm-plan plan --down NODE'
+attempt check --down w1; exits 2; says 'swarm-plan plan --down NODE'

@@ -9,11 +9,11 @@ run validate stack.yml; exits 0; says 'no problems'
 run --help; lacks 'lint|validate'
 run plan --inventory ../swarm.yml; exits 0; says lone
 run plan --snapshot=../swarm.yml; exits 0; says lone
-run diff --new=main; exits 2; says 'swarm-plan diff main --new'
+attempt diff --new=main; exits 2; says 'swarm-plan diff main --new'
 run diff main --new; exits 0
-run diff --check; exits 2; says 'use .--exit-code'
-run diff --diff; exits 2; says 'swarm-plan check --diff'
-run check --check; exits 2; says 'omit this option'
-run config --format json; exits 2; says 'swarm-plan specs'
-run ports --format ufw; exits 2; says '--as ufw'
-run ports --as json; exits 2; says '--format json'
+attempt diff --check; exits 2; says 'use .--exit-code'
+attempt diff --diff; exits 2; says 'swarm-plan check --diff'
+attempt check --check; exits 2; says 'omit this option'
+attempt config --format json; exits 2; says 'swarm-plan specs'
+attempt ports --format ufw; exits 2; says '--as ufw'
+attempt ports --as json; exits 2; says '--format json'

@@ -9,6 +9,6 @@ services:
 YAML
 run check --select secrets --format short; says 'secret-in-environment'; lacks 'database-port-published'
 run check --ignore secrets --format short; lacks 'secret-in-environment'; says 'database-port-published'
-run check --select secrts; exits 2; says 'did you mean .secrets.'
+attempt check --select secrts; exits 2; says 'did you mean .secrets.'
 run check --ignore compose; lacks 'always an error'
 run check --ignore compose-only-key; says 'always an error'

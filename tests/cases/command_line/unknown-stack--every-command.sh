@@ -5,10 +5,10 @@ printf 'services:\n  web:\n    image: example/web:1.4\n' > stack.yml
 commit
 for command in check 'check -s' plan ports config diff 'diff main'; do
     read -ra words <<< "$command"
-    run "${words[@]}" shpo; exits 2; says 'did you mean .shop'
-    run "${words[@]}" blog; exits 2; says 'the repository has .shop'
+    attempt "${words[@]}" shpo; exits 2; says 'did you mean .shop'
+    attempt "${words[@]}" blog; exits 2; says 'the repository has .shop'
 done
-run check main; exits 2; says 'swarm-plan check --new=main'
-run check missing.yml; exits 2; says 'cannot read missing.yml'
+attempt check main; exits 2; says 'swarm-plan check --new=main'
+attempt check missing.yml; exits 2; says 'cannot read missing.yml'
 mkdir src; cd src || exit
-run check shop; exits 2; says 'run .cd \.\.. first'
+attempt check shop; exits 2; says 'run .cd \.\.. first'

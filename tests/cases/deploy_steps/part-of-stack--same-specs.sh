@@ -20,7 +20,7 @@ TAG=1 run config -c deploy/stack.yml shop --only api; exits 0; echo "$stdout" > 
 run specs -c - shop < part.txt
 holds 'report["services"] == {"api": json.load(open("whole.json"))["services"]["api"]}'
 holds 'report["configs"] == json.load(open("whole.json"))["configs"]'
-TAG=1 run config -c deploy/stack.yml shop --only apii; exits 2; says 'did you mean `api`'
+TAG=1 attempt config -c deploy/stack.yml shop --only apii; exits 2; says 'did you mean `api`'
 TAG=1 run config -c deploy/stack.yml shop --only api,shop_db; exits 1; says ZONE
 [ -z "$stdout" ] || fail 'a stack with an unset variable is printed'
 TAG=1 ZONE= run config -c deploy/stack.yml shop --only api,db; exits 0

@@ -3,4 +3,4 @@
 run explain 'Additional property include is not allowed'; says 'Pass every file'
 run explain 'depends_on must be a list'; says depends-on-long-form
 run explain 'cpus must be a string'; says '`docker compose config` removes the quotes'
-run explain 'must be a list'; exits 2
+attempt explain 'must be a list'; exits 2

@@ -12,7 +12,7 @@ converts() {
 refuses() {
     local before
     before=$(find . -exec cksum {} + 2>&1 | sort || true)
-    run convert "${@:2}"
+    attempt convert "${@:2}"
     exits 2
     says "$1"
     [ "$before" = "$(find . -exec cksum {} + 2>&1 | sort || true)" ] || fail "\`$last\` changes a file"

@@ -95,6 +95,8 @@ def differs(output, code, text):
         if not mentions(text, words):
             return f'the output says nothing about {words}'
     for words in output.get('lacks', []):
+        if not text.strip():
+            return 'the command prints nothing'
         if mentions(text, words):
             return f'the output says {words}'
     return None

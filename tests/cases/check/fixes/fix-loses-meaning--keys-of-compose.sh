@@ -15,3 +15,4 @@ services:
 END
 cp compose.yml before.yml
 run check -c compose.yml --fix --unsafe-fixes; cmp compose.yml before.yml || fail 'a key is lost'
+says 'fixed nothing'

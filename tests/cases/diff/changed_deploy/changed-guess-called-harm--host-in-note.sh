@@ -19,3 +19,4 @@ END
 commit
 sed -i s/one/two/ README.md
 run diff HEAD --fail-on warning; exits 0
+verdict ✓

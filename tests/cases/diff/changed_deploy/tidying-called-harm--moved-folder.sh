@@ -6,3 +6,4 @@ mv store market
 run diff HEAD --fail-on warning; exits 0
 git add -A
 run check --new --fail-on warning; exits 0
+verdict ✓

@@ -4,3 +4,4 @@
 sed -i s/shop/store/ deploy.sh; commit
 sed -i 's/store/"$STACK"/' deploy.sh; git add -A
 run check --new --fail-on warning; exits 0
+verdict ✓

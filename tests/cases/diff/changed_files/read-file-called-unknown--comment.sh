@@ -7,3 +7,4 @@ commit
 echo '# Ask the office before you edit this.' >> routes/main.yml
 run diff HEAD --fail-on warning
 exits 0
+verdict ✓

@@ -6,3 +6,4 @@ commit
 site blog outer
 hook shop.yml
 exits 0
+verdict ✓

@@ -2,4 +2,4 @@
 . "$LIB/lib.sh"
 echo 'services: {web: {imaeg: "example/web:1.4"}}' > stack.yml
 commit
-run check --new=; exits 2; says revision
+attempt check --new=; exits 2; says revision

@@ -7,6 +7,6 @@ for filter in tree:0 blob:none; do
     git clone -q --filter=$filter "file://$PWD" "../${filter%:*}"
     (
         cd "../${filter%:*}"; git remote set-url origin "$HOME/gone"
-        run diff HEAD~1; exits 2; says 'git cannot read'; lacks '✓|pipe'
+        attempt diff HEAD~1; exits 2; says 'git cannot read'; lacks '✓|pipe'
     )
 done

@@ -7,3 +7,4 @@ echo LEVEL=info > web.env
 commit
 echo LEVEL=debug > web.env
 try_commit -a; exits 0
+says 'no new problems'

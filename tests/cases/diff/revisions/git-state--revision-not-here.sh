@@ -6,12 +6,12 @@ git branch release
 echo '# Reviewed.' >> stack.yml; commit
 git clone -q "$PWD" "$HOME/full"; git clone -q --depth 1 "file://$PWD" "$HOME/shallow"
 cd "$HOME/full"
-run check --new=release; exits 2; says 'use `origin/release`'
-run diff release; exits 2; says 'use `origin/release`'
+attempt check --new=release; exits 2; says 'use `origin/release`'
+attempt diff release; exits 2; says 'use `origin/release`'
 run diff HEAD~1; exits 0; says 'no changes'
 cd "$HOME/shallow"
-run diff --git HEAD~1; exits 2; says 'git fetch --unshallow'
-run check --new=release; exits 2
+attempt diff --git HEAD~1; exits 2; says 'git fetch --unshallow'
+attempt check --new=release; exits 2
 eval "$(grep -o 'git fetch[^`]*' <<< "$out")" 2> /dev/null
 run check --new=origin/release; exits 0
-run diff; exits 2; says '--git HEAD'
+attempt diff; exits 2; says '--git HEAD'

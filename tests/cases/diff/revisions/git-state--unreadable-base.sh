@@ -8,4 +8,4 @@ printf '\377\376\377' > swarm-plan.toml
 commit
 rm swarm-plan.toml
 run check --new; exits 1; says 'cannot compare with the last commit'; lacks 'change adds'
-run check --new=main; exits 2
+attempt check --new=main; exits 2

@@ -12,4 +12,4 @@ run check app/stack.yml --new main; exits 1
 run check --changed --new main; exits 1
 run check --new shop; exits 0
 run check --new app; exits 0
-run check --new nowhere; exits 2
+attempt check --new nowhere; exits 2

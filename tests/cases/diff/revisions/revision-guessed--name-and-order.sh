@@ -9,5 +9,5 @@ run diff production master; exits 0; says 'web:1 → 2'
 run diff master production; exits 0; says 'web:1 → 2'
 for words in main '--git main' main...HEAD mastre; do
     # shellcheck disable=SC2086
-    run diff $words; exits 2; says 'did you mean .master.'
+    attempt diff $words; exits 2; says 'did you mean .master.'
 done

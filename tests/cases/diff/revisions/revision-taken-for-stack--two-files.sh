@@ -4,4 +4,4 @@
 echo 'services: {web: {deploy: {replicas: 2}}}' > more.yml; commit
 sed -i s/1.4/1.5/ stack.yml; commit
 run diff HEAD~1 -c stack.yml -c more.yml; exits 0; says '^✓.*1.4 → 1.5'
-run diff main -c stack.yml; exits 2; says '--git main'
+attempt diff main -c stack.yml; exits 2; says '--git main'

@@ -10,3 +10,4 @@ printf 'services:\n  web:\n    deploy: {replicas: 2}\n' | put sizes-2/small.yml
 sed -i s/sizes-1/sizes-2/ deploy.sh; git add -A
 hook stack.yml deploy.sh sizes-2/small.yml; exits 0
 run diff HEAD; exits 0
+verdict '!'

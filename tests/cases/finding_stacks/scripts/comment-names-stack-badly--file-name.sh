@@ -2,3 +2,4 @@
 . "$LIB/lib.sh"
 printf '# docker stack deploy -c feeds.yml feeds.yml\nservices:\n  web:\n    image: nginx:1.27\n    deploy: {replicas: 2}\n' | put feeds.yml
 run check; exits 0
+verdict ✓

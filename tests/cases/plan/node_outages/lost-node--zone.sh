@@ -16,7 +16,7 @@ END
 run plan --down zone=b; exits 0; says 'if m2 and w2 fail'; says '2 of 3 managers will be left.* lose its quorum if another fails'
 says 'Will move to w1'; lacks 'store|w1 fails'
 run plan --down rack=r2; says 'if w2 fails'; lacks quorum
-run plan --down zone=x; exits 2; says 'no node has'
+attempt plan --down zone=x; exits 2; says 'no node has'
 run plan --show failures; says 'zone b'
 echo 'services: {agent: {image: "agent:1", deploy: {mode: global, placement: {constraints: [node.labels.gpu == yes]}}}}' > stack.yml
 run plan; lacks '✓'; says 'no node'

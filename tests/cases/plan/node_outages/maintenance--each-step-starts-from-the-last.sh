@@ -27,7 +27,7 @@ holds 'report["moved"] == [{"service": "shop_web", "before": {"alder": 1, "birch
 holds 'report["spread"] == ["docker service update --force shop_web"]'
 run plan --maintenance -n nodes.yml -c stack.yml shop --format markdown; exits 0
 says '^### ⚠️.*- \[ \] `docker node update --availability drain birch`.*To avoid this, run `docker service update --force shop_web` first'
-run plan --maintenance -n nodes.yml -c stack.yml shop --format html; exits 2
+attempt plan --maintenance -n nodes.yml -c stack.yml shop --format html; exits 2
 
 sed 's/placement: .*/replicas: 1/' stack.yml > loose.yml
 run plan --maintenance -n nodes.yml -c loose.yml shop; exits 1
@@ -37,4 +37,4 @@ run plan --maintenance -n nodes.yml -c once.yml shop; exits 1
 says 'shop_web: 1 of 2 running from then on. 1 task will not return.*shop_web: down from then on'
 
 rm nodes.yml
-run plan --maintenance -c stack.yml shop; exits 2; says 'needs your nodes'
+attempt plan --maintenance -c stack.yml shop; exits 2; says 'needs your nodes'

@@ -7,3 +7,4 @@ printf '[plan]\nsurvive = ["any-node"]\n' | put swarm-plan.toml
 commit
 sed -i s/7.4/7.4.1/ a.yml
 for command in check plan "plan a" "diff --git main"; do run $command; exits 0; done
+verdict ✓

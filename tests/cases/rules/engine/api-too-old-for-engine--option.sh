@@ -22,4 +22,4 @@ holds 'sum(it["rule"] == "docker-api-too-old" for it in findings) == 0'
 echo 'nodes: {m1: {role: manager, engine: 28.5.2}}' | put nodes.yml
 run check --format json -n nodes.yml --engine 29.7.2 stack.yml
 holds 'sum(it["rule"] == "docker-api-too-old" for it in warnings) == 1'
-run check --engine new stack.yml; exits 2; says 'a Docker version'
+attempt check --engine new stack.yml; exits 2; says 'a Docker version'

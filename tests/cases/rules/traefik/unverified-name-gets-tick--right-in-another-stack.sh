@@ -6,3 +6,4 @@ echo 'docker stack deploy -c blog.yml blog' >> deploy.sh
 commit
 sed -i 's/=outer/=inner/; s/packed@file/&,limit@file/' shop.yml
 run check --new --fail-on warning; exits 0
+verdict ✓

@@ -18,7 +18,7 @@ configs:
   menu_${EDITION:-1}: {external: true}
 END
 commit
-run check; exits 2; says "swarm-plan init"
+attempt check; exits 2; says "swarm-plan init"
 echo 'placeholders = ["#{...}#", "<%=...%>", "SIZE", "STAGE", "COPIES", "${EDITION:-1}"]' > swarm-plan.toml
 echo 'stacks = [{ name = "shop", files = ["stack.yml"] }]' >> swarm-plan.toml
 run check; exits 0; lacks warning

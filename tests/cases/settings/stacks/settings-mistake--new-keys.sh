@@ -6,7 +6,7 @@ refuses() {
     printf 'discover = false\n%s\n' "$1" > swarm-plan.toml
     for command in check plan 'diff HEAD'; do
         read -ra words <<< "$command"
-        run "${words[@]}"; exits 2; says "$2"; says 'swarm-plan.toml:2'
+        attempt "${words[@]}"; exits 2; says "$2"; says 'swarm-plan.toml:2'
     done
 }
 refuses 'stacks = [{ name = "*", files = ["prats/*.yml"] }]' 'no file matches `prats/\*.yml`'

@@ -11,7 +11,7 @@ run plan prod; exits 0; says 'shop \(production\):'; lacks staging
 run plan prod --format json; holds 'report["labels"] == ["shop (production)"]'
 run config staging; says 'web:1\.5'
 run config 'shop (production)'; says 'web:1\.4'
-run config shop; exits 2; says 'shop \(staging\)'
+attempt config shop; exits 2; says 'shop \(staging\)'
 run check staging --format json; holds 'len(report["stacks"]) == 1'
 run diff --git main staging; says 'shop \(staging\): no changes'
-run plan qa; exits 2
+attempt plan qa; exits 2

@@ -10,3 +10,4 @@ END
 echo 'services: {web: {imaeg: "example/web:1.0"}}' | put tests/second/stack.yml
 mkdir test && cp tests/second/stack.yml test/
 run check; exits 0
+verdict ✓

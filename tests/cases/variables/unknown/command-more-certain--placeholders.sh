@@ -13,3 +13,4 @@ secrets:
 END
 commit
 for command in check plan ports 'diff HEAD'; do run $command; exits 0; done
+verdict ✓
