@@ -82,18 +82,44 @@ fn is_about_spelling(finding: &Finding) -> bool {
     })
 }
 
-/// Drops a finding if a rule that covers it reports the same span with at least the same severity.
-pub(super) fn drop_covered(findings: &mut Vec<Finding>) {
-    let is_first = |it: &&Finding| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
-    let first = findings.iter().filter(is_first);
-    let reported: FxHashMap<_, _> = first.map(|it| ((it.rule, it.span), it.severity)).collect();
+/// Moves each finding that another one makes redundant into the `covered` findings of that one.
+pub(super) fn fold_covered(findings: &mut Vec<Finding>) {
+    let coverers = coverers(findings);
+    if coverers.iter().all(Option::is_none) {
+        return;
+    }
 
-    findings.retain(|finding| {
-        let mut covering = rules::COVERED.iter().filter(|(_, second)| *second == finding.rule);
-        !covering.any(|(first, _)| {
-            reported
-                .get(&(*first, finding.span))
-                .is_some_and(|severity| *severity >= finding.severity)
-        })
-    });
+    let mut all: Vec<_> = std::mem::take(findings).into_iter().map(Some).collect();
+    for index in (0..all.len()).filter(|it| coverers[*it].is_some()) {
+        // The finding that covers it can be covered itself.
+        let chain = std::iter::successors(coverers[index], |it| coverers[*it]);
+        let top = chain.take(all.len()).last().unwrap_or(index);
+        if let (Some(covered), Some(coverer)) = (all[index].take(), &mut all[top]) {
+            coverer.covered.push(covered);
+        }
+    }
+    findings.extend(all.into_iter().flatten());
+}
+
+/// Returns the index of the finding that covers each finding. That is one of a more specific rule at the same span and
+/// with at least the same severity, or the first about the same subject if the rule reports each subject once.
+fn coverers(findings: &[Finding]) -> Vec<Option<usize>> {
+    let can_cover = |it: &Finding| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
+    let candidates = findings.iter().enumerate().filter(|(_, it)| can_cover(it));
+    let by_place: FxHashMap<_, _> = candidates.map(|(at, it)| ((it.rule, it.span), at)).collect();
+
+    let mut by_subject = FxHashMap::default();
+    let mut coverers = Vec::new();
+    for (index, finding) in findings.iter().enumerate() {
+        let rules = rules::COVERED.iter().filter(|(_, second)| *second == finding.rule);
+        let mut others = rules.filter_map(|(first, _)| by_place.get(&(*first, finding.span)));
+        let mut coverer = others.find(|it| findings[**it].severity >= finding.severity).copied();
+
+        if rules::traits(finding.rule).reports_subject_once {
+            let first = *by_subject.entry((finding.rule, &finding.subjects)).or_insert(index);
+            coverer = coverer.or((first != index).then_some(first));
+        }
+        coverers.push(coverer);
+    }
+    coverers
 }

@@ -57,6 +57,24 @@ pub(super) fn identify(
     }
 }
 
+/// Does the same for the findings that others cover.
+pub(super) fn identify_covered(
+    findings: &mut [Finding],
+    stack: &Stack,
+    sources: &Sources,
+    environment: &Environment,
+) {
+    // The stack is hashed once for each call, so they are identified together.
+    let counts: Vec<_> = findings.iter().map(|it| it.covered.len()).collect();
+    let mut covered: Vec<_> = findings.iter_mut().flat_map(|it| it.covered.drain(..)).collect();
+    identify(&mut covered, stack, sources, environment);
+
+    let mut covered = covered.into_iter();
+    for (finding, count) in findings.iter_mut().zip(counts) {
+        finding.covered.extend(covered.by_ref().take(count));
+    }
+}
+
 /// Returns a hash that does not depend on the key, for each declaration and each use of a config or secret.
 fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
     let mut hashes = BTreeMap::new();

@@ -10,9 +10,9 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::certainty::Uncertainty;
 use crate::analysis::defaults::confirm_errors;
 use crate::analysis::filters::{
-    drop_covered, explain_invisible, explain_merges, limit_syntax_errors,
+    explain_invisible, explain_merges, fold_covered, limit_syntax_errors,
 };
-use crate::analysis::identify::identify;
+use crate::analysis::identify::{identify, identify_covered};
 use crate::analysis::outcome::{DeployFindings, Judgment};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
@@ -247,6 +247,7 @@ impl<'a> Trial<'a, '_> {
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
         identify(&mut findings, stack, sources, environment);
+        identify_covered(&mut findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(Finding::as_unlisted).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
@@ -294,9 +295,15 @@ impl<'a> Trial<'a, '_> {
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
         suppressions::offer_comments(findings, request);
 
+        let mut directives = directives(sources, &prepared.stack);
+        if !directives.is_empty() {
+            // A comment for a covered finding is needed again once the finding that covers it is fixed.
+            let mut covered = findings.iter().flat_map(|it| it.covered.clone()).collect();
+            suppressions::apply(&mut directives, request.stack_name, line_of, &mut covered);
+        }
+
         // A comment cannot make Docker accept the deploy, so refusals are set aside.
         let mut refused = take_refused(findings);
-        let mut directives = directives(sources, &prepared.stack);
         let mut suppressed =
             suppressions::apply(&mut directives, request.stack_name, line_of, findings);
         classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
@@ -345,7 +352,7 @@ fn explain_and_decide(
 
 /// Leaves one finding for each cause.
 fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&ChangeFacts>) {
-    drop_covered(findings);
+    fold_covered(findings);
     causes::join_port_ranges(findings);
 
     if let Some(change) = change {

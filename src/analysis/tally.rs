@@ -158,12 +158,18 @@ impl<'a> FromIterator<TallyEntry<'a>> for FindingTally<'a> {
 impl<'a> FindingTally<'a> {
     /// Takes the findings of one stack.
     pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> Self {
-        findings.into_iter().flat_map(|it| entries(0, it, true)).collect()
+        let mut tally = Self::default();
+        for finding in findings {
+            tally.add(0, finding, true);
+        }
+        tally
     }
 
     /// Adds a finding. [`TallyEntry`] describes the other arguments.
     pub(crate) fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
         self.0.extend(entries(home, finding, can_leave));
+        // No report has listed these, so none can say that they are gone.
+        self.0.extend(finding.covered.iter().flat_map(|it| entries(home, it, false)));
     }
 
     /// Matches later findings, each with its home. An earlier finding stands for at most one of them.

@@ -44,6 +44,8 @@ pub(crate) struct Finding {
     pub losses: Vec<String>,
     /// The messages of the other findings that it stands for.
     pub effects: Vec<String>,
+    /// The lesser findings that it makes redundant. They are not reported, but they are not new once it is fixed.
+    pub covered: Vec<Finding>,
     /// The addresses that worked before the change which adds it, and that it takes down.
     pub outages: Vec<String>,
     /// The faults of the routing table that it reports, or that cause the loss which it reports.
@@ -129,6 +131,7 @@ impl Finding {
             shared_cause: None,
             losses: Vec::new(),
             effects: Vec::new(),
+            covered: Vec::new(),
             outages: Vec::new(),
             route_faults: Vec::new(),
             unlisted: None,

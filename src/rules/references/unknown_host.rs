@@ -38,8 +38,6 @@
 //!
 //! Docker's manual, "Networking overview", on DNS services.
 
-use std::collections::BTreeSet;
-
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::{HostResolution, ServiceCall};
@@ -66,21 +64,24 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits = Traits {
+    can_be_info: true,
+    needs_all_files: true,
+    reports_subject_once: true,
+    ..Traits::BREAKS
+};
 
 fn check(stack: &Stack, found: &mut Findings) {
     if stack.unknown.partial.is_some() {
         return;
     }
 
-    let mut reported = BTreeSet::new();
     for call in found.calls().iter().filter(|it| it.is_connection()) {
         let is_unresolved =
             matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
         let lacks_service =
             is_unresolved && !call.host.contains('.') && is_certainly_host(call, found);
-        if !lacks_service || !reported.insert(&call.host) {
+        if !lacks_service {
             continue;
         }
 

@@ -45,6 +45,8 @@ pub(crate) struct Traits {
     pub(crate) is_of_repository: bool,
     /// Whether the findings say that an edit was not checked, which also holds in a file that cannot be parsed.
     pub(crate) reports_unchecked_edits: bool,
+    /// Whether the first finding about a subject, such as a host name, covers all later ones.
+    pub(crate) reports_subject_once: bool,
 }
 
 impl Traits {
@@ -68,6 +70,7 @@ impl Traits {
         is_of_restart: false,
         is_of_repository: false,
         reports_unchecked_edits: false,
+        reports_subject_once: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
     pub(crate) const EXPOSES: Self = Self { harm: Impact::Exposure, ..Self::STOPS_NOTHING };
