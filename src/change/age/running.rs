@@ -14,6 +14,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
 
 use crate::analysis::contents::running;
+use crate::analysis::outcome::starts_tasks;
 use crate::analysis::tally::FindingTally;
 use crate::analysis::{self, AnalyzedDeploy, DeployContext, Request};
 use crate::change::age;
@@ -24,7 +25,7 @@ use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group};
+use crate::rules::framework::rule::{Check, Group, Stops};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
 pub(super) struct SwarmEdits<'a> {
@@ -55,6 +56,9 @@ impl<'a> SwarmEdits<'a> {
 
     /// Decides whether these edits introduce a finding.
     pub(super) fn age_of(&self, finding: &Finding) -> Age {
+        if self.breaks_what_works(finding) {
+            return Age::New(WhyNew::BreaksRunningService);
+        }
         if self.edited_fields.is_empty() && self.created.is_empty() {
             return Age::Existing(WhyExisting::NotAtEditedSetting);
         }
@@ -76,6 +80,17 @@ impl<'a> SwarmEdits<'a> {
         } else {
             Age::Existing(WhyExisting::NotAtEditedSetting)
         }
+    }
+
+    /// Whether an error will stop the deploy, or the tasks that it starts for a service that is not already down. The
+    /// running version cannot have that error, whatever an export of it shows.
+    fn breaks_what_works(&self, finding: &Finding) -> bool {
+        let service = finding.service.as_ref().and_then(|key| {
+            let mut changes = self.diff.changes();
+            changes.find(|it| it.object == diff::Object::Service && it.key.as_ref() == Some(key))
+        });
+        let gets_tasks = service.is_some_and(|it| starts_tasks(it) && !is_down(it, self.diff));
+        finding.fails_deploy() && (finding.stops == Stops::Deploy || gets_tasks)
     }
 
     fn edits_location_of(&self, finding: &Finding) -> bool {
@@ -147,6 +162,11 @@ fn swarm_with_known_values(diff: &Diff) -> Running {
         }
     }
     swarm
+}
+
+fn is_down(change: &Change, diff: &Diff) -> bool {
+    let service = diff.running.services.get(&change.name);
+    service.is_some_and(|it| it.shortfall_among(None, Some(diff.running)).is_some())
 }
 
 fn is_about_image(finding: &Diagnostic) -> bool {

@@ -106,6 +106,8 @@ pub(super) struct Transition {
     pub failures: Vec<(FailureKey, Finding)>,
     /// Whether Docker stops before it updates any service.
     stops_early: bool,
+    /// Whether Docker stops, or might stop, at any step.
+    may_stop: bool,
 }
 
 impl Transition {
@@ -231,6 +233,18 @@ impl<'a> VersionTimeline<'a> {
         is_revert.then_some(restored)
     }
 
+    /// Returns the index of the version whose specs the one at `index` restores, if Docker might have stopped the deploy
+    /// of the version between them. Unlike [`Self::restored_by`], the two deploys need not fail in the same way.
+    pub(super) fn restored_exactly_by(&mut self, index: usize) -> Option<usize> {
+        let skipped = self.previous(index)?;
+        let restored = self.previous(skipped).filter(|it| *it <= MAX_VERSIONS)?;
+        let is_revert = self.versions[index].state.specs() == self.versions[restored].state.specs()
+            && self.transition(restored, skipped).may_stop
+            // To revert a revert is to try the failed change again.
+            && self.restored_exactly_by(skipped).is_none();
+        is_revert.then_some(restored)
+    }
+
     /// Whether the oldest version within reach is like the base: the base can follow it, and the new version cannot.
     /// After twenty patch releases of PostgreSQL 16, this shows that 17 is no revert without reading them all.
     fn is_base_established(&self, failure: &FailureKey) -> bool {
@@ -346,6 +360,7 @@ fn judge(old: &OldState, new: &LoadedStack, filter: &FailureFilter) -> Transitio
         Transition {
             failures: findings.into_iter().map(|it| (FailureKey::of(&it, diff), it)).collect(),
             stops_early: diff.halt.is_some_and(|it| it.stage < Stage::Services || it.before),
+            may_stop: !diff.succeeds() || diff.may_stop().next().is_some(),
         }
     });
     judged.unwrap_or_default()

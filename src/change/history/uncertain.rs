@@ -66,7 +66,9 @@ impl UncertainBase {
 
         for finding in failing {
             let failure = FailureKey::of(finding, diff);
-            let Some(restored_index) = timeline.restored_by(NEW, &failure) else { continue };
+            let with_same_failure = timeline.restored_by(NEW, &failure);
+            let restored = with_same_failure.or_else(|| timeline.restored_exactly_by(NEW));
+            let Some(restored_index) = restored else { continue };
             let reverted_commit = &timeline.commit_replacing(restored_index).commit;
             let restored_specs = timeline.versions[restored_index].state.specs();
 
@@ -74,7 +76,11 @@ impl UncertainBase {
                 "this reverts {reverted_commit:.8}, which fails this check and probably never ran; if it did"
             );
             self.add_warning(finding, &message_prefix);
-            self.assume_not_updated(changed_object(finding, diff), restored_specs);
+            if with_same_failure.is_some() {
+                self.assume_not_updated(changed_object(finding, diff), restored_specs);
+            } else {
+                self.specs.clone_from(restored_specs);
+            }
         }
     }
 
@@ -176,6 +182,7 @@ pub(super) fn conditional_warning(finding: &Finding, condition: &str) -> Finding
     warning.diagnostic = Diagnostic::new(finding.rule, Severity::Warning, finding.span, message);
     warning.service.clone_from(&finding.service);
     warning.is_certain = false;
+    warning.is_error_in_diff = false;
     warning.stops = Stops::Nothing;
 
     if finding.can_be_planned() {

@@ -19,6 +19,7 @@ pub(crate) enum WhyNew {
     ReplacesAcceptedSecret,
     NeverDeployed,
     ServiceIsCreated,
+    BreaksRunningService,
     AbsentFromSwarm,
     AtEditedSetting,
 }
@@ -53,6 +54,7 @@ impl WhyNew {
                 "it came with a commit that Docker rejects, so it was never deployed"
             }
             Self::ServiceIsCreated => "the deploy creates its service",
+            Self::BreaksRunningService => "it stops the deploy of a service that works now",
             Self::AbsentFromSwarm => "the running service does not have it",
             Self::AtEditedSetting => "it points at a setting that the deploy changes",
         }
