@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::assumed_nodes::{AssumedNodes, shows_second_node};
 use swarm_plan_core::stack::field::has_unknown;
@@ -11,6 +13,8 @@ use swarm_plan_core::swarm::spec::{Mode, Specs};
 use swarm_plan_core::value::constraint::Role;
 
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::invisible::InvisibleCharacter;
 
 /// Where the nodes of a deploy come from.
 #[derive(Clone, Copy, Debug)]
@@ -113,4 +117,19 @@ pub(crate) fn assume<'a>(
         }
     }
     nodes
+}
+
+/// Returns the severity of a mistake in an inventory, for a command that needs the nodes. It is an error if the
+/// inventory cannot be used.
+pub(crate) fn severity_of_mistake(problem: &Problem, sources: &Sources) -> Severity {
+    let hides_key = matches!(problem.kind, Kind::UnknownKey { .. })
+        && InvisibleCharacter::at(sources, problem.span).is_some();
+    let is_fatal = problem.kind.is_unreadable() || is_misspelled(&problem.kind) || hides_key;
+    if is_fatal { Severity::Error } else { Severity::Warning }
+}
+
+/// Whether a key is most likely a typo for another one, whose value is then missing.
+pub(crate) fn is_misspelled(kind: &Kind) -> bool {
+    let Kind::UnknownKey { key, known } = kind else { return false };
+    rules::near(key, known.iter().copied()).is_some()
 }

@@ -33,6 +33,7 @@ pub(crate) mod tally;
 mod tool_findings;
 mod unparsed;
 pub(crate) mod value_origin;
+pub(crate) mod verdict;
 pub(crate) mod waiting;
 
 pub(crate) use contents::ContentLoading;

@@ -214,6 +214,8 @@ pub(crate) struct PlanBasis {
     pub has_refused: bool,
     /// Whether an unknown value decides how many tasks run, or where.
     pub has_unknown: bool,
+    /// Whether a firewall blocks a port that the swarm or a service needs.
+    pub has_closed_ports: bool,
     /// Whether the failures of the plan are certain. They are not on assumed nodes, or if they need a stack
     /// with weak evidence.
     pub is_certain: bool,
@@ -229,12 +231,31 @@ pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
     let sign = sign_of_problems(plan).min(most).max(basis.stacks);
 
     let is_doubtful = basis.has_unknown
+        || basis.has_closed_ports
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
     if is_doubtful { sign.max(DeployStatus::Risk) } else { sign }
 }
 
+/// Returns the severity of a problem that the simulation finds. `is_certain` is false if it rests on a guess.
+pub(crate) fn severity_of_problem(cause: Cause, is_certain: bool) -> Severity {
+    if cause.is_fatal() && is_certain { Severity::Error } else { Severity::Warning }
+}
+
+/// The severity of a blocked port in a plan. It keeps no task from running.
+pub(crate) const CLOSED_PORT_IN_PLAN: Severity = Severity::Warning;
+
 impl DeployStatus {
+    /// Returns the symbol that stands for the status.
+    pub(crate) fn symbol(self) -> char {
+        match self {
+            Self::Works => '✓',
+            Self::Unknown => '?',
+            Self::Risk => '!',
+            Self::Fails => '✗',
+        }
+    }
+
     /// The sign of a stack whose files Docker refuses.
     pub(crate) const REFUSED: Self = Self::Fails;
 
@@ -281,7 +302,6 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
     }
 
     let entry = rules::find(finding.rule);
-    let is_about_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
     // A stack that breaks `survive` or `min-available` fails in every command.
     let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
@@ -301,7 +321,7 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
         Stops::Deploy | Stops::Tasks => DeployStatus::of_concern(fails),
 
         Stops::Nothing if breaks_policy || adds_outage => DeployStatus::of_concern(fails),
-        Stops::Nothing if finding.is_new() && !is_about_nodes => DeployStatus::Risk,
+        Stops::Nothing if finding.is_new() => DeployStatus::Risk,
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         Stops::Nothing if fate == Fate::Restarts && rules::traits(finding.rule).is_of_restart => {
             DeployStatus::Risk

@@ -131,7 +131,7 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &Judgment, sources: 
     let concerns = outcome.concerns();
     for concern in &concerns {
         let finding = rule_and_location(concern.finding, sources);
-        let status = symbol(concern.sign);
+        let status = concern.sign.symbol();
         let age = age_of(concern.finding);
         stack(deploy, format!("{finding} gives the status {status}; it is {age}"));
     }
@@ -167,14 +167,5 @@ fn changed_objects(deploy: &StackDeploy, diff: &Diff) {
                 settings.join(", ")
             ),
         );
-    }
-}
-
-fn symbol(status: DeployStatus) -> char {
-    match status {
-        DeployStatus::Works => '✓',
-        DeployStatus::Unknown => '?',
-        DeployStatus::Risk => '!',
-        DeployStatus::Fails => '✗',
     }
 }

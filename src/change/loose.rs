@@ -15,7 +15,7 @@ use crate::change::read::{self, OrLog};
 use crate::change::{ChangeRequest, RepositoryChange};
 use crate::deploy::report::{StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, full_path, relative};
-use crate::repository::discovery::{Inventories, Project};
+use crate::repository::discovery::{Inventories, Origin, Project};
 use crate::rules;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::change::ChangeDoubt;
@@ -51,8 +51,11 @@ impl RepositoryChange {
     ) -> Vec<LooseFinding> {
         let broken = self.broken.iter().filter(|it| !it.is_generated);
         let mut drafts: Vec<_> = broken.map(Draft::of_broken_command).collect();
-        drafts.extend(self.orphaned_stacks(today));
-        drafts.extend(self.unknown_effects(project));
+        // There is no directory if the user asks only about specific stacks.
+        if request.directory.is_some() {
+            drafts.extend(self.orphaned_stacks(today));
+            drafts.extend(self.unknown_effects(project));
+        }
 
         drafts.into_iter().filter_map(|it| it.into_finding(request, project)).collect()
     }
@@ -137,6 +140,15 @@ fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Spec
     Specs {
         services: services.map(|it| (it.name.clone(), it.clone())).collect(),
         ..Specs::default()
+    }
+}
+
+impl BrokenCommand {
+    /// Whether it is the command that deploys a stack.
+    pub(super) fn is_of(&self, deploy: &StackDeploy) -> bool {
+        let is_its_origin = matches!(&deploy.from, Some(Origin::Deployed { path, line })
+            if *line == self.line && full_path(self.script.as_ref()) == deploy.root.join(path));
+        is_its_origin || self.stack.as_ref().is_some_and(|it| *it == deploy.label())
     }
 }
 

@@ -128,7 +128,7 @@ pub(crate) struct RepositoryChange {
     broken: Vec<BrokenCommand>,
     /// The commits that lead to the first base.
     base_history: Option<Arc<BaseBranch>>,
-    /// The findings that belong to none of these stacks. Empty if the user names the stacks.
+    /// The findings that belong to none of these stacks. If the user names the stacks, only those about their commands.
     pub loose: Vec<LooseFinding>,
 }
 
@@ -181,13 +181,10 @@ impl RepositoryChange {
         self.gaps.add_commands(&self.broken);
 
         let compares_whole_directory = request.directory.is_some();
-        if compares_whole_directory {
-            self.loose = self.loose_findings(request, today, project);
-        } else {
-            // `diff -c shop.yml` has no findings about broken commands. Forget the commands, or `drop_broken_commands`
-            // would hide a lost deploy as already reported.
-            self.broken.clear();
+        if !compares_whole_directory {
+            self.broken.retain(|command| today.chosen.iter().any(|it| command.is_of(it)));
         }
+        self.loose = self.loose_findings(request, today, project);
     }
 
     /// Starts the analysis by finding the paths that differ from `base`, and stores the paths in `today`'s stacks.

@@ -1,5 +1,7 @@
 //! The result of a command that ran to its end.
 
+use crate::analysis::verdict::Verdict;
+
 /// Whether a command found a problem, which decides the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
@@ -10,6 +12,10 @@ pub enum Outcome {
 }
 
 impl Outcome {
+    pub(super) fn of(verdict: &Verdict) -> Self {
+        Self::clean_if(!verdict.fails())
+    }
+
     pub(super) fn clean_if(is_clean: bool) -> Self {
         if is_clean { Self::Clean } else { Self::Findings }
     }

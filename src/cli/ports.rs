@@ -146,9 +146,10 @@ pub(super) fn run(
             width: terminal.room(),
             ..PortsView::default()
         };
-        swarm::report_each(swarms, joining, terminal, |deploys, out| {
+        let results = swarm::report_each(swarms, joining, terminal, |deploys, out| {
             list(deploys, &running, args, global, &mut projects, &view, out)
-        })?
+        })?;
+        !results.contains(&false)
     };
     Ok(Outcome::clean_if(succeeds))
 }

@@ -4,12 +4,13 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_core::cluster::Problem;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack;
 use termcolor::NoColor;
 
+use crate::analysis::inventory::{is_misspelled, severity_of_mistake};
 use crate::cli::{args, terminal};
 use crate::deploy::DeployInputs;
 use crate::deploy::chosen::RejectedStack;
@@ -18,7 +19,6 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
 use crate::output::views::status_findings;
 use crate::output::{self, Checked};
-use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::invisible::InvisibleCharacter;
 use crate::rules::framework::rule::Stops;
@@ -127,10 +127,7 @@ pub(super) fn check_inventory(inputs: &DeployInputs) -> bool {
 /// Describes a mistake in the inventory. It is an error if the inventory cannot be used.
 fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
     let invisible = InvisibleCharacter::at(sources, problem.span);
-    let hides_key = invisible.is_some() && matches!(problem.kind, Kind::UnknownKey { .. });
-    let is_fatal = problem.kind.is_unreadable() || is_misspelled(&problem.kind) || hides_key;
-
-    let severity = if is_fatal { Severity::Error } else { Severity::Warning };
+    let severity = severity_of_mistake(problem, sources);
     let mut block = FindingBlock::new(severity, problem.message().to_string());
     block.locations.push(FindingLocation::of(sources, problem.span));
     if let Some(cause) = invisible {
@@ -151,10 +148,4 @@ fn print_block(block: &FindingBlock) {
     let _ = block.write(output::WIDTH, &mut text);
     terminal::tell(&String::from_utf8_lossy(text.get_ref()));
     terminal::tell("");
-}
-
-/// Whether a key is most likely a typo for another one, whose value is then missing.
-fn is_misspelled(kind: &Kind) -> bool {
-    let Kind::UnknownKey { key, known } = kind else { return false };
-    rules::near(key, known.iter().copied()).is_some()
 }

@@ -228,13 +228,13 @@ pub(super) enum ReportJoining {
 }
 
 /// Calls `report` for each swarm, with the place to write to. Returns whether all calls succeeded.
-pub(super) fn report_each(
+pub(super) fn report_each<T>(
     swarms: Vec<SwarmDeploys>,
     joining: ReportJoining,
     terminal: &mut Terminal,
-    mut report: impl FnMut(SwarmDeploys, &mut dyn WriteColor) -> Result<bool, Error>,
-) -> Result<bool, Error> {
-    let mut succeeds = true;
+    mut report: impl FnMut(SwarmDeploys, &mut dyn WriteColor) -> Result<T, Error>,
+) -> Result<Vec<T>, Error> {
+    let mut results = Vec::new();
     let is_one = swarms.len() == 1;
     let mut documents = Vec::new();
     let out = if joining == ReportJoining::Text { terminal.text() } else { terminal.out() };
@@ -257,7 +257,7 @@ pub(super) fn report_each(
             ReportJoining::Json => &mut held,
         };
 
-        succeeds &= report(deploys, target)?;
+        results.push(report(deploys, target)?);
         documents.extend(serde_json::from_slice::<Value>(held.get_ref()).ok());
     }
 
@@ -266,5 +266,5 @@ pub(super) fn report_each(
         write_json(out, first)?;
         writeln!(out)?;
     }
-    Ok(succeeds)
+    Ok(results)
 }

@@ -9,6 +9,7 @@ use swarm_plan_core::source::{SourceId, Span, clean};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
 use crate::deploy_tools::Tool;
 use crate::output::FindingMetadata;
 use crate::output::{ChangeOmissions, Corrections, QuotableFindings};
@@ -48,6 +49,7 @@ pub struct CheckView<'a> {
 /// grow.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CheckExtras<'a> {
+    pub verdict: &'a Verdict,
     /// The tool that deploys each stack, and the evidence for the stack.
     pub tools: &'a [(Tool, DeployEvidence)],
     /// The label of each stack.
@@ -91,6 +93,17 @@ impl<'a> CheckView<'a> {
             show: Show::default(),
             again: None,
         }
+    }
+
+    /// Returns the verdict of `check` with its default options, for findings that a user of the library supplies.
+    pub(super) fn default_verdict(self) -> Verdict {
+        let findings = self.stacks.iter().flat_map(|it| it.diagnostics);
+        let entries = findings.map(|it| Entry {
+            stack: String::new(),
+            rule: Some(it.rule),
+            weight: Weight::of_listed(it, None),
+        });
+        Verdict::of(&entries.collect::<Vec<_>>(), Policy::of_check(Severity::Error))
     }
 
     /// Returns the path of the file that contains a span, for machine-readable formats.

@@ -84,7 +84,7 @@ pub(crate) use mask::{VOCABULARY, hidden_in_settings};
 pub(crate) use plan::{MaintenanceReport, ManagerFacts, NodeRefusal, PlanExtras, node_refusals};
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
-pub(crate) use ports::{PortFindings, PortsExtras};
+pub(crate) use ports::{ClosedPorts, PortFindings, PortsExtras};
 pub(crate) use reported_finding::ReportedFinding;
 pub(crate) use service_note::missing_tasks;
 pub use status_symbols::{Sign, Signs};

@@ -7,7 +7,6 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
-use crate::output::Sign;
 use crate::output::finding::RemarkLine;
 use crate::output::human::{by_severity, causes, findings, names};
 use crate::output::links::WebLinks;
@@ -34,7 +33,6 @@ pub(super) fn write(
         by_severity(report, extras).into_iter().partition(|it| it.finding.severity >= report.least);
 
     let CheckSummary { status, verdict, details } = CheckSummary::of(report, extras);
-    let status = status.unwrap_or(if reported.is_empty() { Sign::Works } else { Sign::Risk });
     let mut comment = MarkdownComment::default();
     comment.close(&format!("### {} {}\n", status.emoji(), with_code(&verdict)));
     for sentence in details {

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 
 use crate::analysis::outcome;
+use crate::analysis::verdict::{Entry, Weight};
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
 use crate::output::status_symbols::Sign;
 use crate::output::{FindingMetadata, fingerprint};
@@ -26,6 +27,7 @@ pub(crate) struct ReportedFinding {
     pub column: usize,
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
     pub breaks: bool,
+    pub weight: Weight,
     /// What it has in common with its copies in other stacks.
     pub copies: CopyKeys,
     /// Its [`outcome::doubted_service`] before masking, for looking it up in a plan.
@@ -58,6 +60,11 @@ impl ReportedFinding {
             return outcome::DeployStatus::Unknown;
         }
         outcome::DeployStatus::of_concern(self.breaks)
+    }
+
+    /// Returns the finding of the stack with this label, for a verdict.
+    pub(crate) fn entry(&self, stack: &str) -> Entry {
+        Entry { stack: stack.to_owned(), rule: Some(self.rule), weight: self.weight }
     }
 
     /// Whether it only says that a changed input was not understood.

@@ -3,6 +3,7 @@
 use std::mem;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Blame, Effect, Entry, Objection, Policy, Verdict, Weight};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -108,14 +109,43 @@ impl CheckResults {
         }
     }
 
-    /// Whether a listed finding reaches the level of `--fail-on`.
-    pub(super) fn has_failure(&self) -> bool {
-        self.stacks.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= self.fail_on)
+    /// Lists the findings that are reported, and the deploys that fail without a new finding.
+    pub(super) fn entries(&self) -> Vec<Entry> {
+        let mut entries = Vec::new();
+        for stack in &self.stacks {
+            entries.extend(stack.diagnostics.iter().zip(&stack.marks).map(|(finding, mark)| {
+                Entry {
+                    stack: stack.report.label.clone(),
+                    rule: Some(finding.rule),
+                    weight: Weight::of_listed(finding, Some(&mark.facts)),
+                }
+            }));
+        }
+
+        for failure in self.novelty.iter().flat_map(|it| &it.failures) {
+            let effect = if failure.is_refusal { Effect::Rejects } else { Effect::Breaks };
+            let weight = Weight::without_finding(effect, Blame::Past);
+            entries.push(Entry { stack: failure.stack.clone(), rule: None, weight });
+        }
+        entries
     }
 
-    /// Decides the exit code. Fails if an input could not be read or fixed.
-    pub(super) fn into_outcome(self, terminal: &mut Terminal) -> Result<Outcome, Error> {
-        let fails = self.has_failure() || self.has_pending_fixes;
+    /// Returns the verdict of `check`.
+    pub(super) fn verdict(&self) -> Verdict {
+        let objection = if self.is_incomplete {
+            Some(Objection::UnreadableInput)
+        } else {
+            self.has_pending_fixes.then_some(Objection::PendingFixes)
+        };
+        Verdict::of_command(&self.entries(), Policy { objection, ..Policy::of_check(self.fail_on) })
+    }
+
+    /// Returns the outcome that follows from the `verdict`. Fails if an input could not be read or fixed.
+    pub(super) fn into_outcome(
+        self,
+        verdict: &Verdict,
+        terminal: &mut Terminal,
+    ) -> Result<Outcome, Error> {
         // The process is about to exit, which frees the memory faster than dropping the results.
         mem::forget(self.stacks);
 
@@ -123,6 +153,6 @@ impl CheckResults {
             terminal.finish()?;
             return Err(Error::Told);
         }
-        Ok(Outcome::clean_if(!fails))
+        Ok(Outcome::of(verdict))
     }
 }

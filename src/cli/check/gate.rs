@@ -6,6 +6,7 @@ use swarm_plan_core::parallel::in_parallel;
 use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Policy, Verdict};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -97,7 +98,9 @@ impl<'a> CiGate<'a> {
     /// Saves the findings in each format that a CI system reads.
     fn save_annotations(&self, view: CheckView, checked: &[CheckedStack]) -> Result<(), Error> {
         let marks: Vec<_> = checked.iter().map(|it| &it.marks[..]).collect();
+        let verdict = Verdict::of(&[], Policy::DEPLOY);
         let extras = CheckExtras {
+            verdict: &verdict,
             tools: &[],
             labels: &[],
             corrections: None,

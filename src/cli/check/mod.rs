@@ -56,6 +56,7 @@ pub(super) fn run(
     if fixer.is_none() {
         offered_fixes::keep_sound(&mut findings.stacks, &selected.stacks, args, printer.options());
     }
-    printer.print(&findings, fixer, terminal)?;
-    findings.into_outcome(terminal)
+    let verdict = findings.verdict();
+    printer.print(&findings, &verdict, fixer, terminal)?;
+    findings.into_outcome(&verdict, terminal)
 }

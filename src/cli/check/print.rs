@@ -8,6 +8,7 @@ use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::verdict::{Reason, Verdict};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
@@ -89,6 +90,7 @@ impl<'a> CheckPrinter<'a> {
     pub(super) fn print(
         &self,
         findings: &CheckResults,
+        verdict: &Verdict,
         fixer: Option<FixApplier>,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
@@ -97,15 +99,15 @@ impl<'a> CheckPrinter<'a> {
         let about: Vec<_> = findings.stacks.iter().map(|it| &it.about).collect();
         let view = CheckView { stacks: &stacks, about: &about, ..self.options() };
 
-        if self.should_print(findings) {
+        if self.should_print(findings, verdict) {
             match fixer.as_ref().map_or(StdoutContent::Findings, FixApplier::stdout) {
                 StdoutContent::Findings if self.is_for_people() => {
-                    self.write(findings, view, terminal.text())?;
+                    self.write(findings, verdict, view, terminal.text())?;
                 }
-                StdoutContent::Findings => self.write(findings, view, terminal.out())?,
+                StdoutContent::Findings => self.write(findings, verdict, view, terminal.out())?,
                 StdoutContent::FixedFile => {
                     terminal.finish()?;
-                    self.write(findings, view, &mut *terminal::errors(self.global.color))?;
+                    self.write(findings, verdict, view, &mut *terminal::errors(self.global.color))?;
                 }
                 StdoutContent::Diff => {}
             }
@@ -121,12 +123,12 @@ impl<'a> CheckPrinter<'a> {
         Ok(())
     }
 
-    fn should_print(&self, findings: &CheckResults) -> bool {
+    fn should_print(&self, findings: &CheckResults, verdict: &Verdict) -> bool {
         // A program that reads JSON expects a document, even an empty one.
         if self.format.is_document() && !findings.is_incomplete {
             return true;
         }
-        if self.global.quiet && !findings.has_failure() {
+        if self.global.quiet && !matches!(verdict.reason(), Some(Reason::Threshold(_))) {
             return false;
         }
 
@@ -155,6 +157,7 @@ impl<'a> CheckPrinter<'a> {
     fn write(
         &self,
         findings: &CheckResults,
+        verdict: &Verdict,
         view: CheckView,
         out: &mut dyn WriteColor,
     ) -> Result<(), Error> {
@@ -166,6 +169,7 @@ impl<'a> CheckPrinter<'a> {
         let labels: Vec<_> = checked.iter().map(|it| it.report.label.as_str()).collect();
         let marks: Vec<_> = checked.iter().map(|it| &it.marks[..]).collect();
         let extras = CheckExtras {
+            verdict,
             tools: &tools,
             labels: &labels,
             not_checked: &self.gaps(findings),

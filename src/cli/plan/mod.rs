@@ -8,6 +8,7 @@ mod prepare;
 pub(super) use arguments::{Arguments, assumptions};
 pub(super) use named_nodes::check_policy;
 
+use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::cli::args::Global;
 use crate::cli::check::no_stacks;
 use crate::cli::error::Error;
@@ -37,12 +38,12 @@ pub(super) fn run(
     let (swarms, failures): (Vec<_>, Vec<_>) = with_named_nodes(swarms, args)?.into_iter().unzip();
 
     let mut planner = PlanRunner { args, global, projects, width: terminal.room() };
-    let succeeds = if PlanFormat::from(args.format) == PlanFormat::Html && swarms.len() > 1 {
+    let entries = if PlanFormat::from(args.format) == PlanFormat::Html && swarms.len() > 1 {
         plan_on_one_page(swarms, &failures, &mut planner, terminal)?
     } else {
         plan_in_turn(swarms, &failures, &mut planner, terminal)?
     };
-    Ok(Outcome::clean_if(succeeds))
+    Ok(Outcome::of(&Verdict::of_command(&entries, Policy::DEPLOY)))
 }
 
 /// Returns the stacks selected on the command line. Fails if no stack is found.
@@ -97,31 +98,31 @@ fn from_what_runs(
     Ok(if running.is_empty() { chosen } else { running })
 }
 
-/// Writes one HTML page with the plans of all swarms. Returns whether all deploys succeed.
+/// Writes one HTML page with the plans of all swarms. Returns their problems.
 fn plan_on_one_page(
     swarms: Vec<SwarmDeploys>,
     failures: &[UnavailableNodes],
     planner: &mut PlanRunner,
     terminal: &mut Terminal,
-) -> Result<bool, Error> {
+) -> Result<Vec<Entry>, Error> {
     let mut pages = SwarmPages::new(&swarms);
-    let mut succeeds = true;
+    let mut entries = Vec::new();
     for (index, deploys) in swarms.into_iter().enumerate() {
-        succeeds &=
-            planner.plan(deploys, &failures[index], PlanDestination::Page(&mut pages, index))?;
+        let page = PlanDestination::Page(&mut pages, index);
+        entries.extend(planner.plan(deploys, &failures[index], page)?);
     }
 
     pages.write(terminal.out())?;
-    Ok(succeeds)
+    Ok(entries)
 }
 
-/// Writes the plan of one swarm after another. Returns whether all deploys succeed.
+/// Writes the plan of one swarm after another. Returns their problems.
 fn plan_in_turn(
     swarms: Vec<SwarmDeploys>,
     failures: &[UnavailableNodes],
     planner: &mut PlanRunner,
     terminal: &mut Terminal,
-) -> Result<bool, Error> {
+) -> Result<Vec<Entry>, Error> {
     let joining = match PlanFormat::from(planner.args.format) {
         PlanFormat::Human => ReportJoining::Text,
         PlanFormat::Markdown | PlanFormat::Html => ReportJoining::Markdown,
@@ -129,7 +130,7 @@ fn plan_in_turn(
     };
 
     let mut next = 0;
-    swarm::report_each(swarms, joining, terminal, |deploys, out| {
+    let entries = swarm::report_each(swarms, joining, terminal, |deploys, out| {
         let own = &failures[next];
         next += 1;
         planner.plan(
@@ -137,5 +138,6 @@ fn plan_in_turn(
             own,
             PlanDestination::Stream { out, is_followed: next < failures.len() },
         )
-    })
+    })?;
+    Ok(entries.concat())
 }

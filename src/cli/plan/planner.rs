@@ -1,4 +1,4 @@
-//! Simulates one swarm, gives its plan a sign, and prints it.
+//! Simulates one swarm, and prints its plan.
 
 use swarm_plan_core::plan::{self, Plan};
 use termcolor::WriteColor;
@@ -6,6 +6,7 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
 use crate::analysis::simulation;
+use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
 use crate::cli::args::Global;
 use crate::cli::error::{Error, shown};
 use crate::cli::maintenance;
@@ -15,7 +16,7 @@ use crate::cli::plan::prepare::{PreparedSwarm, prepare};
 use crate::cli::project::OpenProjects;
 use crate::deploy::chosen::SwarmDeploys;
 use crate::output::views::pages::SwarmPages;
-use crate::output::{PlanExtras, PlanFormat, ReportedFinding, few};
+use crate::output::{ClosedPorts, PlanExtras, PlanFormat, ReportedFinding, few};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::phase::Phase;
 
@@ -37,7 +38,7 @@ pub(super) struct PlanRunner<'a> {
 }
 
 impl PlanRunner<'_> {
-    /// Writes the plan of one swarm, and returns whether its deploys succeed.
+    /// Writes the plan of one swarm, and returns its problems.
     ///
     /// # Errors
     ///
@@ -47,10 +48,10 @@ impl PlanRunner<'_> {
         deploys: SwarmDeploys,
         failures: &UnavailableNodes,
         target: PlanDestination,
-    ) -> Result<bool, Error> {
+    ) -> Result<Vec<Entry>, Error> {
         let prepared = prepare(deploys, failures, self.args, self.global, &mut self.projects)?;
         if prepared.planned.accepted.is_empty() {
-            return Ok(false);
+            return Ok(prepared.refused.iter().map(|it| Entry::of_rejection(it)).collect());
         }
         if let Some(message) = prepared.planned.swarm.whole().excess() {
             return Err(Error::usage(message));
@@ -60,11 +61,11 @@ impl PlanRunner<'_> {
         let (mut plan, is_certain) = self.simulate(&prepared)?;
         plan.stack = &title;
 
-        let verdict = Verdict::new(&plan, is_certain, &prepared);
-        if verdict.succeeds() && self.is_brief() && !self.args.maintenance {
-            return Ok(true);
+        let assessment = Assessment::new(&plan, is_certain, &prepared);
+        if !assessment.verdict.fails() && self.is_brief() && !self.args.maintenance {
+            return Ok(assessment.entries);
         }
-        self.print(&plan, &verdict, &prepared, target)
+        self.print(&plan, &assessment, &prepared, target)
     }
 
     /// Returns the plan, and whether its failures are certain.
@@ -78,22 +79,21 @@ impl PlanRunner<'_> {
         Ok(planned.swarm.plan(&accepted, what_if, assumptions(&self.args.assume)?, &show))
     }
 
-    /// Prints the plan, or the steps of `--maintenance`. Returns whether they succeed.
+    /// Prints the plan, or the steps of `--maintenance`. Returns their problems.
     fn print(
         &self,
         plan: &Plan,
-        verdict: &Verdict,
+        assessment: &Assessment,
         prepared: &PreparedSwarm,
         target: PlanDestination,
-    ) -> Result<bool, Error> {
+    ) -> Result<Vec<Entry>, Error> {
         let _phase = Phase::start("printing");
         let PreparedSwarm { planned, source, selection, .. } = prepared;
 
         let stacks = planned.names();
         let half_read = source.half_read().map(shown);
         let entrances = &planned.connections.entrances;
-        let advice = if verdict.succeeds() { entrances.advice_for(plan) } else { None };
-        let closed_ports = if verdict.has_closed_ports { planned.closed_ports() } else { None };
+        let advice = if assessment.verdict.fails() { None } else { entrances.advice_for(plan) };
         let not_checked =
             if self.is_brief() { NotChecked::default() } else { planned.not_checked() };
 
@@ -112,15 +112,15 @@ impl PlanRunner<'_> {
                 .coverage()
                 .filter(|_| plan.waiting() > 0),
             missing_objects: &planned.missing_objects,
-            closed_ports: closed_ports.as_ref(),
-            sign: verdict.sign,
-            is_certain: verdict.is_certain,
+            closed_ports: assessment.closed_ports.as_ref(),
+            sign: assessment.verdict.status(),
+            is_certain: assessment.is_certain,
             assumed_nodes: source.assumed(),
-            assumed: &verdict.unknown,
-            concerns: &verdict.concerns,
+            assumed: &assessment.unknown,
+            concerns: &assessment.concerns,
             concerns_by_stack: &planned.concerns_by_stack(),
             broken: &planned.broken(),
-            recovery_varies: verdict.recovery_varies,
+            recovery_varies: assessment.recovery_varies,
             is_followed: matches!(target, PlanDestination::Stream { is_followed: true, .. }),
             connections: &planned.connections,
             entrances,
@@ -137,7 +137,7 @@ impl PlanRunner<'_> {
             }
             PlanDestination::Page(pages, index) => pages.set(index, plan, selection, extras)?,
         }
-        Ok(verdict.succeeds())
+        Ok(assessment.entries.clone())
     }
 
     fn print_maintenance(
@@ -146,17 +146,18 @@ impl PlanRunner<'_> {
         extras: PlanExtras,
         prepared: &PreparedSwarm,
         target: PlanDestination,
-    ) -> Result<bool, Error> {
+    ) -> Result<Vec<Entry>, Error> {
         let format = self.format();
         let facts = prepared.planned.swarm.whole().facts();
         let report =
             maintenance::report(plan, &prepared.selection, facts, extras, &self.args.live, format)?;
 
-        let is_silent = self.is_brief() && report.succeeds();
+        let entries = vec![simulation_entry(plan, report.status())];
+        let is_silent = self.is_brief() && !Verdict::of(&entries, Policy::DEPLOY).fails();
         if !is_silent && let PlanDestination::Stream { out, .. } = target {
             report.write(format, self.width, out)?;
         }
-        Ok(report.succeeds())
+        Ok(entries)
     }
 
     fn format(&self) -> PlanFormat {
@@ -169,9 +170,11 @@ impl PlanRunner<'_> {
     }
 }
 
-/// The sign of a plan, and the facts that decide it.
-struct Verdict {
-    sign: DeployStatus,
+/// The problems of a plan, and the facts that decide how certain they are.
+struct Assessment {
+    entries: Vec<Entry>,
+    /// The verdict on this swarm alone.
+    verdict: Verdict,
     /// Whether the failures of the plan rest on no assumption.
     is_certain: bool,
     /// The unknown values that decide how many tasks run, or where.
@@ -179,11 +182,11 @@ struct Verdict {
     /// Whether chance decides how the swarm recovers.
     recovery_varies: bool,
     concerns: Vec<ReportedFinding>,
-    has_closed_ports: bool,
+    closed_ports: Option<ClosedPorts>,
 }
 
-impl Verdict {
-    /// Judges a plan. A failure is certain only if the nodes are known, and not only doubted services fail.
+impl Assessment {
+    /// A failure is certain only if the nodes are known, and not only doubted services fail.
     fn new(plan: &Plan, is_simulation_certain: bool, prepared: &PreparedSwarm) -> Self {
         let PreparedSwarm { planned, refused, source, .. } = prepared;
 
@@ -199,30 +202,26 @@ impl Verdict {
         let is_certain =
             is_simulation_certain && knows_nodes && !outcome::fails_only_for(plan, doubted);
 
-        let has_unknown =
-            !unknown.is_empty() || recovery_varies || plan.without_node().next().is_some();
-        let worst_stack = planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default();
+        let closed_ports = planned.closed_ports();
         let basis = PlanBasis {
-            stacks: worst_stack,
+            stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
             has_refused: !refused.is_empty(),
-            has_unknown,
+            has_unknown: !unknown.is_empty()
+                || recovery_varies
+                || plan.without_node().next().is_some(),
+            has_closed_ports: closed_ports.is_some(),
             is_certain,
         };
-        let mut sign = outcome::sign_of_plan(plan, basis);
 
-        // A closed port takes the tick away, but keeps no task from running.
-        let has_closed_ports = planned.closed_ports().is_some();
-        if has_closed_ports {
-            let fails = false;
-            sign = sign.max(DeployStatus::of_concern(fails));
-        }
-
-        Self { sign, is_certain, unknown, recovery_varies, concerns, has_closed_ports }
+        let mut entries: Vec<_> = concerns.iter().map(|it| it.entry(plan.stack)).collect();
+        entries.push(simulation_entry(plan, outcome::sign_of_plan(plan, basis)));
+        let verdict = Verdict::of(&entries, Policy::DEPLOY);
+        Self { entries, verdict, is_certain, unknown, recovery_varies, concerns, closed_ports }
     }
+}
 
-    fn succeeds(&self) -> bool {
-        self.sign < DeployStatus::Fails
-    }
+fn simulation_entry(plan: &Plan, status: DeployStatus) -> Entry {
+    Entry { stack: plan.stack.to_owned(), rule: None, weight: Weight::of_simulation(status) }
 }
 
 fn blockers(refused: &[String]) -> Vec<String> {

@@ -23,7 +23,9 @@ pub(in crate::output) use markdown::{placement as markdown_placement, table as m
 pub(in crate::output) use page::{ColumnTable, TableCell, TerminalPage};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
-pub(in crate::output) use words::{left_out, nowhere, order_sentence, resumes};
+pub(in crate::output) use words::{
+    add_simulation, left_out, nowhere, order_sentence, resumes, simulated_problems,
+};
 
 use std::collections::BTreeMap;
 use std::io;

@@ -3,9 +3,9 @@
 use swarm_plan_core::plural::count;
 
 use crate::output::mark::ranked;
-use crate::output::summary::{CheckSummary, existing_findings, finding_counts, is_listed};
+use crate::output::summary::{existing_findings, finding_counts, is_listed};
 use crate::output::text::few;
-use crate::output::{CheckExtras, CheckView, Checked, Sign, masked};
+use crate::output::{CheckExtras, CheckView, Checked, masked};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::{is_doubt, join_doubts};
 
@@ -62,26 +62,26 @@ impl ChangeOmissions {
     }
 
     /// Summarizes a report that lists only the added findings.
-    pub(super) fn summary(&self, report: CheckView, extras: CheckExtras) -> CheckSummary {
+    pub(super) fn summary(&self, report: CheckView, extras: CheckExtras) -> (String, Vec<String>) {
         let labels = extras.labels;
         let mut failure = self.failure();
         let mut doubts = doubts(report, Some(extras));
 
         // The most serious fact is the verdict, and the others follow it.
-        let (status, verdict) = if let Some(added) = added_findings(report, labels) {
+        let verdict = if let Some(added) = added_findings(report, labels) {
             added
         } else if let Some(failure) = failure.take() {
-            (Sign::Risk, format!("no new problems, but {failure}"))
+            format!("no new problems, but {failure}")
         } else if let Some(doubts) = doubts.take() {
             // A file that belongs to no stack has its path as its label.
             let stacks = stack_names(report, labels, |label, stack| {
                 doubts_of(stack).any(|it| stack.sources.get(it.span.source).name != label)
             });
-            (Sign::Unknown, stacks.map(|it| it + ": ").unwrap_or_default() + &doubts)
+            stacks.map(|it| it + ": ").unwrap_or_default() + &doubts
         } else if let Some(stacks) = stack_names(report, labels, |_, _| true) {
-            (Sign::Works, format!("no new problems in {stacks}"))
+            format!("no new problems in {stacks}")
         } else {
-            (Sign::Works, "this change affects no stack that can be checked".to_owned())
+            "this change affects no stack that can be checked".to_owned()
         };
 
         let mut details: Vec<_> =
@@ -93,21 +93,23 @@ impl ChangeOmissions {
         if self.kept.len() > self.failures.len() {
             details.push(existing_findings(self.kept.iter().copied()));
         }
-        CheckSummary { status: Some(status), verdict, details }
+        (verdict, details)
     }
 }
 
-/// Returns the status and the verdict of a change that adds findings.
-fn added_findings(report: CheckView, labels: &[&str]) -> Option<(Sign, String)> {
+/// Returns the verdict of a change that adds findings.
+fn added_findings(report: CheckView, labels: &[&str]) -> Option<String> {
     let is_added =
         |it: &Diagnostic| is_listed(it.severity, report) && !is_doubt(it.rule, it.severity);
     let findings = report.stacks.iter().flat_map(|it| it.diagnostics);
     let added: Vec<_> = findings.filter(|it| is_added(it)).map(|it| it.severity).collect();
-    let status = if *added.iter().max()? == Severity::Error { Sign::Fails } else { Sign::Risk };
+    if added.is_empty() {
+        return None;
+    }
 
     let stacks = stack_names(report, labels, |_, stack| stack.diagnostics.iter().any(is_added));
     let counts = finding_counts(added.into_iter());
-    Some((status, format!("this change adds {counts} to {}", stacks.unwrap_or_default())))
+    Some(format!("this change adds {counts} to {}", stacks.unwrap_or_default()))
 }
 
 fn doubts_of<'a>(stack: &Checked<'a>) -> impl Iterator<Item = &'a Diagnostic> {

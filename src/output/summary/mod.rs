@@ -13,6 +13,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
+use crate::analysis::verdict::{Objection, Reason};
 use crate::output::human::files;
 use crate::output::style::Style;
 use crate::output::text::{few, prose_width, wrap_to};
@@ -33,8 +34,7 @@ pub(crate) fn is_highlighted(finding: &Diagnostic) -> bool {
 
 /// The verdict of `check`, and the sentences below it. The texts are not escaped.
 pub(super) struct CheckSummary {
-    /// `None` if only info-level findings are listed, because `--fail-on` decides whether those pass.
-    pub status: Option<Sign>,
+    pub status: Sign,
     pub verdict: String,
     pub details: Vec<String>,
 }
@@ -42,7 +42,8 @@ pub(super) struct CheckSummary {
 impl CheckSummary {
     /// Summarizes a report, without tips about the command line.
     pub(super) fn of(report: CheckView, extras: Option<CheckExtras>) -> Self {
-        match extras {
+        let decided = extras.map_or_else(|| report.default_verdict(), |it| it.verdict.clone());
+        let (mut verdict, details) = match extras {
             Some(extras @ CheckExtras { novelty: Some(novelty), .. }) => {
                 novelty.summary(report, extras)
             }
@@ -50,18 +51,24 @@ impl CheckSummary {
                 ChangeOmissions::default().summary(report, extras)
             }
             _ => Self::of_all_findings(report, extras),
+        };
+
+        match decided.reason() {
+            Some(Reason::Threshold(level)) if severities(report).all(|it| it < Severity::Error) => {
+                verdict = format!("{verdict}, and --fail-on is {level}");
+            }
+            Some(Reason::Objection(Objection::UnreadableInput)) => {
+                verdict = format!("some inputs could not be read or fixed; {verdict}");
+            }
+            _ => {}
         }
+        Self { status: decided.status().into(), verdict, details }
     }
 
-    fn of_all_findings(report: CheckView, extras: Option<CheckExtras>) -> Self {
+    /// Returns the text of the verdict, and the sentences below it.
+    fn of_all_findings(report: CheckView, extras: Option<CheckExtras>) -> (String, Vec<String>) {
         let listed = || severities(report).filter(|it| is_listed(*it, report));
         let worst = listed().max();
-        let mut status = match worst {
-            None => Some(Sign::Works),
-            Some(Severity::Error) => Some(Sign::Fails),
-            Some(Severity::Warning) => Some(Sign::Risk),
-            Some(_) => None,
-        };
         let highlights = highlights(report);
         let mut verdict = match worst {
             None if !highlights.is_empty()
@@ -76,7 +83,6 @@ impl CheckSummary {
         let mut details = Vec::new();
         match change::doubts(report, extras) {
             Some(doubts) if worst.is_none() => {
-                status = Some(Sign::Unknown);
                 verdict = format!("{verdict}, but {doubts}");
             }
             Some(doubts) => details.push(format!("Also, {doubts}.")),
@@ -84,7 +90,7 @@ impl CheckSummary {
         }
         details.extend(suppressed(report));
         details.extend(highlights);
-        Self { status, verdict, details }
+        (verdict, details)
     }
 
     /// Adds what a terminal report has left out, and what to run next.
@@ -112,10 +118,8 @@ impl CheckSummary {
     /// Writes the summary for a terminal of `width` columns.
     pub(super) fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         let wrap = |text: &str, indent| wrap_to(&escaped(text), 2, indent, prose_width(width));
-        if let Some(status) = self.status {
-            status.write(out)?;
-            write!(out, " ")?;
-        }
+        self.status.write(out)?;
+        write!(out, " ")?;
         Style::Strong.write_line(&wrap(&self.verdict, 2), out)?;
         self.details
             .iter()

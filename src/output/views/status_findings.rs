@@ -5,6 +5,7 @@ use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
 use crate::analysis::outcome::{DeployStatus, StatusFinding, doubted_service};
+use crate::analysis::verdict::{Blame, Weight};
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::FindingLocation;
@@ -129,6 +130,7 @@ fn describe_one(
         line,
         column,
         breaks: concern.sign == DeployStatus::Fails,
+        weight: Weight::in_deploy(original, concern.sign, Blame::Change),
         copies: original.copies(sources),
         doubted_service: doubted_service(original).map(str::to_owned),
         accepted_by: original.intentional_name(),

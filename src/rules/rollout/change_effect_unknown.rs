@@ -65,6 +65,7 @@ use crate::models::words::{code, path, together};
 use crate::rules::framework::change::{ChangeDoubt, ScriptError};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::id;
 
 pub(crate) const RULE: Rule = Rule {
     id: "change-effect-unknown",
@@ -260,7 +261,9 @@ fn has_changed(files: &[String]) -> String {
 
 /// Whether a finding only gives its report the sign `?`. If the settings raise its level, it is listed like any other.
 pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
-    rule == RULE.id && level < Severity::Warning
+    // This rule is only info if nothing shows where the data is, so the data might still be left behind.
+    let is_data_risk = rule == id::DATA_LEFT_BEHIND && level == Severity::Info;
+    rule == RULE.id && level < Severity::Warning || is_data_risk
 }
 
 /// Joins such findings, each with its message, into one sentence. Returns `None` if there are none.

@@ -128,9 +128,9 @@ impl<'a> MaintenanceReport<'a> {
         }
     }
 
-    /// Whether every task runs again with its data after the last step.
-    pub(crate) fn succeeds(&self) -> bool {
-        self.sign < DeployStatus::Fails
+    /// Returns the status, which is a failure unless every task runs again with its data after the last step.
+    pub(crate) fn status(&self) -> DeployStatus {
+        self.sign
     }
 
     /// Writes the report. `width` applies to text, which also stands in for HTML.

@@ -33,6 +33,7 @@ pub(super) use loss::{is_harmless, is_worth_listing, summary};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, order};
+pub(in crate::output) use problem::{add_simulation, simulated_problems};
 pub(super) use problem::{problems, waiting};
 pub(super) use quorum::{about_nodes, assumed_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{

@@ -1,5 +1,7 @@
 //! The wording of a plan's problems, with their reasons and fixes.
 
+use std::cmp::Reverse;
+
 use swarm_plan_core::plan::{
     Addresses, Cause, Fix, Pending, Plan, Problem, Reason, Service, Update, is_pending,
 };
@@ -7,14 +9,18 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
+use crate::analysis::outcome;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::words::tried_orders;
-use crate::output::finding::{FindingBlock, HelpLine};
+use crate::output::ReportedFinding;
+use crate::output::finding::{FindingBlock, HelpLine, fold};
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::{FixAdvice, advice, breaches, example, lacks, order};
 use crate::output::text::few;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Stops;
+use crate::rules::{self, id};
 
 /// The maximum number of fixes that are shown for one problem.
 const MAX_FIXES: usize = 5;
@@ -78,6 +84,104 @@ pub(in crate::output::plan) fn problems(
     swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
 ) -> Vec<FindingBlock> {
+    let concerns = extras.map(|it| it.concerns).unwrap_or_default();
+    let mut concerns: Vec<_> = concerns.iter().filter(|it| it.is_in_plan(plan)).collect();
+    concerns.sort_by_key(|it| !it.breaks);
+
+    let mut blocks: Vec<_> = concerns.iter().map(|it| it.block()).collect();
+    let findings = concerns.into_iter().zip(&mut blocks).collect();
+    let others = add_simulation(findings, simulated_problems(plan, swarm, extras));
+
+    let folded = fold(blocks.into_iter().map(|it| ((), it))).into_iter().map(|((), it)| it);
+    let mut all: Vec<_> = folded.chain(others).collect();
+    all.sort_by_key(|it| Reverse(it.severity));
+    all
+}
+
+/// Adds the reasons and fixes of the `simulated` problems to the findings that report the same. The help of a rule is
+/// never replaced. Returns the problems that no finding reports.
+pub(in crate::output) fn add_simulation(
+    mut findings: Vec<(&ReportedFinding, &mut FindingBlock)>,
+    mut simulated: Vec<SimulatedProblem>,
+) -> Vec<FindingBlock> {
+    simulated.retain(|problem| {
+        let mut is_reported = false;
+        for (_, block) in findings.iter_mut().filter(|(it, _)| problem.is_reported_by(it)) {
+            problem.add_to(block);
+            is_reported = true;
+        }
+        !is_reported
+    });
+    simulated.into_iter().map(|it| it.block).collect()
+}
+
+/// A problem that the simulation has found.
+pub(in crate::output) struct SimulatedProblem {
+    /// `None` for a closed port.
+    cause: Option<Cause>,
+    block: FindingBlock,
+}
+
+impl SimulatedProblem {
+    fn is_reported_by(&self, finding: &ReportedFinding) -> bool {
+        let has_service = finding.service.iter().any(|it| self.block.services.contains(it));
+        match self.cause {
+            Some(Cause::Refused) => has_service && finding.stops == Stops::Deploy,
+            Some(Cause::Rejected) => has_service && finding.stops != Stops::Nothing,
+            Some(Cause::OrderMatters) => finding.rule == id::PLACEMENT_ORDER_DEPENDENT,
+            Some(Cause::NoQuorum) => finding.is_of_placement() && finding.stops == Stops::Deploy,
+            Some(Cause::Policy) => {
+                finding.stops == Stops::Nothing && rules::traits(finding.rule).depends_on_capacity
+            }
+            Some(Cause::NoAddresses | Cause::AddressesInUpdate) => {
+                finding.is_of_placement() && finding.service.is_none()
+            }
+            Some(_) => has_service && finding.is_of_placement() && finding.stops != Stops::Nothing,
+            None => finding.rule == id::REQUIRED_PORT_CLOSED,
+        }
+    }
+
+    /// Adds why no node fits, and the fixes that the simulation has tried. For other causes, the rule knows more.
+    fn add_to(&self, finding: &mut FindingBlock) {
+        let is_about_room = matches!(
+            self.cause,
+            Some(
+                Cause::Pending | Cause::UpdateStuck | Cause::NextUpdateStuck | Cause::OrderMatters
+            )
+        );
+        if !is_about_room {
+            return;
+        }
+
+        for note in &self.block.notes {
+            if !finding.notes.contains(note) && !finding.pinned_notes.contains(note) {
+                finding.pinned_notes.push(note.clone());
+            }
+        }
+
+        for fix in &self.block.help {
+            let action = fix.text.trim_start_matches("or ");
+            let is_known = |own: &HelpLine| {
+                own.text.contains(action) && fix.commands.iter().all(|it| own.text.contains(it))
+            };
+            if action != CORRECT_CONSTRAINT && !finding.help.iter().any(is_known) {
+                let prefix = if finding.help.is_empty() { "" } else { "or " };
+                let text = format!("{prefix}{action}");
+                finding.help.push(HelpLine::with_commands(text, fix.commands.clone()));
+            }
+        }
+    }
+}
+
+/// The help for a constraint that no node matches, if nothing else is known.
+const CORRECT_CONSTRAINT: &str = "correct the placement constraint";
+
+/// Describes the problems that the simulation finds, as [`problems`] lists them.
+pub(in crate::output) fn simulated_problems(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    extras: Option<PlanExtras>,
+) -> Vec<SimulatedProblem> {
     let mut all: Vec<(Cause, ProblemText)> = Vec::new();
     for issue in &plan.problems() {
         let Some(mut description) = problem(plan, swarm, issue) else { continue };
@@ -102,14 +206,17 @@ pub(in crate::output::plan) fn problems(
     }
 
     let is_certain = extras.is_none_or(|it| it.is_certain);
-    let findings = all.into_iter().map(|(cause, description)| {
-        let is_error = cause.is_fatal() && is_certain;
-        description.into_finding(if is_error { Severity::Error } else { Severity::Warning })
+    let problems = all.into_iter().map(|(cause, description)| SimulatedProblem {
+        cause: Some(cause),
+        block: description.into_finding(outcome::severity_of_problem(cause, is_certain)),
     });
 
-    // A closed port does not keep any task from running.
     let closed = extras.and_then(|it| it.closed_ports).into_iter().flat_map(|it| &it.details);
-    findings.chain(closed.map(|it| it.finding(Severity::Warning))).collect()
+    let closed = closed.map(|it| SimulatedProblem {
+        cause: None,
+        block: it.finding(outcome::CLOSED_PORT_IN_PLAN),
+    });
+    problems.chain(closed).collect()
 }
 
 /// Returns the keys of the services that have a problem.
@@ -263,7 +370,7 @@ fn fixes_for_pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> 
 
     let mut lacks = pending.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
     if pending.remedies.is_empty() && lacks.any(|it| matches!(it, Lack::Constraint { .. })) {
-        return vec![text("correct the placement constraint".to_owned())];
+        return vec![text(CORRECT_CONSTRAINT.to_owned())];
     }
     pending.remedies.iter().map(|it| advice(plan, swarm, it)).collect()
 }

@@ -1,0 +1,174 @@
+//! What a problem means for a verdict: its effect on the deploy, and whether the change is to blame for it.
+
+use crate::analysis::outcome::DeployStatus;
+use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+
+/// What a problem does to a deploy, from the least to the most serious.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Effect {
+    None,
+    /// The effect of a changed input is not known.
+    Unknown,
+    /// The deploy succeeds, but something can go wrong.
+    Risk,
+    /// Docker's random order of updates decides whether the deploy stops.
+    MightStop,
+    /// Docker accepts the deploy, but tasks will not run or a route will go down.
+    Breaks,
+    /// Docker rejects the deploy, or a part of it.
+    Rejects,
+}
+
+/// How closely a problem is tied to the change under review, from the least to the most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Blame {
+    /// It is in an unchanged file that no script, document or setting deploys.
+    UnchangedGuess,
+    /// It is in a stack that the change does not touch.
+    UnchangedStack,
+    /// The stack has changed, but had the same failure before.
+    Past,
+    /// It is not new, but the deploy of this change runs into it.
+    Deploy,
+    /// The change introduces it. If there is no change to compare with, this applies to every finding.
+    Change,
+}
+
+/// All that a verdict needs to know about a problem.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Weight {
+    severity: Severity,
+    effect: Effect,
+    blame: Blame,
+}
+
+impl Effect {
+    /// Whether the deploy cannot be relied on to succeed.
+    pub(crate) fn is_failure(self) -> bool {
+        self >= Self::MightStop
+    }
+
+    /// Whether the deploy certainly fails.
+    pub(crate) fn is_certain_failure(self) -> bool {
+        self >= Self::Breaks
+    }
+
+    fn of_status(status: DeployStatus) -> Self {
+        match status {
+            DeployStatus::Works => Self::None,
+            DeployStatus::Unknown => Self::Unknown,
+            DeployStatus::Risk => Self::Risk,
+            DeployStatus::Fails => Self::Breaks,
+        }
+    }
+}
+
+impl Weight {
+    /// Weighs a finding that gives its deploy this `status`.
+    pub(crate) fn in_deploy(finding: &Finding, status: DeployStatus, blame: Blame) -> Self {
+        let effect = match Effect::of_status(status) {
+            Effect::Breaks if finding.stops == Stops::Deploy => Effect::Rejects,
+            effect => effect,
+        };
+        Self { severity: finding.severity, effect, blame }
+    }
+
+    /// Weighs a finding that `check` lists. `facts` is missing if a user of the library has supplied it.
+    pub(crate) fn of_listed(finding: &Diagnostic, facts: Option<&Finding>) -> Self {
+        let severity = finding.severity;
+        let effect = match facts {
+            _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,
+            _ if severity < Severity::Warning => Effect::None,
+            Some(it) if it.fails_deploy() && it.stops == Stops::Deploy => Effect::Rejects,
+            Some(it) if it.fails_deploy() => Effect::Breaks,
+            None if rules::is_refusal(finding.rule, severity) => Effect::Rejects,
+            _ => Effect::Risk,
+        };
+        Self { severity, effect, blame: Blame::Change }
+    }
+
+    /// Weighs a problem that no rule reports.
+    pub(crate) fn without_finding(effect: Effect, blame: Blame) -> Self {
+        let severity = match effect {
+            Effect::None | Effect::Unknown => Severity::Info,
+            Effect::Risk | Effect::MightStop => Severity::Warning,
+            Effect::Breaks | Effect::Rejects => Severity::Error,
+        };
+        Self { severity, effect, blame }
+    }
+
+    /// Weighs the result of a simulation.
+    pub(crate) fn of_simulation(status: DeployStatus) -> Self {
+        Self::without_finding(Effect::of_status(status), Blame::Deploy)
+    }
+
+    /// Returns the weight with another effect, which follows from the deploy as a whole.
+    pub(crate) fn with_effect(self, effect: Effect) -> Self {
+        Self { effect, ..self }
+    }
+
+    pub(crate) fn with_blame(self, blame: Blame) -> Self {
+        Self { blame, ..self }
+    }
+
+    /// Returns the weight of a finding that another analysis of the same files reports as `severity`. The higher level
+    /// applies, because each analysis lowers a finding only if it lacks evidence.
+    pub(crate) fn at_least(self, severity: Severity) -> Self {
+        Self { severity: self.severity.max(severity), ..self }
+    }
+
+    pub(crate) fn severity(self) -> Severity {
+        self.severity
+    }
+
+    pub(crate) fn effect(self) -> Effect {
+        self.effect
+    }
+
+    pub(crate) fn blame(self) -> Blame {
+        self.blame
+    }
+
+    /// Whether the problem is in a stack that the change affects.
+    pub(crate) fn is_of_change(self) -> bool {
+        self.blame >= Blame::Past
+    }
+
+    /// Whether the problem can affect a verdict without `--fail-on`.
+    pub(crate) fn is_notable(self) -> bool {
+        self.effect > Effect::None
+    }
+
+    /// Returns the status that the problem gives a command that does not fail.
+    pub(super) fn status_if_passing(self) -> DeployStatus {
+        match self.effect {
+            _ if !self.is_of_change() => DeployStatus::Works,
+            Effect::None => DeployStatus::Works,
+            Effect::Unknown => DeployStatus::Unknown,
+            _ => DeployStatus::Risk,
+        }
+    }
+
+    /// Describes the weight for the debug log. The text follows the name of the rule.
+    pub(super) fn explanation(self) -> String {
+        let effect = match self.effect {
+            Effect::None => "has no effect",
+            Effect::Unknown => "has an unknown effect",
+            Effect::Risk => "is a risk",
+            Effect::MightStop => "might stop the deploy",
+            Effect::Breaks => "breaks the stack",
+            Effect::Rejects => "stops the deploy",
+        };
+        let blame = match self.blame {
+            Blame::UnchangedGuess => "is in an unchanged file that nothing is known to deploy",
+            Blame::UnchangedStack => "is in an unchanged stack",
+            Blame::Past => "did so before the change",
+            Blame::Deploy => "is not new",
+            Blame::Change => "counts as new",
+        };
+        format!("{effect}, {blame}")
+    }
+}
