@@ -181,24 +181,33 @@ fn no_commands_import_each_other() {
     assert!(uses.is_empty(), "these files of src/cli import each other: {uses:#?}");
 }
 
-/// Returns the source files outside the core and `analysis` whose code, without its tests, matches a pattern.
-fn files_outside_analysis_with(pattern: &str) -> Vec<String> {
+/// Returns the source files whose code, without its tests, matches a pattern. Their paths start at `src`.
+///
+/// Each of the `examples` must match, and must still be in the source. Otherwise a rename would make the search find
+/// nothing for ever.
+fn files_with(pattern: &str, examples: &[&str]) -> Vec<String> {
     let pattern = regex::Regex::new(pattern).unwrap();
-    let is_free = |file: &Path| {
-        ["src/core", "src/analysis"].iter().any(|it| file.starts_with(root().join(it)))
-            || file.extension().is_none_or(|it| it != "rs")
-            || file.ends_with("tests.rs")
+    let is_code = |file: &Path| {
+        file.extension().is_some_and(|it| it == "rs")
+            && !file.ends_with("tests.rs")
+            && !file.starts_with(root().join("src/core"))
     };
-    let matches = |file: &Path| {
+    let code_of = |file: &Path| {
         let text = read(file);
         let lines = text.split("#[cfg(test)]\nmod").next().unwrap().lines();
-        pattern.is_match(&lines.filter(|it| !it.trim().starts_with("//")).collect::<String>())
+        lines.filter(|it| !it.trim().starts_with("//")).collect::<String>()
     };
-    files("src")
-        .iter()
-        .filter(|it| !is_free(it) && matches(it))
-        .map(|it| it.display().to_string())
-        .collect()
+    let mut all = files("src");
+    all.retain(|it| is_code(it));
+    let all: Vec<_> = all.iter().map(|it| (it, code_of(it))).collect();
+
+    for example in examples {
+        assert!(pattern.is_match(example), "the pattern misses `{example}`");
+        assert!(all.iter().any(|(_, code)| code.contains(example)), "`{example}` is outdated");
+    }
+    let matching = all.iter().filter(|(_, code)| pattern.is_match(code));
+    let relative = matching.map(|(file, _)| file.strip_prefix(root().join("src")).unwrap());
+    relative.map(|it| it.to_string_lossy().replace('\\', "/")).collect()
 }
 
 /// All commands give one answer, because they read one simulation.
@@ -206,22 +215,28 @@ fn files_outside_analysis_with(pattern: &str) -> Vec<String> {
 fn only_the_analysis_simulates() {
     let calls = r"\b(scheduler::(schedule|order_matters)|plan::(plan|watched|full|brief\w*|after_deploys))\b[(,;]";
     let imports = r"use swarm_plan_core::(scheduler|plan)::\{[^}]*\b(schedule|order_matters|plan|watched|full|brief\w*|after_deploys)[,}]";
-    assert_eq!(files_outside_analysis_with(&format!("{calls}|{imports}")), [""; 0]);
+    let mut found = files_with(&format!("{calls}|{imports}"), &["plan::after_deploys("]);
+    found.retain(|it| !it.starts_with("analysis/"));
+    assert_eq!(found, [""; 0]);
 }
 
 #[test]
 fn reports_judge_nothing() {
-    let mut found = files_outside_analysis_with(r"\b(analysis::(prepare|judge)|Swarm::new)\(");
-    assert!(!found.is_empty(), "the pattern is outdated");
-    found.retain(|it| Path::new(it).starts_with(root().join("src/output")));
-    assert_eq!(found, [""; 0], "judge in src/deploy, and pass the result to the report");
+    let examples = ["analysis::prepare(", " prepare(&mut", "analysis::judge(", "SwarmModel::new("];
+    let mut found = files_with(r"(analysis::| )(prepare|judge)\(|\bSwarmModel::new\(", &examples);
+    found.retain(|it| it.starts_with("output/"));
+    assert_eq!(found, [""; 0], "judge in src/deploy or src/change, and pass the result on");
 }
 
-/// Other code only compares a sign, or matches on it.
+/// Other code only compares a status, or matches on it.
 #[test]
-fn only_the_analysis_builds_a_sign() {
-    let built = r"([^=!<>]= |=> |: |\{ +|Some\(|return )(outcome::)?DeployStatus::(Works|Risk|Fails) *[;,})]";
-    assert_eq!(files_outside_analysis_with(built), [""; 0]);
+fn only_the_analysis_builds_a_status() {
+    let variant = r"([^=!<>]= |=> |: |\{ +|[a-z]\(|return )(outcome::)?DeployStatus::(Works|Unknown|Risk|Fails) *[;,})]";
+    let indirect = r"DeployStatus::(of_concern|REFUSED|default)\b";
+    let examples = ["return DeployStatus::Fails;", "DeployStatus::of_concern("];
+    let mut found = files_with(&format!("{variant}|{indirect}"), &examples);
+    found.retain(|it| it.starts_with("output/") || it.starts_with("cli/"));
+    assert_eq!(found, [""; 0]);
 }
 
 #[test]

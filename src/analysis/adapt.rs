@@ -32,7 +32,10 @@ pub(super) fn adapt(
         return;
     }
 
-    context.method.keep_additions(specs, stack, running, context.request.stack_name);
+    // Earlier stack files have none of the things that a tool adds, so what they lose is a change.
+    if running.is_whole {
+        context.method.keep_additions(specs, stack, running, context.request.stack_name);
+    }
     if !context.flags.resolves_all_images() {
         keep_images(specs, running);
     }

@@ -7,6 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::diff::{self, Change, Diff, Object};
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 
+use crate::analysis::verdict::{Blame, Weight};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
@@ -93,7 +94,17 @@ impl Judgment<'_> {
     }
 }
 
-impl StatusFinding<'_> {
+impl<'a> StatusFinding<'a> {
+    /// Takes a finding that is listed although it leaves the status alone.
+    pub(crate) fn without_effect(finding: &'a Finding) -> Self {
+        Self { finding, sign: DeployStatus::Works }
+    }
+
+    /// Returns its weight, if there is no change to compare with.
+    pub(crate) fn weight(self) -> Weight {
+        Weight::in_deploy(self.finding, self.sign, Blame::Change)
+    }
+
     /// Whether it is a risk that the service had before, and that neither a restart nor a placement brings up.
     fn is_old_risk(self) -> bool {
         self.sign == DeployStatus::Risk
@@ -350,6 +361,12 @@ impl Finding {
         let is_certain_as_written =
             !self.assumptions.is_empty() && self.assumptions.iter().all(may_be_rewritten);
         self.stops == Stops::Deploy && (self.is_certain || is_certain_as_written)
+    }
+
+    /// Whether it can make the new tasks of its service fail, stall or lose data.
+    pub(crate) fn harms_new_tasks(&self) -> bool {
+        let traits = rules::traits(self.rule);
+        self.stops == Stops::Tasks || traits.is_of_restart || traits.depends_on_capacity
     }
 
     /// Whether it can keep a deploy from getting a tick.

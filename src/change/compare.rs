@@ -19,7 +19,7 @@ use crate::change::history::FixedRejection;
 use crate::change::history::uncertain::UncertainBase;
 use crate::change::old_state::OldState;
 use crate::change::trial::TrialDeploy;
-use crate::change::{debug_log, repair};
+use crate::change::{age, debug_log, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::refused::RejectedFiles;
@@ -238,6 +238,24 @@ pub(crate) fn judge_refused<T>(
         work(prepared, findings)
     });
     result.ok()
+}
+
+/// Returns the findings for stack files that Docker cannot load, with their ages.
+pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> Judgment<'static> {
+    let mut outcome = Judgment::default();
+    outcome.report.findings = if let Some(impact) = &old.impact {
+        impact.findings.clone()
+    } else {
+        let analyzed =
+            analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
+        let mut findings = analyzed.unwrap_or_default().report.findings;
+        age::of_rejected_stack(&mut findings, old);
+        findings
+    };
+
+    let of_change = judge_refused(inputs, old, RulesToRun::Verdict, |_, findings| findings);
+    outcome.report.findings.extend(of_change.unwrap_or_default());
+    outcome
 }
 
 /// Collects the effects of a deploy that the `diff` of its specs does not show, for the rules about a change.

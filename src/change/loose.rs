@@ -19,7 +19,7 @@ use crate::repository::discovery::{Inventories, Origin, Project};
 use crate::rules;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::change::ScriptError;
+use crate::rules::framework::change::{ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// One such finding, in the form of the report of a stack.
@@ -107,7 +107,12 @@ impl RepositoryChange {
             let file = PathBuf::from(&gap.name);
             let inside = project.relative(&full_path(&file));
             let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&inside));
-            let (diagnostic, doubt) = rules::unknown_effect(gap.name.clone(), error);
+            let reason = self
+                .reasons
+                .get(&gap.name)
+                .map_or("which looks like a stack file, but belongs to no stack", String::as_str);
+            let unchecked = UncheckedFile { path: gap.name.clone(), reason: reason.to_owned() };
+            let (diagnostic, doubt) = rules::unknown_effect(unchecked, error);
             drafts.push(Draft {
                 diagnostic,
                 doubt,

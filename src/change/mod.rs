@@ -30,18 +30,21 @@ mod reach;
 mod read;
 mod repair;
 mod routes;
+pub(crate) mod settings;
 mod trial;
 mod unfollowed;
 mod unshown;
 mod unused_inputs;
+pub(crate) mod weigh;
 mod written;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::StackImpact;
 pub(crate) use loose::LooseFinding;
-pub(crate) use unshown::{SkippedEdits, edits_of_skipped_file};
+pub(crate) use reach::might_be_deploy_input;
+pub(crate) use unshown::skipped_stack;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -126,6 +129,8 @@ pub(crate) struct RepositoryChange {
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
     broken: Vec<BrokenCommand>,
+    /// Why each changed file among the `gaps` might affect a deploy, by its path as the user sees it.
+    reasons: BTreeMap<String, String>,
     /// The commits that lead to the first base.
     base_history: Option<Arc<BaseBranch>>,
     /// The findings that belong to none of these stacks. If the user names the stacks, only those about their commands.
@@ -201,12 +206,14 @@ impl RepositoryChange {
         let mut paths = ChangedPaths::new(request, &project.root, base);
         let files_without_stack = paths.record_changed_files(project, &mut today.chosen);
 
-        let mut gaps = NotChecked::default();
+        let mut reasons = BTreeMap::new();
         // There is no directory if the user asks only about specific stacks, as in `diff -c shop.yml`.
         if let Some(directory) = &request.directory {
-            let files = files_without_stack.into_iter().filter(|it| it.starts_with(directory));
-            gaps.add(GapKind::ChangedFiles, files.map(|it| relative(it).display().to_string()));
+            let files = files_without_stack.into_iter().filter(|(it, _)| it.starts_with(directory));
+            reasons.extend(files.map(|(it, reason)| (relative(it).display().to_string(), reason)));
         }
+        let mut gaps = NotChecked::default();
+        gaps.add(GapKind::ChangedFiles, reasons.keys());
 
         Self {
             paths,
@@ -215,6 +222,7 @@ impl RepositoryChange {
             only_neighbors_differ: false,
             gaps,
             broken: Vec::new(),
+            reasons,
             base_history,
             loose: Vec::new(),
         }

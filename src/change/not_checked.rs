@@ -54,7 +54,7 @@ pub(crate) fn not_checked(
         }
     }
 
-    let files_with_unknown_effect = &change.unfollowed;
+    let files_with_unknown_effect = change.unfollowed.iter().map(|it| &it.path);
     let configs_not_reloaded = change.stale_configs.values().flatten();
     gaps.add(GapKind::ChangedFiles, files_with_unknown_effect);
     gaps.add(GapKind::ChangedFiles, configs_not_reloaded);

@@ -7,7 +7,6 @@ use std::sync::{LazyLock, OnceLock};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::hidden::Hidden;
-use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::Fact;
 use swarm_plan_core::stack::Stack;
@@ -67,6 +66,8 @@ pub(crate) struct OldStack {
     facts: SpecFacts,
     /// `None` if the stack did not exist.
     pub(super) inputs: Option<DeployInputs>,
+    /// The files that Docker rejects, if the state has only their valid parts.
+    rejected_inputs: Option<DeployInputs>,
     /// The findings of `inputs`, analyzed on first use.
     findings: OnceLock<FindingTally<'static>>,
 }
@@ -77,13 +78,14 @@ impl OldStack {
         Some(self.inputs.as_ref()?.tree())
     }
 
-    /// Passes the difference between files that Docker refuses and a `new` version to `work`, as if both were valid.
-    pub(crate) fn with_edits<T>(
-        &self,
-        new: &analysis::PreparedDeploy,
-        work: impl FnOnce(&Diff) -> T,
-    ) -> T {
-        work(&new.compare_with(&running("", &self.specs), &self.facts))
+    /// Returns the stack files as they were written; `None` if the stack did not exist.
+    pub(crate) fn written_inputs(&self) -> Option<&DeployInputs> {
+        self.inputs.as_ref().or(self.rejected_inputs.as_ref())
+    }
+
+    /// Whether Docker rejects the files, and their valid parts are assumed to run.
+    pub(crate) fn is_guessed(&self) -> bool {
+        self.rejected_inputs.is_some()
     }
 
     /// Returns the state, called `name`, that the valid parts of the files would give.
@@ -94,7 +96,15 @@ impl OldStack {
             !it.task_template.container_spec.image.is_empty()
                 && key.chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it))
         });
-        OldState::of_files(name, Self { specs, facts: self.facts.clone(), ..Self::default() })
+        let stack = Self {
+            specs,
+            facts: self.facts.clone(),
+            sources: self.sources.clone(),
+            hidden: self.hidden.clone(),
+            rejected_inputs: self.inputs.clone(),
+            ..Self::default()
+        };
+        OldState::of_files(name, stack)
     }
 
     /// The variables of the deploy; `None` if the stack did not exist.
@@ -199,6 +209,7 @@ impl OldState {
             specs,
             facts,
             inputs: Some(inputs.clone()),
+            rejected_inputs: None,
             findings: OnceLock::new(),
         };
         (Self::of_files(name, stack), load_error)

@@ -1,6 +1,6 @@
 //! The paths that a change has, and whether a stack reads one of them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -126,15 +126,15 @@ impl ChangedPaths {
     /// Also sets the two fields that need the `project`: `reach` and `has_several_stacks`.
     ///
     /// Returns the absolute paths of the changed files that might affect a deploy for which discovery has found no stack,
-    /// such as a template from which a script generates the stack file.
+    /// such as a template from which a script generates the stack file. Each comes with the reason.
     pub(super) fn record_changed_files(
         &mut self,
         project: &Project,
         deploys: &mut [StackDeploy],
-    ) -> BTreeSet<PathBuf> {
-        let Some(base) = &self.base else { return BTreeSet::new() };
+    ) -> BTreeMap<PathBuf, String> {
+        let Some(base) = &self.base else { return BTreeMap::new() };
         if self.is_only_prose() {
-            return BTreeSet::new();
+            return BTreeMap::new();
         }
 
         self.has_several_stacks = project.stacks.len() > 1;

@@ -7,7 +7,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::Stack;
@@ -20,10 +20,11 @@ use crate::change::reach::{DeployUnknowns, ScriptedReloads};
 use crate::change::read;
 use crate::deploy::DeployInputs;
 use crate::deploy_tools::jinja;
+use crate::models::words::together;
 use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
-use crate::rules::framework::change::ChangeFacts;
+use crate::rules::framework::change::{ChangeFacts, UncheckedFile};
 use crate::rules::{ConfigUptake, MountedFile};
 
 /// The most files of one mount that are compared one by one. For a larger mount, Git says which have changed.
@@ -46,7 +47,7 @@ impl DeployInputs {
         let mounted = mounted.filter_map(|it| self.edits_below(&it, old, 1).pop());
         mounted
             .map(|it| self.shown_path(it))
-            .chain(self.changed_indirect_inputs(stack, old))
+            .chain(self.changed_indirect_inputs(stack, old).into_iter().map(|it| it.path))
             .collect()
     }
 
@@ -69,7 +70,7 @@ impl DeployInputs {
             .collect();
 
         let new = self.tree();
-        let mut unfollowed = IndexSet::new();
+        let mut mounting: IndexMap<String, IndexSet<&str>> = IndexMap::new();
         let mut edits_by_source = BTreeMap::new();
         let reloads = LazyCell::new(|| self.scripted_reloads(stack));
         let not_restarted = stack.services.iter().filter(|it| !restarted.contains(&it.name.value));
@@ -109,23 +110,24 @@ impl DeployInputs {
                 if is_certainly_stale {
                     facts.stale_configs.entry(name.clone()).or_default().push(shown);
                 } else {
-                    unfollowed.insert(shown);
+                    mounting.entry(shown).or_default().insert(name);
                 }
             }
         }
 
         // Add changed inputs such as `VERSION`. Skip the files of new configs and secrets, which the diff shows.
         let already_shown = self.files_of_new_objects(stack, diff);
-        unfollowed.extend(
-            self.changed_indirect_inputs(stack, old)
-                .into_iter()
-                .filter(|it| !already_shown.contains(it)),
-        );
+        let mounted = mounting.into_iter().map(|(path, services)| {
+            let verb = if services.len() == 1 { "mounts" } else { "mount" };
+            UncheckedFile { path, reason: format!("which {} {verb}", together(services)) }
+        });
+        let indirect = self.changed_indirect_inputs(stack, old).into_iter();
+        let unfollowed = mounted.chain(indirect.filter(|it| !already_shown.contains(&it.path)));
 
         // A file that is reported as stale for one service is not reported again as unfollowed.
-        let stale: BTreeSet<_> = facts.stale_configs.values().flatten().collect();
-        facts.unfollowed = unfollowed.into_iter().filter(|it| !stale.contains(it)).collect();
-        for file in &facts.unfollowed {
+        let mut reported: BTreeSet<_> = facts.stale_configs.values().flatten().cloned().collect();
+        facts.unfollowed = unfollowed.filter(|it| reported.insert(it.path.clone())).collect();
+        for UncheckedFile { path: file, .. } in &facts.unfollowed {
             debug_log::stack(
                 &self.deploy,
                 format_args!(
@@ -135,14 +137,25 @@ impl DeployInputs {
         }
     }
 
-    /// Returns the paths of the changed files that can set a variable, whose old content a Git filter hides, or
+    /// Returns the changed files that can set a variable, whose old content a Git filter hides, or
     /// that might render differently.
-    fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
+    fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<UncheckedFile> {
+        let because = |reason: &'static str| move |path: PathBuf| (path, reason.to_owned());
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
+        let filtered = filtered.map(because("whose earlier content a Git filter hides"));
+        let supplier =
+            self.changed_supplier(stack, old).map(because("which seems to complete the stack"));
+        let templates = self.altered_templates(old).into_iter();
+        let templates =
+            templates.map(because("whose template statements might render differently"));
+
         let changed = filtered
             .chain(self.changes_behind_unknowns(stack, old))
-            .chain(self.changed_supplier(stack, old));
-        changed.chain(self.altered_templates(old)).map(|it| self.shown_path(it)).collect()
+            .chain(supplier)
+            .chain(templates);
+        changed
+            .map(|(path, reason)| UncheckedFile { path: self.shown_path(path), reason })
+            .collect()
     }
 
     /// Returns the Jinja templates in which the change edits a statement, or the lines between two statements.
@@ -220,7 +233,7 @@ impl DeployInputs {
 
     /// Returns the changed files that might affect a part of `stack` that we cannot evaluate, such as `VERSION` for the
     /// variable in `export TAG=$(cat VERSION)`. `old` is the repository before the change.
-    fn changes_behind_unknowns(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
+    fn changes_behind_unknowns(&self, stack: &Stack, old: &dyn Files) -> Vec<(PathBuf, String)> {
         let deploy = &self.deploy;
         // There is a tracer only if some changed file might affect a deploy through its scripts.
         let Some(script_tracer) = &deploy.change_context().reach else { return Vec::new() };

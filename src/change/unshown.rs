@@ -4,14 +4,14 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
-use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
-use crate::change::read::OrLog;
+use crate::change::read;
 use crate::change::written::{self, YamlText};
-use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace};
+use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, full_path};
 use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
 
 impl DeployInputs {
@@ -62,6 +62,12 @@ impl DeployInputs {
             }
         }
         unshown
+    }
+
+    /// Returns the lines that have changed since `old`, for files that cannot be parsed.
+    pub(crate) fn text_edits(&self, old: &Self) -> Vec<WrittenEdit> {
+        let versions = self.versions_of_files(old).into_iter();
+        versions.flat_map(|(before, after)| written::edits(before, after)).collect()
     }
 
     /// Pairs each stack file with the one of `old` that has its name, or else its position.
@@ -186,45 +192,11 @@ fn is_shown_by_key(edit: &WrittenEdit, diff: &Diff) -> bool {
     change.outcome == Outcome::Create || change.fields.iter().any(has_setting)
 }
 
-/// The edits of a file that belongs to no stack. Their secrets are masked.
-pub(crate) struct SkippedEdits {
-    /// The path as the user sees it.
-    pub file: String,
-    pub edits: Vec<WrittenEdit>,
-    /// The new version, which the added lines point into.
-    pub sources: Sources,
-}
-
-/// Returns the edits of a `file` that belongs to no stack, with their secrets masked.
-///
-/// Returns `None` unless both versions can be read and have a `services:` section. Secrets are located by loading the
-/// file as a stack, so a file without services could not be masked.
-pub(crate) fn edits_of_skipped_file(
-    file: &str,
-    old: &SharedFileSource,
-    new: &SharedFileSource,
-) -> Option<SkippedEdits> {
-    let read = |tree: &SharedFileSource| {
-        let deploy = StackDeploy { files: vec![file.into()], ..StackDeploy::default() };
-        let inputs = deploy
-            .read_from(&Workspace::of(tree.clone()))
-            .or_log("the edits of a skipped file are not shown")?;
-        let id = *inputs.files.first()?;
-        if !inputs.sources.get(id).text.lines().any(|line| line.starts_with("services:")) {
-            return None;
-        }
-
-        let mut sources = inputs.sources.clone();
-        let stack = prepare(&mut sources, inputs.context()).stack;
-        let secrets = inputs.secrets(&sources, &stack).spans;
-        Some((id, sources, secrets))
-    };
-
-    let (old_id, old_sources, old_secrets) = read(old)?;
-    let (new_id, new_sources, new_secrets) = read(new)?;
-    let edits = written::edits(
-        YamlText { id: old_id, text: &old_sources.get(old_id).text, secrets: &old_secrets },
-        YamlText { id: new_id, text: &new_sources.get(new_id).text, secrets: &new_secrets },
-    );
-    Some(SkippedEdits { file: file.to_owned(), edits, sources: new_sources })
+/// Returns a deploy of a `file` that belongs to no stack, if the `tree` has it with a `services:` section.
+pub(crate) fn skipped_stack(file: &str, tree: &SharedFileSource) -> Option<StackDeploy> {
+    let text = read::text(&**tree, &full_path(file.as_ref()))?;
+    let has_services =
+        text.trim_start_matches('\u{feff}').lines().any(|it| it.starts_with("services:"));
+    let deploy = StackDeploy { files: vec![file.into()], ..StackDeploy::default() };
+    has_services.then(|| deploy.with_unknown_variables())
 }

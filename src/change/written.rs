@@ -13,6 +13,7 @@ use swarm_plan_core::shell::without_comment;
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::{secret, yaml};
 
+use crate::change::settings::{SECTIONS, is_harmless};
 use crate::rules::framework::change::{WrittenEdit, WrittenLine};
 
 /// The most levels of keys that are told apart.
@@ -78,12 +79,18 @@ impl YamlText<'_> {
 
             let keys =
                 line.keys.iter().map(|key| self.masked(key, &secrets).replace(['"', '\''], ""));
+            let mut keys: Vec<_> = keys.collect();
+            let shows_value =
+                is_in_harmless_setting(&keys) && !self.text[line.content.clone()].starts_with("{%");
+            if !shows_value {
+                keep_known_keys(&mut keys);
+            }
             let written = WrittenLine {
                 span: self.span(&line.content),
                 parents: line.keys.iter().map(|key| self.span(key)).collect(),
-                value: self.masked(&line.value, &secrets),
+                value: shows_value.then(|| self.masked(&line.value, &secrets)),
             };
-            missing.push((keys.collect(), written));
+            missing.push((keys, written));
         }
         missing
     }
@@ -155,6 +162,31 @@ impl YamlText<'_> {
     fn span(self, range: &Range<usize>) -> Span {
         Span::new(self.id, range.start, range.end)
     }
+}
+
+/// Whether the keys of a line lead to a value that cannot be secret. The line may never have been loaded, like one in the
+/// second branch of a template, so nothing else has searched it for secrets.
+fn is_in_harmless_setting(keys: &[String]) -> bool {
+    match keys {
+        [section, _, setting @ ..] if SECTIONS.contains(&section.as_str()) => {
+            is_harmless(&setting.join("."))
+        }
+        _ => false,
+    }
+}
+
+/// Drops the keys below a setting, except for the name of a variable. In a script, any text can precede a colon.
+fn keep_known_keys(keys: &mut Vec<String>) {
+    let is_variable = |name: &str| name.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+    let known = match &keys[..] {
+        [_, _, setting, name, ..]
+            if setting == "deploy" || setting == "environment" && is_variable(name) =>
+        {
+            4
+        }
+        _ => 3,
+    };
+    keys.truncate(known);
 }
 
 /// Splits a line into its key and its value. A list item has no key.

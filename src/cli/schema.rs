@@ -20,6 +20,11 @@ const SCHEMAS: &[(&str, &str, &str)] = &[
         include_str!("../../schemas/check.schema.json"),
     ),
     (
+        "commits",
+        "the output of `diff --last N --format json`",
+        include_str!("../../schemas/commits.schema.json"),
+    ),
+    (
         "convert",
         "the output of `convert --format json`",
         include_str!("../../schemas/convert.schema.json"),

@@ -16,32 +16,6 @@ pub(crate) enum Downtime {
     Whole(String),
 }
 
-impl Downtime {
-    /// Whether all requests fail at some time, on whichever node they arrive.
-    pub(super) fn is_whole(&self) -> bool {
-        matches!(self, Self::Untimed | Self::Whole(_))
-    }
-
-    /// Returns the words that follow "will restart".
-    pub(super) fn after_restart(&self) -> String {
-        match self {
-            Self::Partial(time) => format!(", and some requests will fail {time}"),
-            Self::PortMoves => ", and the published port will move to another node".to_owned(),
-            Self::Untimed => format!(" {self}"),
-            Self::OnEachNode(_) | Self::Whole(_) => format!(" and be {self}"),
-        }
-    }
-
-    /// Returns the same kind without its time, for services whose times differ.
-    pub(super) fn for_a_while(&self) -> Self {
-        let mut vague = self.clone();
-        if let Self::Partial(time) | Self::OnEachNode(time) | Self::Whole(time) = &mut vague {
-            "for a while".clone_into(time);
-        }
-        vague
-    }
-}
-
 impl fmt::Display for Downtime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

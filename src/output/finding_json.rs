@@ -28,6 +28,13 @@ pub(super) struct StatusFindingJson {
     breaks: bool,
 }
 
+impl StatusFindingJson {
+    /// Converts the errors and warnings among some findings.
+    pub(super) fn all<'a>(findings: impl Iterator<Item = &'a ReportedFinding>) -> Vec<Self> {
+        findings.filter(|it| it.severity >= Severity::Warning).map(Self::from).collect()
+    }
+}
+
 impl From<&ReportedFinding> for StatusFindingJson {
     fn from(finding: &ReportedFinding) -> Self {
         Self {

@@ -141,8 +141,13 @@ fn span(text: &str) -> String {
 
 /// Formats text as a fenced code block.
 pub(super) fn block(text: &str) -> String {
+    block_of("text", text)
+}
+
+/// Formats text as a fenced code block that is highlighted as this language.
+pub(super) fn block_of(language: &str, text: &str) -> String {
     let fence = "`".repeat(longest_run(text).max(2) + 1);
-    format!("{fence}text\n{}\n{fence}\n", text.trim_end_matches('\n'))
+    format!("{fence}{language}\n{}\n{fence}\n", text.trim_end_matches('\n'))
 }
 
 fn longest_run(text: &str) -> usize {

@@ -11,7 +11,6 @@ mod convert;
 mod diagnosis;
 mod diff;
 mod downtime;
-mod drift;
 mod excerpt;
 pub mod explain;
 pub(crate) mod finding;
@@ -61,12 +60,19 @@ use swarm_plan_core::source::{Columns, Sources, Span};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
+pub use crate::change::history::Origin;
+pub use crate::compat::diff::{Overview, StackChange};
+pub use crate::compat::drift::{Drift, Drifted, ServiceDrift, StackDrift};
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
 pub use crate::masking::escape::escaped;
 pub(crate) use changes::GateReport;
-pub use changes::{Comparison, Overview, StackChange, View, service_lines};
-pub(crate) use changes::{DiffReview, RejectionSummary, ReviewedComparison};
+pub(crate) use changes::{
+    CommitVerdict, ComparedChange, ComparedStack, DiffReview, JsonShape, LastCommits, Problem,
+    RejectedComparison, ReportOptions, ReviewedComparison, StackState, UndeclaredObjects,
+    WrittenVersions,
+};
+pub use changes::{Comparison, View, service_lines};
 pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
 pub(crate) use connections::{CallingStack, Connections};
@@ -74,8 +80,6 @@ pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
 pub(crate) use diff::write_starred_diff;
 pub use diff::{starred, write_diff};
-pub(crate) use drift::DriftExtras;
-pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use fingerprint::Prints;
 pub(crate) use human::QuotableFindings;
 pub(crate) use mark::FindingMetadata;
@@ -93,6 +97,7 @@ pub(crate) use summary::{
 };
 pub(crate) use text::{few, shortened, wrap_to};
 pub use unused::UnusedReport;
+pub(crate) use watch::NO_NETWORKS;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
 pub(crate) use watch_note::WatchNote;

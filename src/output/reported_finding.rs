@@ -54,14 +54,6 @@ impl Deref for ReportedFinding {
 }
 
 impl ReportedFinding {
-    /// The sign that the finding gives its deploy.
-    pub(crate) fn sign(&self) -> outcome::DeployStatus {
-        if self.is_doubt() && !self.breaks {
-            return outcome::DeployStatus::Unknown;
-        }
-        outcome::DeployStatus::of_concern(self.breaks)
-    }
-
     /// Returns the finding of the stack with this label, for a verdict.
     pub(crate) fn entry(&self, stack: &str) -> Entry {
         Entry { stack: stack.to_owned(), rule: Some(self.rule), weight: self.weight }
@@ -70,11 +62,6 @@ impl ReportedFinding {
     /// Whether it only says that a changed input was not understood.
     pub(crate) fn is_doubt(&self) -> bool {
         rules::is_doubt(self.rule, self.severity)
-    }
-
-    /// Whether the table of the changes says the same.
-    pub(super) fn is_in_diff(&self) -> bool {
-        rules::traits(self.rule).is_in_diff || rules::is_refusal(self.rule, self.severity)
     }
 
     /// Whether it is about placing tasks, which a plan explains in more detail.

@@ -54,16 +54,6 @@ impl Sign {
         }
     }
 
-    /// Orders the signs of verdicts from the best to the worst. The derived order has `?` after ✗.
-    pub(crate) fn gravity(self) -> u8 {
-        match self {
-            Self::Fails => 3,
-            Self::Risk => 2,
-            Self::Unknown => 1,
-            _ => 0,
-        }
-    }
-
     /// Returns the sign of a verdict as a comment shows it.
     pub(crate) fn emoji(self) -> &'static str {
         match self {

@@ -201,7 +201,7 @@ enum DeployResult {
 const SCHEMA: &str = "swarm-plan/watch/1";
 
 /// The note for a manager that denies access to its networks.
-pub(super) const NO_NETWORKS: &str =
+pub(crate) const NO_NETWORKS: &str =
     "Networks were not compared, as the manager does not show them.";
 
 impl WatchView {

@@ -84,6 +84,17 @@ pub(crate) struct Verdict {
 }
 
 impl Entry {
+    /// Returns the entry for a CI job that cannot compare with a base.
+    pub(crate) fn without_base() -> Self {
+        Self::of_trouble("the repository")
+    }
+
+    /// Returns the entry for a node, a stack or a service that needs attention, whether or not anything is deployed.
+    pub(crate) fn of_trouble(name: &str) -> Self {
+        let weight = Weight::without_finding(Effect::Risk, Blame::Deploy);
+        Self { stack: name.to_owned(), rule: None, weight }
+    }
+
     /// Returns the entry for a stack that Docker rejects.
     pub(crate) fn of_rejection(stack: &str) -> Self {
         let weight = Weight::without_finding(Effect::Rejects, Blame::Deploy);

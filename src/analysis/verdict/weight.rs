@@ -100,6 +100,20 @@ impl Weight {
         Self { severity, effect, blame }
     }
 
+    /// Weighs a finding that only `check` reports in a CI job. Its stack is not deployed, so only its severity counts.
+    pub(crate) fn of_other_in_job(finding: &Diagnostic) -> Self {
+        let weight = Self::of_listed(finding, None);
+        Self { effect: weight.effect.min(Effect::Risk), ..weight }
+    }
+
+    /// Weighs a deploy that failed before the change too.
+    pub(crate) fn of_old_failure(is_rejection: bool) -> Self {
+        Self::without_finding(
+            if is_rejection { Effect::Rejects } else { Effect::Breaks },
+            Blame::Past,
+        )
+    }
+
     /// Weighs the result of a simulation.
     pub(crate) fn of_simulation(status: DeployStatus) -> Self {
         Self::without_finding(Effect::of_status(status), Blame::Deploy)
@@ -110,14 +124,13 @@ impl Weight {
         Self { effect, ..self }
     }
 
-    pub(crate) fn with_blame(self, blame: Blame) -> Self {
-        Self { blame, ..self }
-    }
-
-    /// Returns the weight of a finding that another analysis of the same files reports as `severity`. The higher level
-    /// applies, because each analysis lowers a finding only if it lacks evidence.
-    pub(crate) fn at_least(self, severity: Severity) -> Self {
-        Self { severity: self.severity.max(severity), ..self }
+    /// Joins the weight with the `same` finding of `check`, in a CI job that fails at the level `fail_on`. Both get the
+    /// higher severity, because each analysis lowers a finding only if it lacks evidence. Whatever `check` lists counts.
+    pub(crate) fn joined_with(self, same: &mut Diagnostic, fail_on: Severity) -> Self {
+        let severity = self.severity.max(same.severity);
+        same.severity = severity;
+        let blame = if severity >= fail_on { Blame::Change } else { self.blame };
+        Self { severity, blame, ..self }
     }
 
     pub(crate) fn severity(self) -> Severity {

@@ -16,6 +16,7 @@ mod subtract;
 mod uncovered;
 
 use crate::analysis::tally::{FindingTally, is_of_leaks};
+use crate::change::old_state::OldState;
 use crate::change::{ChangeProximity, RepositoryChange};
 use crate::deploy::report::{RepositoryReport, StackReport};
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
@@ -101,6 +102,19 @@ pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [Finding]) {
             _ => age_in_base(is_absent),
         };
         finding.settle_age(age);
+    }
+}
+
+/// Sets the ages of the `findings` of a stack that Docker cannot load, if no revision can be compared with it. A swarm
+/// runs, so it cannot have the mistakes. Whether it has the other findings is not known.
+pub(super) fn of_rejected_stack(findings: &mut [Finding], old: &OldState) {
+    match &old.stack {
+        Some(files) => compare_with(files.findings(), findings),
+        None => {
+            for finding in findings.iter_mut().filter(|it| it.is_rejection()) {
+                finding.settle_age(Age::New(WhyNew::BreaksRunningService));
+            }
+        }
     }
 }
 

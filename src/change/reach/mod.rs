@@ -35,7 +35,7 @@ mod versions;
 pub(super) use outline::command::deploy_start;
 pub(super) use reloads::ScriptedReloads;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, Hash};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -111,7 +111,7 @@ pub(crate) struct ChangeReach {
     by_name: OnceLock<Vec<(u64, usize)>>,
     changed_settings: OnceLock<Vec<Arc<FileVersions>>>,
     call_chains: Mutex<FxHashMap<BTreeSet<FileCall>, Arc<CallChain>>>,
-    files_by_deploy: Mutex<FxHashMap<DeployUnknowns, Vec<PathBuf>>>,
+    files_by_deploy: Mutex<FxHashMap<DeployUnknowns, Vec<(PathBuf, String)>>>,
     versions: Mutex<FxHashMap<String, Arc<FileVersions>>>,
 }
 
@@ -171,20 +171,24 @@ impl ChangeReach {
         })
     }
 
-    /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy.
-    pub(super) fn of_deploy(&self, unknowns: &DeployUnknowns) -> Vec<PathBuf> {
+    /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy. Each comes
+    /// with a clause that says how, such as "which sets `TAG`".
+    pub(super) fn of_deploy(&self, unknowns: &DeployUnknowns) -> Vec<(PathBuf, String)> {
         cached(&self.files_by_deploy, unknowns, || {
             trace::find_affecting_files(self, unknowns)
-                .iter()
-                .map(|it| self.root.join(it))
+                .into_iter()
+                .map(|(file, reason)| (self.root.join(file), reason))
                 .collect()
         })
     }
 
     /// Returns the absolute paths of the changed files that might affect a deploy that discovery could not follow, such
-    /// as `render | docker stack deploy -c - shop`, and of the scripts that a shell can no longer run. Logs the reason
-    /// for each file.
-    pub(super) fn changes_to_unfollowed_deploys(&self, project: &Project) -> BTreeSet<PathBuf> {
+    /// as `render | docker stack deploy -c - shop`, and of the scripts that a shell can no longer run. Each file
+    /// comes with the reason.
+    pub(super) fn changes_to_unfollowed_deploys(
+        &self,
+        project: &Project,
+    ) -> BTreeMap<PathBuf, String> {
         let unfollowed_deploys = &self.overview.gaps;
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
         // the files that the unfollowed deploys read.
@@ -195,11 +199,12 @@ impl ChangeReach {
         // A file that the user has excluded is never reported.
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
-        let mut found = BTreeSet::new();
+        let mut found = BTreeMap::new();
         let mut add = |path: PathBuf, reason: &str| {
             let file = project.relative(&path);
-            if !excluded.contains(&file) && found.insert(path) {
-                log::debug!("the effect of the change to {file} is unknown, because {reason}");
+            if !excluded.contains(&file) && !found.contains_key(&path) {
+                log::debug!("the effect of the change to {file} is unknown");
+                found.insert(path, reason.to_owned());
             }
         };
 
@@ -207,21 +212,27 @@ impl ChangeReach {
             let may_be_input =
                 possible_inputs.contains(file) || self.is_undiscovered_template(file);
             if may_be_input && self.versions(file).is_changed() {
-                add(self.root.join(file), "it might be deployed, or generate a file that is");
+                add(self.root.join(file), "which might be deployed, or generate a file that is");
             }
             if self.script_error(file).is_some() {
-                add(self.root.join(file), "a shell can no longer run it");
+                add(self.root.join(file), "which a shell can no longer run");
             }
         }
         for deploy in unfollowed_deploys {
-            for path in self.of_deploy(&self.unknowns_of(deploy)) {
-                add(path, "it feeds a deploy command whose stack file was not found");
+            let command = format!("{}:{}", deploy.script, deploy.line);
+            for (path, _) in self.of_deploy(&self.unknowns_of(deploy)) {
+                add(
+                    path,
+                    &format!(
+                        "which affects the deploy at {command}, whose stack file was not found"
+                    ),
+                );
             }
         }
         for script in self.changed_scripts.iter().filter(|it| self.has_changed_call(it)) {
             add(
                 self.root.join(script),
-                "it edits a call of a deploy script that discovery did not follow",
+                "which calls a deploy script with arguments that could not be followed",
             );
         }
         found
@@ -338,6 +349,11 @@ impl ChangeReach {
             Arc::new(FileVersions::new(file, old, self.text(self.base.later(), file)))
         })
     }
+}
+
+/// Whether a changed file, given by its path from the root, might matter to a deploy that does not name it.
+pub(crate) fn might_be_deploy_input(file: &str) -> bool {
+    !is_application_file(file) && kind(file) != Some(ScriptFormat::Document)
 }
 
 /// Removes documentation from `files`. Also removes application files, unless the `rewritten-by` setting or a script

@@ -8,7 +8,7 @@
 //! An *outline* is the list of statements in one version of a file. A *settings file* has values instead of commands,
 //! like `live.env`. An *application file* is source code or media, like `app.js`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -46,6 +46,19 @@ enum TracedDependency {
 }
 
 impl TracedDependency {
+    /// Says what a statement that defines it does, such as "sets `TAG`".
+    fn origin(&self) -> String {
+        match self {
+            Self::Variable(name) => format!("sets `{name}`"),
+            Self::Placeholder(text) => format!("replaces `{text}`"),
+            Self::Rewriter(program) => format!("runs `{program}`"),
+            Self::GeneratedFile(file) | Self::WrittenFile(file) => format!("writes `{file}`"),
+            Self::ArgumentsOf(name) => format!("calls `{name}`"),
+            Self::GeneratedEnvironment => "loads variables from a command".to_owned(),
+            Self::PipedStack => "generates the stack file".to_owned(),
+        }
+    }
+
     /// Whether this stands for one value, such as a tag, as opposed to a whole file or environment.
     fn is_single_value(&self) -> bool {
         matches!(self, Self::Variable(_) | Self::ArgumentsOf(_) | Self::Placeholder(_))
@@ -76,15 +89,15 @@ struct Trace<'a> {
     inherited_variables: BTreeSet<String>,
     /// The settings files that assign a traced variable.
     assigning_settings_files: BTreeSet<&'a str>,
-    /// The result: the changed files that might affect the deploy.
-    affecting_files: BTreeSet<String>,
+    /// The result: the changed files that might affect the deploy, each with a clause that says how.
+    affecting_files: BTreeMap<String, String>,
 }
 
 /// Returns the changed files that might affect the `unknowns` of a deploy.
 pub(super) fn find_affecting_files(
     reach: &ChangeReach,
     unknowns: &DeployUnknowns,
-) -> BTreeSet<String> {
+) -> BTreeMap<String, String> {
     // Env files get a chain of their own, because they can also refer to files: `TAG=$(cat VERSION)`.
     let script_chain = reach.call_chain(&reach.entry_points(unknowns));
     let env_file_chain = reach.call_chain(&env_file_entry_points(unknowns));
@@ -100,7 +113,7 @@ pub(super) fn find_affecting_files(
         chains.iter().any(|chain| trace.has_relevant_change(chain, &changed_settings))
             || changed_settings.iter().any(|file| file.changes_any(&variables));
     if !may_be_affected {
-        return BTreeSet::new();
+        return BTreeMap::new();
     }
 
     let chain_files: Vec<_> = chains
@@ -138,7 +151,7 @@ impl<'a> Trace<'a> {
             dependencies: IndexSet::default(),
             inherited_variables: BTreeSet::new(),
             assigning_settings_files: BTreeSet::new(),
-            affecting_files: BTreeSet::new(),
+            affecting_files: BTreeMap::new(),
         }
     }
 
@@ -153,10 +166,10 @@ impl<'a> Trace<'a> {
     /// `large.conf` instead of `small.conf`, or an edited input of an unknown program.
     fn record_indirect_changes(&mut self, chain_files: &[(Arc<FileVersions>, &ChainFile)]) {
         for (file, usage) in chain_files.iter().filter(|(file, _)| file.is_changed()) {
-            if self.loads_different_settings(file, usage)
-                || self.may_be_generator_input(file, usage)
-            {
-                self.affecting_files.insert(file.path.clone());
+            if self.loads_different_settings(file, usage) {
+                self.record(&file.path, "which now loads other settings".to_owned());
+            } else if self.may_be_generator_input(file, usage) {
+                self.record(&file.path, "which a step of the deploy runs or reads".to_owned());
             }
         }
     }
@@ -171,7 +184,10 @@ impl<'a> Trace<'a> {
         let is_in_chain = |path: &str| chain_files.iter().any(|(file, _)| file.path == path);
         for file in changed_settings {
             if file.changes_any(&self.inherited_variables) && !is_in_chain(&file.path) {
-                self.affecting_files.insert(file.path.clone());
+                self.record(
+                    &file.path,
+                    "which sets a variable that the deploy might inherit".to_owned(),
+                );
             }
         }
     }
@@ -183,8 +199,14 @@ impl<'a> Trace<'a> {
             .changed_in_directories
             .iter()
             .filter(|it| !reach.is_sample_or_unused(it) && !is_application_file(it));
-        self.affecting_files
-            .extend(changed_in_directories.filter(|it| reach.versions(it).is_changed()).cloned());
+        for file in changed_in_directories.filter(|it| reach.versions(it).is_changed()) {
+            self.record(file, "from which the deploy might generate its stack file".to_owned());
+        }
+    }
+
+    /// Records that a file affects the deploy. The first `reason` that is found is the most direct one.
+    fn record(&mut self, file: &str, reason: String) {
+        self.affecting_files.entry(file.to_owned()).or_insert(reason);
     }
 
     /// Whether the search can skip a file in the call chain, because it belongs to another stack or to none.
@@ -345,7 +367,7 @@ impl<'a> Trace<'a> {
         // A script that the change adds is an additional way to deploy, and does not alter the existing deploy.
         let is_new_script = file.is_script && file.is_new();
         if !is_new_script && old.statements != new.statements {
-            self.affecting_files.insert(file.path.clone());
+            self.record(&file.path, format!("where the deploy {}", dependency.origin()));
         }
         new.sets_variable
     }
@@ -500,7 +522,7 @@ impl<'a> Trace<'a> {
         for path in changed_inputs.map(|file| &file.path).chain(in_directories) {
             let is_compared_by_statement = path == script || self.unknowns.env_files.contains(path);
             if !is_compared_by_statement {
-                self.affecting_files.insert(path.clone());
+                self.record(path, format!("which {script} uses when it {}", dependency.origin()));
             }
         }
     }

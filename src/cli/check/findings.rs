@@ -3,7 +3,7 @@
 use std::mem;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Blame, Effect, Entry, Objection, Policy, Verdict, Weight};
+use crate::analysis::verdict::{Entry, Objection, Policy, Verdict, Weight};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -123,8 +123,7 @@ impl CheckResults {
         }
 
         for failure in self.novelty.iter().flat_map(|it| &it.failures) {
-            let effect = if failure.is_refusal { Effect::Rejects } else { Effect::Breaks };
-            let weight = Weight::without_finding(effect, Blame::Past);
+            let weight = Weight::of_old_failure(failure.is_refusal);
             entries.push(Entry { stack: failure.stack.clone(), rule: None, weight });
         }
         entries

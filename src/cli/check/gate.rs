@@ -6,7 +6,7 @@ use swarm_plan_core::parallel::in_parallel;
 use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Policy, Verdict};
+use crate::analysis::verdict::{Objection, Reason, Verdict};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -79,28 +79,32 @@ impl<'a> CiGate<'a> {
         let about: Vec<_> = findings.stacks.iter().map(|it| &it.about).collect();
         let view = CheckView { stacks: &stacks, about: &about, ..options };
 
-        self.save_annotations(view, &findings.stacks)?;
-        let comment = self.report.write(view, terminal.text())?;
-        self.save("comment.md", &comment)?;
+        let verdict = self.report.verdict();
+        self.save_annotations(view, &verdict, &findings.stacks)?;
         if self.report.is_touched() {
-            self.save("touched", "")?;
+            save(self.directory, "touched", "")?;
         }
+        let comment = self.report.write(view, &verdict, terminal.text())?;
+        save(self.directory, "comment.md", &comment)?;
 
-        if self.report.fails && !findings.is_incomplete {
-            Ok(Outcome::Findings)
-        } else if self.report.is_incomplete {
-            terminal.finish().and(Err(Error::Told))
-        } else {
-            Ok(Outcome::Clean)
+        let is_only_incomplete =
+            verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
+        if findings.is_incomplete || is_only_incomplete {
+            return terminal.finish().and(Err(Error::Told));
         }
+        Ok(Outcome::of(&verdict))
     }
 
     /// Saves the findings in each format that a CI system reads.
-    fn save_annotations(&self, view: CheckView, checked: &[CheckedStack]) -> Result<(), Error> {
+    fn save_annotations(
+        &self,
+        view: CheckView,
+        verdict: &Verdict,
+        checked: &[CheckedStack],
+    ) -> Result<(), Error> {
         let marks: Vec<_> = checked.iter().map(|it| &it.marks[..]).collect();
-        let verdict = Verdict::of(&[], Policy::DEPLOY);
         let extras = CheckExtras {
-            verdict: &verdict,
+            verdict,
             tools: &[],
             labels: &[],
             corrections: None,
@@ -116,14 +120,14 @@ impl<'a> CiGate<'a> {
         ] {
             let mut text = NoColor::new(Vec::new());
             format.write_with(view, Some(extras), &mut text)?;
-            self.save(name, &String::from_utf8_lossy(text.get_ref()))?;
+            save(self.directory, name, &String::from_utf8_lossy(text.get_ref()))?;
         }
         Ok(())
     }
+}
 
-    fn save(&self, name: &str, text: &str) -> Result<(), Error> {
-        let path = self.directory.join(name);
-        let saved = write::public(&path, stream::for_log(text).as_bytes());
-        saved.map_err(|it| Error::usage(format!("cannot write {}: {it}", path.display())))
-    }
+fn save(directory: &Path, name: &str, text: &str) -> Result<(), Error> {
+    let path = directory.join(name);
+    let saved = write::public(&path, stream::for_log(text).as_bytes());
+    saved.map_err(|it| Error::usage(format!("cannot write {}: {it}", path.display())))
 }

@@ -1,18 +1,19 @@
 //! The arguments of `swarm-plan diff`.
 
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
+use crate::analysis::verdict::{FailingDeploys, Policy};
 use crate::cli::args::{self, Global};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::output::views::order::OrderSections;
-use crate::output::{ReviewedComparison, View};
+use crate::output::{ReportOptions, View};
 use crate::repository::disk::DirectoryOverlay;
-use crate::rules::framework::diagnostic::Severity;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
@@ -27,6 +28,9 @@ pub(in crate::cli) struct Arguments {
     /// Compare with this Git revision, even if a stack or a file has the same name
     #[arg(long, value_name = "REVISION", group = "old")]
     pub git: Option<String>,
+    /// Show the verdict for each of the last N commits that changed a stack
+    #[arg(long, value_name = "N", group = "old", conflicts_with_all = ["live", "output", "check", "exit_code", "show"])]
+    pub last: Option<NonZeroUsize>,
     /// When comparing with a revision, skip stacks whose files are unchanged, even if they have
     /// errors
     #[arg(long)]
@@ -99,6 +103,7 @@ impl From<check::Arguments> for Arguments {
             sides: if check.changed { Vec::new() } else { check.paths },
             stack: check.stack,
             git: check.changes_since,
+            last: None,
             changed: true,
             new: check.new.is_some(),
             snapshot: None,
@@ -140,7 +145,7 @@ pub(in crate::cli) enum DiffSection {
 
 impl Arguments {
     /// Returns the sections and the width of the report.
-    pub(super) fn view(&self, global: &Global, width: usize) -> View {
+    fn view(&self, global: &Global, width: usize) -> View {
         let shows =
             |it| global.verbose || self.show.iter().any(|at| [it, DiffSection::All].contains(at));
         View {
@@ -162,20 +167,20 @@ impl Arguments {
         }
     }
 
-    /// Whether a compared stack lets the command exit with code 0.
-    pub(super) fn accepts(&self, stack: &ReviewedComparison) -> bool {
-        if self.exit_code && !stack.diff.is_empty() {
-            return false;
-        }
-
-        let review = stack.review;
-        let is_excused = self.new && review.has_only_old_failures && review.adds_too_much.is_none();
-        stack.succeeds() || is_excused
+    /// Returns the options that decide which problems make the command fail.
+    pub(super) fn policy(&self) -> Policy {
+        let deploys = if self.new { FailingDeploys::New } else { FailingDeploys::Known };
+        Policy { fail_on: self.fail_on.map(Into::into), deploys, objection: None }
     }
 
-    /// Whether a new finding of this severity reaches `--fail-on`.
-    pub(super) fn fails_on(&self, severity: Severity) -> bool {
-        self.fail_on.is_some_and(|level| severity >= level.into())
+    /// Returns the options of the report, for a terminal of `width` columns.
+    pub(super) fn report_options(&self, global: &Global, width: usize) -> ReportOptions {
+        ReportOptions {
+            format: self.format.into(),
+            view: self.view(global, width),
+            shows_updates: self.order_sections(global).updates,
+            ..ReportOptions::new(self.policy())
+        }
     }
 
     /// Whether the changes are saved, or compared with saved changes.
@@ -198,13 +203,6 @@ impl Arguments {
             Some(side) => matches!(side, PathSide::OldDirectory { .. }),
             None => self.git.is_some(),
         }
-    }
-
-    /// Whether the report is text about all stacks of a revision, so that it can say why Docker refuses one.
-    pub(super) fn has_overview(&self) -> bool {
-        self.has_old_tree()
-            && !self.names_stack()
-            && !matches!(self.format, args::PlanFormatArg::Json)
     }
 
     /// Returns whether the format is the one for terminals.

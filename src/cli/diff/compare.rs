@@ -1,10 +1,12 @@
 //! Reads both sides of one stack and compares them.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::not_checked::{GapKind, NotChecked};
@@ -14,6 +16,7 @@ use crate::change::old_state::OldState;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
+use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
@@ -21,19 +24,10 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::refused::RejectedFiles;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
-use crate::output::{RejectionSummary, ReviewedComparison};
+use crate::output::views::outside_inputs::image_variables;
+use crate::output::{ComparedStack, PlanFormat, ReportOptions, ReviewedComparison, StackState};
 use crate::repository::disk::shown;
 use crate::rules::framework::finding::Finding;
-
-/// The result of comparing one stack.
-pub(super) enum StackDiffResult<T> {
-    /// The stack was compared. Holds the result of the `show` callback.
-    Shown(T),
-    /// No file of the stack has changed, and nothing needs to be shown.
-    Same,
-    /// Docker refuses the new side. Holds `None` if that has been reported.
-    Refused(Option<RejectionSummary>),
-}
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,64 +40,239 @@ pub(super) enum IfSame {
     Count,
 }
 
-/// Compares a stack and passes the result to `show`.
-pub(super) fn compare<T>(
-    pair: StackPair,
-    if_same: IfSame,
-    args: &Arguments,
-    global: &Global,
-    show: &mut dyn FnMut(&ReviewedComparison) -> Result<T, Error>,
-) -> Result<StackDiffResult<T>, Error> {
-    let StackPair { old, new: Some(new), workspace, impact, mut assumed } = pair else {
-        return Ok(StackDiffResult::Same);
-    };
-    let inputs = new.read_from(&workspace)?;
-    check_inventory(&inputs)?;
+/// Looks at the comparison of a stack that Docker can load, and may add to its result.
+pub(super) type Inspector<'a> = &'a mut dyn FnMut(&ReviewedComparison, &mut ComparedStack);
 
-    // Without a report of the repository, nothing has listed these yet.
-    if impact.is_none() && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. }) {
-        assumed.add(GapKind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
+/// Compares one pair after another.
+pub(super) struct Comparer<'a> {
+    args: &'a Arguments,
+    global: &'a Global,
+    options: ReportOptions,
+    if_same: IfSame,
+    /// The stacks so far, for `--output` and `--check`.
+    pub saved: CurrentChanges<Vec<ComparedStack>>,
+    /// Whether the deploy of one of them changes anything.
+    pub has_differences: bool,
+}
+
+impl<'a> Comparer<'a> {
+    pub(super) fn new(
+        args: &'a Arguments,
+        global: &'a Global,
+        options: ReportOptions,
+        if_same: IfSame,
+    ) -> Self {
+        Self {
+            args,
+            global,
+            options,
+            if_same,
+            saved: CurrentChanges::default(),
+            has_differences: false,
+        }
     }
 
-    let mut options = options(args, global)?;
-    let mut show = |reviewed: &ReviewedComparison| {
-        let mut review = reviewed.review.clone();
-        if global.quiet && args.is_for_people() {
-            review.not_checked = NotChecked::default();
-        } else {
-            review.not_checked.extend(&assumed);
-        }
-        show(&ReviewedComparison { review: &review, ..*reviewed }).map(StackDiffResult::Shown)
-    };
+    /// Compares a stack. If it `has_caveat`, "no changes" will name the variables in its images. Fails if a side cannot
+    /// be read.
+    pub(super) fn compare(
+        &mut self,
+        pair: StackPair,
+        has_caveat: bool,
+        inspect: Inspector,
+    ) -> Result<ComparedStack, Error> {
+        let StackPair { old, new, workspace, impact, mut assumed } = pair;
+        let Some(new) = new else { return removed(&old) };
+        let inputs = new.read_from(&workspace)?;
+        check_inventory(&inputs)?;
 
-    // A stack that the change does not touch can often be reviewed without reading its old side.
-    let may_skip_old_side = if_same != IfSame::Compare || args.changed;
-    if may_skip_old_side
-        && let OldSideSource::Revision { name, .. } = &old
-        && let Some(impact) = &impact
-        && !impact.is_touched
-    {
-        let stack = Untouched { inputs: &inputs, workspace: &workspace, old_name: name, impact };
-        if let Some(compared) = stack.review(if_same, options, args, global, &mut show) {
+        // Without a report of the repository, nothing has listed these yet.
+        if impact.is_none()
+            && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. })
+        {
+            assumed.add(GapKind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
+        }
+
+        let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
+        let mut stack = self.compare_sides(old, new, impact, inspect)?;
+        stack.all_gaps.extend(&assumed);
+        if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
+            let (sources, loaded) = workspace.memory.load(&inputs);
+            stack.image_variables = image_variables(&loaded, &sources);
+            stack.image_variables.retain(|it| assumed.has(GapKind::EarlierValues, &it.into()));
+        }
+        Ok(stack)
+    }
+
+    /// Compares a file that no known command deploys, as if one did. Its findings are not reported.
+    pub(super) fn hypothetical(&mut self, pair: StackPair) -> Option<ComparedStack> {
+        let compared = self.compare(pair, false, &mut |_, _| {});
+        let ComparedStack { about, label, rows, .. } = compared
+            .inspect_err(|it| log::debug!("the edits of a skipped file are not shown: {it}"))
+            .ok()?;
+        Some(ComparedStack {
+            rows,
+            is_hypothetical: true,
+            ..ComparedStack::new(about, label, StackState::Unchanged)
+        })
+    }
+
+    fn compare_sides(
+        &mut self,
+        old: OldSideSource,
+        new: NewSide,
+        impact: Option<StackImpact>,
+        inspect: Inspector,
+    ) -> Result<ComparedStack, Error> {
+        let NewSide { inputs, workspace, .. } = new;
+        let mut options = options(self.args, self.global)?;
+
+        // A stack that the change does not touch can often be reviewed without reading its old side.
+        let may_skip_old_side = self.if_same != IfSame::Compare || self.args.changed;
+        if may_skip_old_side
+            && let OldSideSource::Revision { name, .. } = &old
+            && let Some(impact) = impact.as_ref().filter(|it| !it.is_touched)
+            && let Some(compared) = self.untouched(new, name, impact, options)
+        {
             return compared;
         }
-    }
 
-    check_size(&inputs)?;
-    let mut old = old_state(old, &inputs, &workspace, args, global)?;
-    let is_sound = impact.as_ref().is_some_and(|it| !has_concern(it));
-    old.impact = impact;
-    old.skip_rejected_versions(&inputs, &workspace);
-    if if_same == IfSame::Count && is_sound && old.skip_simulation(&inputs) {
-        options.simulation = None;
-    }
-
-    compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
-        if args.has_overview() {
-            return Ok(for_overview(&inputs, *refused, &old, args));
+        check_size(inputs)?;
+        let is_new = matches!(old, OldSideSource::Revision { deploy: None, .. });
+        let mut old = old_state(old, inputs, workspace, self.args, self.global)?;
+        let is_sound = impact.as_ref().is_some_and(|it| !has_concern(it));
+        old.impact = impact;
+        old.skip_rejected_versions(inputs, workspace);
+        if self.if_same == IfSame::Count && is_sound && old.skip_simulation(inputs) {
+            options.simulation = None;
         }
-        refusal::report(&inputs, *refused, &args.stack);
-        Ok(StackDiffResult::Refused(None))
+
+        let compared = compare::compare(inputs, &old, options, |reviewed| {
+            let mut stack = self.describe(reviewed, new, is_new)?;
+            inspect(reviewed, &mut stack);
+            Ok(stack)
+        });
+        compared.unwrap_or_else(|refused| self.rejected(inputs, *refused, &old, options))
+    }
+
+    /// Reviews a stack that the change since the revision `old_name` does not touch, without reading its old side.
+    /// Returns `None` if it needs the full comparison.
+    fn untouched(
+        &mut self,
+        new: NewSide,
+        old_name: &str,
+        impact: &StackImpact,
+        mut options: ComparisonOptions,
+    ) -> Option<Result<ComparedStack, Error>> {
+        let NewSide { inputs, workspace, .. } = new;
+        let same = || {
+            Some(Ok(ComparedStack::new(
+                inputs.deploy.about(),
+                inputs.deploy.label(),
+                StackState::Unchanged,
+            )))
+        };
+
+        let is_shown = self.if_same != IfSame::Count;
+        if !is_shown {
+            let is_harmless = inputs.context().running().is_none() && !has_concern(impact);
+            if self.args.changed || is_harmless {
+                return same();
+            }
+            options.simulation = None;
+        }
+
+        let is_brief = !is_shown && !self.global.verbose && self.args.show.is_empty();
+        let how = UnchangedStackOptions {
+            old_name,
+            parsed: Some(workspace.memory.load(inputs)),
+            reported: &impact.findings,
+            with_calls: is_shown,
+            is_brief,
+        };
+        match compare::unchanged(inputs, how, options, |it| self.describe(it, new, false)) {
+            Some(compared) => Some(compared),
+            None if self.args.changed => same(),
+            None if is_brief => {
+                let mut sources = inputs.sources.clone();
+                let prepared = prepare(&mut sources, inputs.context());
+                let refused = RejectedFiles::require_loadable(prepared, &sources).err()?;
+
+                let mut old = OldState::absent(old_name);
+                old.impact = Some(impact.clone());
+                Some(self.rejected(inputs, *refused, &old, options))
+            }
+            None => None,
+        }
+    }
+
+    /// Returns the result for a stack that Docker can load.
+    fn describe(
+        &mut self,
+        reviewed: &ReviewedComparison,
+        new: NewSide,
+        is_new: bool,
+    ) -> Result<ComparedStack, Error> {
+        let mut review = Cow::Borrowed(reviewed.review);
+        if self.args.is_saved() || self.options.format == PlanFormat::Json {
+            review.to_mut().not_checked.extend(new.assumed);
+        }
+        let reviewed = &ReviewedComparison { review: &review, ..*reviewed };
+        self.has_differences |= !reviewed.diff.is_empty();
+
+        let about = new.inputs.deploy.about();
+        if self.args.is_saved() {
+            let options = ReportOptions {
+                format: PlanFormat::Json,
+                ..ReportOptions::new(self.options.policy)
+            };
+            let json =
+                |it: &ReviewedComparison| ComparedStack::of(about.clone(), is_new, it, options);
+            self.saved.masked.push(json(reviewed)?);
+            self.saved.unmasked.push(json(&saved::unmasked(reviewed))?);
+        }
+        Ok(ComparedStack::of(about, is_new, reviewed, self.options)?)
+    }
+
+    /// Returns the result for a stack whose files Docker cannot load.
+    fn rejected(
+        &self,
+        inputs: &DeployInputs,
+        refused: RejectedFiles,
+        old: &OldState,
+        options: ComparisonOptions,
+    ) -> Result<ComparedStack, Error> {
+        let rejected = compare::rejection(inputs, refused, old, options, |refused| {
+            let error = refusal::describe(inputs, refused, options.show_secrets);
+            error.split_whitespace().collect::<Vec<_>>().join(" ")
+        });
+        let deploy = &inputs.deploy;
+        Ok(ComparedStack::of_rejected(deploy.about(), deploy.label(), &rejected, self.options)?)
+    }
+}
+
+/// The new side of a stack.
+#[derive(Clone, Copy)]
+struct NewSide<'a> {
+    inputs: &'a DeployInputs,
+    workspace: &'a Workspace,
+    /// The values from outside Git that are taken to be the same on both sides.
+    assumed: &'a NotChecked,
+}
+
+/// Returns the result for a stack whose files were removed. A finding of the whole change reports that.
+fn removed(old: &OldSideSource) -> Result<ComparedStack, Error> {
+    let OldSideSource::Revision { deploy: Some(deploy), files, .. } = old else {
+        return Ok(ComparedStack::default());
+    };
+
+    let workspace = Workspace::disk().with_files(files.clone());
+    let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;
+    let stack = inputs.load();
+    let left =
+        stack.services.iter().map(|it| Namespace(&inputs.name).name_of(&it.name.value)).collect();
+    Ok(ComparedStack {
+        left,
+        ..ComparedStack::new(deploy.about(), deploy.label(), StackState::Gone)
     })
 }
 
@@ -143,85 +312,6 @@ fn options(args: &Arguments, global: &Global) -> Result<ComparisonOptions, Error
 
 fn has_concern(impact: &StackImpact) -> bool {
     impact.findings.iter().any(Finding::is_concern)
-}
-
-/// A stack that the change since the revision `old_name` does not touch.
-struct Untouched<'a> {
-    inputs: &'a DeployInputs,
-    workspace: &'a Workspace,
-    old_name: &'a str,
-    impact: &'a StackImpact,
-}
-
-impl Untouched<'_> {
-    /// Reviews the stack without reading its old side. Returns `None` if it needs the full comparison.
-    fn review<T>(
-        &self,
-        if_same: IfSame,
-        mut options: ComparisonOptions,
-        args: &Arguments,
-        global: &Global,
-        mut show: impl FnMut(&ReviewedComparison) -> Result<StackDiffResult<T>, Error>,
-    ) -> Option<Result<StackDiffResult<T>, Error>> {
-        let is_shown = if_same != IfSame::Count;
-        if !is_shown {
-            if args.changed || self.is_harmless() {
-                return Some(Ok(StackDiffResult::Same));
-            }
-            options.simulation = None;
-        }
-
-        let parsed = Some(self.workspace.memory.load(self.inputs));
-        let is_brief = !is_shown && !global.verbose && args.show.is_empty();
-        let how = UnchangedStackOptions {
-            old_name: self.old_name,
-            parsed,
-            reported: &self.impact.findings,
-            with_calls: is_shown,
-            is_brief,
-        };
-        let compared =
-            compare::unchanged(self.inputs, how, options, |stack: &ReviewedComparison| {
-                let has_line = is_shown || !stack.review.concerns.is_empty();
-                if has_line { show(stack) } else { Ok(StackDiffResult::Same) }
-            });
-
-        match compared {
-            Some(compared) => Some(compared),
-            None if args.changed => Some(Ok(StackDiffResult::Same)),
-            None if is_brief => self.refusal(args).map(Ok),
-            None => None,
-        }
-    }
-
-    fn is_harmless(&self) -> bool {
-        self.inputs.context().running().is_none() && !has_concern(self.impact)
-    }
-
-    /// Returns the entry for the overview, if Docker refuses the stack.
-    fn refusal<T>(&self, args: &Arguments) -> Option<StackDiffResult<T>> {
-        let mut sources = self.inputs.sources.clone();
-        let prepared = prepare(&mut sources, self.inputs.context());
-        let refused = RejectedFiles::require_loadable(prepared, &sources).err()?;
-
-        let mut old = OldState::absent(self.old_name);
-        old.impact = Some(self.impact.clone());
-        Some(for_overview(self.inputs, *refused, &old, args))
-    }
-}
-
-fn for_overview<T>(
-    inputs: &DeployInputs,
-    refused: RejectedFiles,
-    old: &OldState,
-    args: &Arguments,
-) -> StackDiffResult<T> {
-    let show_secrets = args.stack.show_secrets;
-    let in_one_line = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let refusal = compare::refusal(inputs, refused, old, show_secrets, |refused| {
-        in_one_line(refusal::describe(inputs, refused, show_secrets))
-    });
-    StackDiffResult::Refused(Some(refusal))
 }
 
 fn old_state(

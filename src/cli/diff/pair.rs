@@ -6,12 +6,8 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::change::{LooseFinding, SkippedEdits, StackImpact};
-use crate::cli::diff::arguments::Arguments;
+use crate::change::{LooseFinding, StackImpact};
 use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Stops;
 
 /// One stack, before and after.
 pub(super) struct StackPair {
@@ -38,12 +34,9 @@ impl StackPair {
         }
     }
 
-    /// Whether the command passes if Docker refuses the new side, because the change adds nothing that fails.
-    pub(super) fn is_refusal_excused(&self, args: &Arguments) -> bool {
-        let fails = |it: &Finding| it.fails_deploy() || args.fails_on(it.severity);
-        let stops = |it: &Finding| it.stops == Stops::Deploy && it.severity >= Severity::Warning;
-        let is_added = |it: &Finding| it.is_new() && (fails(it) || stops(it));
-        args.new && self.impact.as_ref().is_some_and(|it| !it.findings.iter().any(is_added))
+    /// Whether the change edits something that the stack uses, or might have.
+    pub(super) fn is_touched(&self) -> bool {
+        self.impact.as_ref().is_none_or(|it| it.is_touched)
     }
 }
 
@@ -51,9 +44,8 @@ impl StackPair {
 #[derive(Default)]
 pub(super) struct UnattributedChange {
     pub gaps: NotChecked,
-    /// Those of the gaps that have nothing to do with the change.
-    pub unchanged_gaps: NotChecked,
-    pub edits: Vec<SkippedEdits>,
+    /// The changed files that look like stack files, but that no known command deploys.
+    pub skipped: Vec<StackPair>,
     pub findings: Vec<LooseFinding>,
 }
 
@@ -71,4 +63,15 @@ pub(super) enum OldSideSource {
     /// A saved swarm and its file.
     Snapshot(Arc<Snapshot>, PathBuf),
     Live(Arc<Snapshot>),
+}
+
+impl OldSideSource {
+    /// Returns its name in reports.
+    pub(super) fn name(&self) -> String {
+        match self {
+            Self::File(path) | Self::Snapshot(_, path) => path.display().to_string(),
+            Self::Revision { name, .. } => name.clone(),
+            Self::Live(snapshot) => snapshot.source.clone(),
+        }
+    }
 }

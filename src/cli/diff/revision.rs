@@ -7,10 +7,7 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::change::{
-    ChangeProximity, ChangeRequest, RepositoryChange, SkippedEdits, StackImpact,
-    edits_of_skipped_file,
-};
+use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::{Arguments, DiffSection, PathSide};
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
@@ -18,7 +15,7 @@ use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
-use crate::deploy::{SharedFileSource, StackDeploy};
+use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
@@ -46,25 +43,29 @@ pub(super) fn pairs(
     let (name, mut change) = open_change(&mut today, &directory, is_named, args, global, projects)?;
 
     let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
+    let workspace = today.workspace.clone();
     let pairs = judge_and_pair(today, &mut change, name, least);
 
     let mut rest = UnattributedChange::default();
     if !is_named {
         rest.gaps = gaps_of_change(&change, &pairs, &directory, projects)?;
-        rest.edits = skipped_edits(&change, &(projects.texts.clone() as SharedFileSource));
-        // If no stack has changed, a script that we cannot follow might be what uses the edited files.
-        if change.relations.iter().any(|it| *it >= ChangeProximity::Touched) {
-            rest.unchanged_gaps = projects.given_up(&directory)?;
-        }
+        rest.skipped = skipped_pairs(&change, name, &workspace);
     }
     Ok((pairs, UnattributedChange { findings: change.loose, ..rest }))
 }
 
-/// Returns the edits of the changed files that look like stack files, but belong to no stack.
-fn skipped_edits(change: &RepositoryChange, today: &SharedFileSource) -> Vec<SkippedEdits> {
+/// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision `name`.
+fn skipped_pairs(change: &RepositoryChange, name: &str, today: &Workspace) -> Vec<StackPair> {
     let Some(base) = change.files() else { return Vec::new() };
     let files = change.gaps.each().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
-    files.filter_map(|(_, file)| edits_of_skipped_file(&file.name, &base, today)).collect()
+    let pairs = files.filter_map(|(_, file)| {
+        let new = skipped_stack(&file.name, &today.files)?;
+        let deploy = skipped_stack(&file.name, &base).map(Box::new);
+        let old =
+            OldSideSource::Revision { deploy, files: Arc::clone(&base), name: name.to_owned() };
+        Some(StackPair { workspace: today.clone(), ..StackPair::new(old, Some(new)) })
+    });
+    pairs.collect()
 }
 
 /// Returns the name of the old side, and the change from it to `today`'s stacks.

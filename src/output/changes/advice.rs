@@ -26,14 +26,6 @@ impl RejectionAdvice {
         HelpLine::with_commands(&self.text, self.command.iter().cloned().collect())
     }
 
-    /// Returns it as a note for a row that has no finding.
-    pub(super) fn sentence(&self) -> String {
-        match &self.command {
-            Some(command) => format!("To fix this, {}: `{command}`", self.text),
-            None => format!("To fix this, {}.", self.text),
-        }
-    }
-
     fn edit(text: String) -> Self {
         Self { text, command: None }
     }

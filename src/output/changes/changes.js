@@ -1,4 +1,4 @@
-// Adds the plan of each stack to the page of a diff: what cannot be placed, the timeline, and the nodes after the deploy.
+// Adds the plan of each stack to the page of a diff: the timeline, and the nodes after the deploy.
 
 /** The updates that this deploy starts. The simulation assumes that new tasks work, so the `failing` services are only named. */
 function timelineSection(view, restarting, failing) {
@@ -26,9 +26,9 @@ function outcomeSection(view, stops) {
 
 (() => {
   const stacks = JSON.parse(document.getElementById("data").textContent);
-  for (const { plan, answer, label, stops, hasOwnProblems, restarting, failing } of stacks) {
+  for (const { plan, answer, label, stops, restarting, failing } of stacks) {
     const view = viewOf(plan, answer, null);
-    const sections = [!stops && hasOwnProblems && problemsSection(view), !stops && timelineSection(view, restarting, failing), outcomeSection(view, stops)].filter(Boolean);
+    const sections = [!stops && timelineSection(view, restarting, failing), outcomeSection(view, stops)].filter(Boolean);
     if (stacks.length > 1) for (const it of sections) it.querySelector("h2").append(`: ${label}`);
     document.getElementById("plans").append(...sections);
   }

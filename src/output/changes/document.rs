@@ -1,19 +1,21 @@
-//! The result of `diff`, from which every format is rendered. These types and their comments
+//! The result of `diff`, as JSON. These types and their comments
 //! generate `schemas/diff.schema.json`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::sync::LazyLock;
 
 use serde::Serialize;
 use serde_json::{Value, json};
-use termcolor::WriteColor;
+use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::Verdict;
 use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
-use crate::output::changes::{ReviewedComparison, advice, left, words};
+use crate::output::changes::{Problem, ReviewedComparison, advice, left, words};
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
 use crate::output::reported_finding::verdict_word;
@@ -49,7 +51,7 @@ pub(super) struct DiffJson<'a> {
     label: Option<&'a str>,
     /// The old side of the comparison: a file, a revision or a swarm.
     old: &'a str,
-    pub(super) summary: Summary,
+    summary: Summary,
     /// All 5 steps, in Docker's order.
     #[cfg_attr(test, schemars(length(equal = diff::Stage::ALL.len())))]
     pub(super) steps: Vec<Step<'a>>,
@@ -83,11 +85,11 @@ pub(super) struct DiffJson<'a> {
     /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub(super) undeclared: Vec<UndeclaredStackJson<'a>>,
+    undeclared: Vec<UndeclaredStackJson<'a>>,
     /// Services that belong to no stack, such as those from `docker service create`. Only if
     /// `diff --live` compares the whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub(super) standalone_services: Vec<&'a str>,
+    standalone_services: Vec<&'a str>,
 }
 
 /// A running stack that has no stack file.
@@ -105,7 +107,7 @@ impl<'a> UndeclaredStackJson<'a> {
     }
 }
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Summary {
     /// `doubtful`: part of the result is only known after the deploy.
@@ -166,13 +168,6 @@ pub(super) struct JsonChange<'a> {
     pub(super) place: Option<LocationJson<'a>>,
 }
 
-impl<'a> JsonChange<'a> {
-    /// Returns the field with the content of a secret or a config.
-    pub(super) fn content(&self) -> Option<&FieldChangeJson<'a>> {
-        self.fields.iter().find(|it| it.unit == Unit::Content)
-    }
-}
-
 /// `in_place`: changes without a restart; `restart`: Swarm replaces tasks; `ignored`: Docker ignores
 /// the change; `unknown`: only known after the deploy; `none`: nothing changes.
 #[derive(Serialize)]
@@ -211,12 +206,6 @@ pub(super) struct FieldChangeJson<'a> {
     pub(super) place: Option<LocationJson<'a>>,
     #[serde(skip)]
     pub(super) unit: Unit,
-    /// Whether the note is specific to this field, instead of a description of the outcome.
-    #[serde(skip)]
-    pub(super) is_explained: bool,
-    /// The variables whose defaults are part of the new value.
-    #[serde(skip)]
-    pub(super) defaults: BTreeSet<&'a str>,
 }
 
 /// The location in the stack file, or in the env file that has the changed value.
@@ -259,11 +248,7 @@ impl<'a> DiffJson<'a> {
         let diff = reviewed.diff;
         let builder = StepBuilder { comparison: reviewed, mask };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        let concerns =
-            reviewed.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
-        let (new, earlier): (Vec<_>, Vec<_>) = concerns.partition(|it| it.is_new());
-        let [findings, earlier_findings] =
-            [new, earlier].map(|it| it.iter().map(StatusFindingJson::from).collect());
+        let concerns: Vec<_> = reviewed.review.concerns.iter().map(|it| mask.concern(it)).collect();
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
 
         Self {
@@ -273,11 +258,9 @@ impl<'a> DiffJson<'a> {
             label: reviewed.review.label.as_deref().filter(|it| *it != diff.name),
             old: &diff.running.name,
             summary: Summary {
-                verdict: verdict_word(reviewed.sign().into()),
-                text: reviewed.verdict_with(mask),
-                succeeds: reviewed.succeeds(),
                 changes: !diff.is_empty(),
                 counts: counts.collect(),
+                ..Summary::default()
             },
             steps: steps.collect(),
             left: (diff.left.iter())
@@ -291,8 +274,8 @@ impl<'a> DiffJson<'a> {
             volumes: (diff.volumes.iter())
                 .map(|it| Volume { name: &it.name, service: &it.service, note: left::volume(it) })
                 .collect(),
-            findings,
-            earlier_findings,
+            findings: StatusFindingJson::all(concerns.iter().filter(|it| it.is_new())),
+            earlier_findings: StatusFindingJson::all(concerns.iter().filter(|it| !it.is_new())),
             not_checked: &reviewed.review.not_checked,
             connections: &reviewed.review.connections,
             safe_order: &reviewed.review.order.steps,
@@ -308,9 +291,53 @@ impl<'a> DiffJson<'a> {
         }
     }
 
-    pub(super) fn write(&self, out: &mut dyn WriteColor) -> io::Result<()> {
-        write_json(out, self)?;
-        writeln!(out)
+    /// Builds the document of a stack whose files Docker cannot load. No step of its deploy is done.
+    pub(super) fn of_rejected(stack: &'a str, old: &'a str, problems: &[Problem]) -> Self {
+        static EMPTY: LazyLock<(NotChecked, Connections)> = LazyLock::new(Default::default);
+        let (not_checked, connections) = &*EMPTY;
+        let steps = diff::Stage::ALL.iter().enumerate().map(|(at, stage)| Step {
+            n: at + 1,
+            kind: stage.word(),
+            done: words::reach(diff::Reach::Not),
+            halt: Vec::new(),
+            changes: Vec::new(),
+        });
+        let findings = || problems.iter().flat_map(|it| &it.finding);
+
+        Self {
+            schema: SCHEMA,
+            version: env!("CARGO_PKG_VERSION"),
+            stack,
+            label: None,
+            old,
+            summary: Summary::default(),
+            steps: steps.collect(),
+            left: Vec::new(),
+            volumes: Vec::new(),
+            findings: StatusFindingJson::all(findings().filter(|it| it.is_new())),
+            earlier_findings: StatusFindingJson::all(findings().filter(|it| !it.is_new())),
+            not_checked,
+            connections,
+            safe_order: &[],
+            route_changes: Vec::new(),
+            versions: BTreeMap::new(),
+            plan: None,
+            undeclared: Vec::new(),
+            standalone_services: Vec::new(),
+        }
+    }
+
+    /// Completes the summary, which needs the problems of the deploy.
+    pub(super) fn set_verdict(&mut self, verdict: &Verdict, text: String, succeeds: bool) {
+        self.summary.verdict = verdict_word(verdict.status().into());
+        self.summary.text = text;
+        self.summary.succeeds = succeeds;
+    }
+
+    pub(super) fn into_bytes(self) -> io::Result<Vec<u8>> {
+        let mut text = NoColor::new(Vec::new());
+        write_json(&mut text, &self)?;
+        Ok(text.into_inner())
     }
 }
 
@@ -423,39 +450,9 @@ impl<'a> StepBuilder<'_, 'a> {
             note,
             place: self.place_of_variable(field).or_else(|| self.place(field.span)),
             unit: field.unit,
-            is_explained: field.note.is_some(),
-            defaults: self.defaults_in(field),
             old,
             new,
         }
-    }
-
-    /// Returns the variables whose defaults give the new value of a field.
-    fn defaults_in(&self, field: &diff::Field) -> BTreeSet<&'a str> {
-        let (Some(span), Some(new)) = (field.span, &field.new) else { return BTreeSet::new() };
-        let text = &self.comparison.sources.get(span.source).text;
-        let later = self
-            .comparison
-            .review
-            .defaults_in_use
-            .range(Span::new(span.source, span.start(), span.start())..);
-
-        let mut names = BTreeSet::new();
-        for (used, name) in later.take_while(|(used, _)| span.contains(**used)) {
-            let before = text.get(span.start()..used.start()).unwrap_or_default();
-            let default = text
-                .get(used.range())
-                .and_then(|it| it.split_once('-'))
-                .map_or("", |(_, rest)| rest.trim_end_matches('}'));
-            // The row of a long command shows only the changed words, so a default that it had before is beside the point.
-            let is_in_unchanged_item = new.is_array()
-                && field.old.as_ref().is_some_and(|old| old.to_string().contains(default));
-            let is_visible = new.to_string().contains(&format!("${{{name}"));
-            if !is_in_unchanged_item && !is_visible && !leads_to_sibling(before, &field.name) {
-                names.insert(name.as_str());
-            }
-        }
-        names
     }
 
     /// Returns the line of the env file that has changed a variable in the value of a field.

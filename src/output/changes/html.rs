@@ -1,23 +1,22 @@
-//! The diff as a self-contained HTML page, with the timeline and the nodes of each stack that has a plan.
+//! Prints the report of `diff` as a self-contained HTML page, with the timeline and the nodes of each stack that has a plan.
 
-use std::collections::BTreeMap;
-use std::fmt::Write;
+use std::fmt::{self, Write};
 use std::io;
 
+use swarm_plan_core::plural::plural;
 use termcolor::WriteColor;
 
-use crate::output::changes::answer::DiffAnswer;
-use crate::output::changes::blocks::{EditBlock, EditTargets};
-use crate::output::changes::body::{AFTER_HALT, DiffBody};
-use crate::output::changes::headline::Headline;
-use crate::output::changes::problem::ListedProblem;
-use crate::output::changes::row::ReachedByDeploy;
-use crate::output::changes::{ReviewedComparison, View, left};
-use crate::output::escaped;
-use crate::output::not_checked::Gaps;
+use crate::analysis::outcome::DeployStatus;
+use crate::output::changes::ReviewedComparison;
+use crate::output::changes::report::{
+    ComparedStack, DiffReport, EditLine, EffectKind, Mark, Section, ShownRow,
+};
+use crate::output::finding::FindingBlock;
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::status_symbols::Sign;
-use crate::output::style::{Style, split_at_code};
+use crate::output::style::split_at_code;
+use crate::output::{escaped, few, not_checked};
+use crate::rules::framework::diagnostic::Severity;
 
 /// The CSS that the diff adds to that of the plan.
 const OWN: &str = include_str!("changes.css");
@@ -32,28 +31,41 @@ const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\
     'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">\n\
     <link rel=\"icon\" href=\"data:,\">\n";
 
+/// The tiles below the verdict: the effects that each counts, its words after "services", and its class.
+const TILES: [(&[EffectKind], &str, &str); 8] = [
+    (&[EffectKind::Fails, EffectKind::Stalls], "will not finish updating", "bad"),
+    (
+        &[EffectKind::Downtime, EffectKind::FailedRequests],
+        "will restart and lose requests",
+        "doubtful",
+    ),
+    (&[EffectKind::Restarts, EffectKind::RunsAgain], "will restart", ""),
+    (&[EffectKind::MightRestart], "might restart", ""),
+    (&[EffectKind::Removed, EffectKind::Stops], "will stop", "doubtful"),
+    (&[EffectKind::Updated], "will be updated without a restart", ""),
+    (&[EffectKind::Created], "will be created", ""),
+    (&[EffectKind::Changed, EffectKind::New, EffectKind::Dropped], "with edits", ""),
+];
+
 /// The plan of one stack, as the JSON that the script reads.
-pub(super) struct PlanData(String);
+#[derive(Clone)]
+pub(crate) struct PlanData(String);
 
 impl PlanData {
     /// Returns `None` if the nodes are not known.
     pub(super) fn of(
         reviewed: &ReviewedComparison,
-        answer: &DiffAnswer,
+        stack: &ComparedStack,
     ) -> io::Result<Option<Self>> {
         let Some(plan) = reviewed.plan else { return Ok(None) };
-        let broken = reviewed.review.concerns.iter().filter_map(|concern| {
-            let spec = reviewed.diff.specs.services.get(concern.service.as_ref()?)?;
-            Some((spec.name.clone(), concern.broken()?))
-        });
-        let broken: BTreeMap<_, _> = broken.collect();
+        let review = reviewed.review;
+        let broken = reviewed.broken();
 
-        let mut data = SwarmPage::data_of_diff(plan, &answer.swarm, &answer.entrances, &broken)?;
-        data["label"] = answer.content.label.as_str().into();
-        data["stops"] = answer.content.halt.is_some().into();
-        data["hasOwnProblems"] = (!answer.content.plan_problems.is_empty()).into();
-        let restarting = answer.content.rows.iter().filter(|it| it.sign == Sign::Restart);
-        data["restarting"] = restarting.map(|it| it.name.as_str()).collect();
+        let mut data =
+            SwarmPage::data_of_diff(plan, &review.swarm, &review.connections.entrances, &broken)?;
+        data["label"] = stack.label.as_str().into();
+        data["stops"] = reviewed.diff.halt.is_some().into();
+        data["restarting"] = reviewed.restarting_services().collect();
         data["failing"] = broken.into_keys().collect();
 
         // Escape `<`, so that a name cannot close the enclosing script element.
@@ -61,52 +73,169 @@ impl PlanData {
     }
 }
 
-pub(super) fn write(
-    reviewed: &ReviewedComparison,
-    answer: &DiffAnswer,
-    view: View,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    let remark = answer.remark.map(|it| format!(". {it}")).unwrap_or_default();
-    let remark = format!("Compared with {}{remark}", reviewed.diff.running.name);
-    let plan = PlanData::of(reviewed, answer)?;
-    write_page(
-        &DiffBody::of(&[&answer.content], view),
-        &remark,
-        plan.as_ref().as_slice(),
-        &answer.gaps,
-        out,
-    )
-}
-
-/// Writes the page for one or more stacks. A `remark` ends the banner.
-pub(super) fn write_page(
-    body: &DiffBody,
-    remark: &str,
-    plans: &[&PlanData],
-    gaps: &Gaps,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    let label =
-        body.headline.label.as_ref().map(|it| format!(": {}", shown(it))).unwrap_or_default();
-    writeln!(
-        out,
-        "{HEAD}<title>Changes{label}</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>"
-    )?;
-
-    let mut main = String::new();
-    fill(body, remark, !plans.is_empty(), &mut main).map_err(io::Error::other)?;
-    write!(out, "{main}{}", gaps.html())?;
-
-    if !plans.is_empty() {
-        let data = plans.iter().map(|PlanData(it)| it.as_str()).collect::<Vec<_>>().join(",");
+impl DiffReport<'_> {
+    /// Writes the page. `old_side` names the revision, the file or the swarm that the stacks are compared with.
+    pub(super) fn write_page(&self, old_side: &str, out: &mut dyn WriteColor) -> io::Result<()> {
+        let changed = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
+        let labels: Vec<_> = changed.map(|it| &it.label).collect();
+        let title =
+            if labels.is_empty() { String::new() } else { format!(": {}", shown(&few(&labels))) };
         writeln!(
             out,
-            "<svg hidden></svg>\n<script type=\"application/json\" id=\"data\">[{data}]</script>"
+            "{HEAD}<title>Changes{title}</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>"
         )?;
-        writeln!(out, "<script>{}{SCRIPT}</script>", SwarmPage::SECTIONS_SCRIPT)?;
+
+        let plans = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
+        let plans: Vec<_> =
+            plans.flat_map(|it| &it.details.plan).map(|PlanData(it)| it.as_str()).collect();
+        let mut main = String::new();
+        self.fill(old_side, !plans.is_empty(), &mut main).map_err(io::Error::other)?;
+        write!(out, "{main}{}", not_checked::folded_html(&self.all_gaps))?;
+
+        if !plans.is_empty() {
+            let data = plans.join(",");
+            writeln!(
+                out,
+                "<svg hidden></svg>\n<script type=\"application/json\" id=\"data\">[{data}]</script>"
+            )?;
+            writeln!(out, "<script>{}{SCRIPT}</script>", SwarmPage::SECTIONS_SCRIPT)?;
+        }
+        writeln!(out, "</body>\n</html>")
     }
-    writeln!(out, "</body>\n</html>")
+
+    /// Writes the `main` element.
+    fn fill(&self, old_side: &str, has_plan: bool, page: &mut String) -> fmt::Result {
+        writeln!(page, "<main class=\"changes\">")?;
+        self.banner(old_side, page)?;
+        self.tiles(page)?;
+        self.findings.iter().try_for_each(|it| finding(it, page))?;
+        self.sections.iter().try_for_each(|it| section(it, page))?;
+        self.closing
+            .iter()
+            .try_for_each(|it| writeln!(page, "<p class=\"remark\">{}</p>", prose(it)))?;
+
+        for listing in self.stacks.iter().flat_map(|it| &it.details.listings) {
+            writeln!(page, "<div class=\"card listing\"><p>{}</p>", prose(&listing.text))?;
+            if !listing.lines.is_empty() {
+                let lines: Vec<_> = listing.lines.iter().map(|it| shown(it)).collect();
+                writeln!(page, "<pre class=\"mono scroll\">{}</pre>", lines.join("\n"))?;
+            }
+            writeln!(page, "</div>")?;
+        }
+        if has_plan {
+            writeln!(page, "<div id=\"plans\"></div>")?;
+        }
+        writeln!(page, "</main>")
+    }
+
+    fn banner(&self, old_side: &str, page: &mut String) -> fmt::Result {
+        let status = self.verdict.status();
+        let class = match status {
+            DeployStatus::Works => "good",
+            DeployStatus::Unknown | DeployStatus::Risk => "doubtful",
+            DeployStatus::Fails => "bad",
+        };
+        writeln!(page, "<header class=\"card verdict {class}\">")?;
+        writeln!(
+            page,
+            "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>",
+            status.symbol()
+        )?;
+        writeln!(page, "<h1><span class=\"said\">{}</span></h1>", prose(&self.verdict_text))?;
+
+        let compared = (!old_side.is_empty()).then(|| format!("Compared with {old_side}."));
+        let notes = compared.iter().map(String::as_str).chain(self.base_notes.iter().copied());
+        writeln!(
+            page,
+            "<p class=\"soft\">{}</p></div></header>",
+            prose(&notes.collect::<Vec<_>>().join(" "))
+        )
+    }
+
+    fn tiles(&self, page: &mut String) -> fmt::Result {
+        writeln!(page, "<div class=\"tiles\">")?;
+        for (kinds, words, class) in TILES {
+            let number = self.count_services(kinds);
+            if number > 0 {
+                let label = format!("{} {words}", plural(number, "service"));
+                writeln!(
+                    page,
+                    "<div class=\"card tile\"><b class=\"{class}\">{number}</b> <span class=\"soft\">{label}</span></div>"
+                )?;
+            }
+        }
+        writeln!(page, "</div>")
+    }
+}
+
+fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
+    let class = if block.severity == Severity::Error { "bad" } else { "doubtful" };
+    let message = prose(&block.message);
+    writeln!(
+        page,
+        "<div class=\"card problem\"><b class=\"{class}\">{}:</b> <b>{message}</b>",
+        block.severity
+    )?;
+
+    let location = block.location_text().map(|it| it + &block.context());
+    let origin: Vec<_> = location.as_deref().into_iter().chain(block.rule).collect();
+    if !origin.is_empty() {
+        writeln!(page, "<p class=\"soft\">{}</p>", shown(&origin.join(" · ")))?;
+    }
+    for remark in block.remarks() {
+        writeln!(
+            page,
+            "<p><span class=\"label\">{}:</span> {}</p>",
+            remark.label,
+            prose(&remark.text)
+        )?;
+        remark
+            .commands
+            .iter()
+            .try_for_each(|it| writeln!(page, "<p><code>{}</code></p>", shown(it)))?;
+    }
+    writeln!(page, "</div>")
+}
+
+fn section(section: &Section, page: &mut String) -> fmt::Result {
+    let headings: Vec<_> = section.headings.iter().map(|it| shown(it)).collect();
+    writeln!(page, "<h2>{}</h2>", headings.join("<br>"))?;
+    section.rows.iter().try_for_each(|it| row(it, page))?;
+    section
+        .omitted
+        .iter()
+        .try_for_each(|it| writeln!(page, "<p class=\"soft remark\">{}</p>", shown(it)))
+}
+
+fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
+    let class = if matches!(row.sign, Sign::Create | Sign::Update) { "good" } else { "doubtful" };
+    let (sign, subject, predicate) = (row.sign.sign(), shown(&row.subject), prose(&row.predicate));
+    writeln!(
+        page,
+        "<div class=\"card change\"><p><b class=\"{class}\">{sign}</b> <b>{subject}</b> {predicate}</p>"
+    )?;
+
+    if !row.edits.is_empty() {
+        let edits: Vec<_> = row.edits.iter().map(edit).collect();
+        writeln!(page, "<ul class=\"mono\">\n{}\n</ul>", edits.join("\n"))?;
+    }
+    row.notes.iter().try_for_each(|it| writeln!(page, "<p class=\"soft\">{}</p>", prose(it)))?;
+    writeln!(page, "</div>")
+}
+
+fn edit(edit: &EditLine) -> String {
+    let text = shown(&edit.text());
+    let text = match (edit.mark, text.split_once(" → ")) {
+        (Mark::Added, _) => format!("<ins>{text}</ins>"),
+        (Mark::Removed, _) => format!("<del>{text}</del>"),
+        (Mark::Changed, Some((old, new))) => format!("{old} → <ins>{new}</ins>"),
+        (Mark::Changed, None) => text,
+    };
+    format!(
+        "<li>{} {text} <span class=\"soft\">{}</span></li>",
+        edit.mark.symbol(),
+        shown(&edit.remark())
+    )
 }
 
 fn shown(value: &str) -> String {
@@ -121,199 +250,4 @@ fn prose(mut sentence: &str) -> String {
         sentence = after;
     }
     html + &shown(sentence)
-}
-
-/// Returns a line of an edit, with its old and its new value marked.
-fn marked(parts: &[(Style, &str)]) -> String {
-    let mut html = String::new();
-    for (style, value) in parts {
-        let (open, close) = match style {
-            Style::Old => ("<del>", "</del>"),
-            Style::New => ("<ins>", "</ins>"),
-            _ => ("", ""),
-        };
-        html.extend([open, &shown(value), close]);
-    }
-    html
-}
-
-/// Writes the `main` element.
-fn fill(body: &DiffBody, remark: &str, has_plan: bool, page: &mut String) -> std::fmt::Result {
-    writeln!(page, "<main class=\"changes\">")?;
-    banner(body, remark, page)?;
-    other_problems(body, page)?;
-    changes(body, page)?;
-    updates(body, has_plan, page)?;
-    remaining_objects(body, page)?;
-    writeln!(page, "</main>")
-}
-
-/// Writes the first line, with the details of the worst problem and the totals.
-fn banner(body: &DiffBody, remark: &str, page: &mut String) -> std::fmt::Result {
-    let Headline { sign, label, text, remarks, .. } = &body.headline;
-    writeln!(page, "<header class=\"card verdict {}\">", class(*sign))?;
-    writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
-    let label = label.as_ref().map(|it| shown(it) + ": ").unwrap_or_default();
-    writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", prose(text))?;
-    body.leading_problem().into_iter().try_for_each(|it| details(it, page))?;
-    remarks.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", prose(it)))?;
-    if !body.totals.is_empty() {
-        writeln!(page, "<p class=\"totals\">{}</p>", prose(&body.totals.join(" ")))?;
-    }
-    writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))
-}
-
-fn other_problems(body: &DiffBody, page: &mut String) -> std::fmt::Result {
-    for problem in body.other_problems() {
-        let class = class(problem.sign);
-        let sign = problem.sign.sign();
-        let text = prose(&problem.title());
-        writeln!(
-            page,
-            "<div class=\"card problem\"><b class=\"{class}\">{sign}</b><div><b>{text}</b>"
-        )?;
-        details(problem, page)?;
-        writeln!(page, "</div></div>")?;
-    }
-    Ok(())
-}
-
-/// Writes the blocks in the order in which the deploy reaches them.
-fn changes(body: &DiffBody, page: &mut String) -> std::fmt::Result {
-    section("Changes", &body.blocks(ReachedByDeploy::Yes), page)?;
-    for halt in &body.halts {
-        writeln!(page, "<p class=\"card halt\">{}</p>", prose(halt))?;
-    }
-    for (reached, title) in AFTER_HALT {
-        section(title.trim_end_matches(':'), &body.blocks(reached), page)?;
-    }
-    Ok(())
-}
-
-fn section(title: &str, blocks: &[&EditBlock], page: &mut String) -> std::fmt::Result {
-    if !blocks.is_empty() {
-        writeln!(page, "<h2>{title}</h2>")?;
-    }
-    blocks.iter().try_for_each(|it| block(it, page))
-}
-
-/// Writes the order of the updates, the remedies, and the element in which the script draws the plans.
-fn updates(body: &DiffBody, has_plan: bool, page: &mut String) -> std::fmt::Result {
-    for listing in body.stacks.iter().flat_map(|it| &it.order) {
-        let lines: Vec<String> = listing.lines.iter().map(|it| shown(it)).collect();
-        writeln!(page, "<div class=\"card\"><p>{}</p>", prose(&listing.text))?;
-        if !lines.is_empty() {
-            writeln!(page, "<pre class=\"mono scroll\">{}</pre>", lines.join("\n"))?;
-        }
-        writeln!(page, "</div>")?;
-    }
-
-    if !body.remedies.is_empty() {
-        let lines: Vec<_> = body.remedies.iter().map(|it| format!("Help: {}", prose(it))).collect();
-        writeln!(page, "<p class=\"card change\">{}</p>", lines.join("<br>"))?;
-    }
-
-    let blocks = body.blocks(ReachedByDeploy::Yes);
-    if has_plan {
-        writeln!(page, "<div id=\"plans\"></div>")?;
-    } else if blocks.iter().flat_map(|it| &it.targets).any(|it| it.sign == Sign::Restart) {
-        writeln!(
-            page,
-            "<p class=\"soft remark\">For a timeline of the updates, list your nodes in <code>nodes.yml</code>.</p>"
-        )?;
-    }
-    Ok(())
-}
-
-/// Lists the objects that are not removed, and those that are unchanged.
-fn remaining_objects(body: &DiffBody, page: &mut String) -> std::fmt::Result {
-    if !body.left.is_empty() {
-        writeln!(page, "<h2>{}</h2>\n<ul class=\"card\">", left::TITLE)?;
-        for group in &body.left {
-            writeln!(page, "<li>{}</li>", prose(&left::sentence(group, true)))?;
-        }
-        writeln!(page, "</ul>")?;
-    }
-
-    if !body.unchanged.is_empty() {
-        writeln!(
-            page,
-            "<details class=\"section\"><summary><h2>Unchanged</h2></summary>\n<ul class=\"card\">"
-        )?;
-        for (object, names) in &body.unchanged {
-            writeln!(page, "<li>{}: {}</li>", object.word(), shown(&names.join(", ")))?;
-        }
-        writeln!(page, "</ul></details>")?;
-    }
-    Ok(())
-}
-
-/// Writes the lines below the sentence of a problem.
-fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
-    let block = &problem.block;
-    if let Some((location, rule)) = block.location_text().zip(block.rule) {
-        writeln!(page, "<p class=\"soft\">{} · {rule}</p>", shown(&(location + &block.context())))?;
-    }
-
-    for remark in block.remarks() {
-        writeln!(
-            page,
-            "<p><span class=\"label\">{}:</span> {}</p>",
-            remark.label,
-            prose(&remark.text)
-        )?;
-        for command in &remark.commands {
-            writeln!(page, "<p><code>{}</code></p>", shown(command))?;
-        }
-    }
-    Ok(())
-}
-
-fn heading(target: &EditTargets) -> String {
-    let class = class(target.sign);
-    let sign = target.sign.sign();
-    let word = target.word;
-    let kind = target.kind_prefix();
-    let names = shown(&target.names.join(", "));
-    let effect = prose(&target.effect);
-    let place = target.place.text().as_deref().map(shown).unwrap_or_default();
-    format!(
-        "<b class=\"{class}\">{sign} {word}</b> {kind}<b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
-    )
-}
-
-fn block(block: &EditBlock, page: &mut String) -> std::fmt::Result {
-    let head = block.targets.iter().map(heading).collect::<Vec<_>>().join("<br>");
-    let notes: Vec<_> = block.notes.iter().map(|it| prose(it)).collect();
-    if block.edits.is_empty() && notes.is_empty() {
-        return writeln!(page, "<p class=\"card change\">{head}</p>");
-    }
-
-    writeln!(page, "<details class=\"card change\" open><summary>{head}</summary>")?;
-    if !block.edits.is_empty() {
-        edits_table(block, page)?;
-    }
-    notes.iter().try_for_each(|it| writeln!(page, "<p>{it}</p>"))?;
-    writeln!(page, "</details>")
-}
-
-fn edits_table(block: &EditBlock, page: &mut String) -> std::fmt::Result {
-    writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
-    for (edit, place) in &block.edits {
-        let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();
-        let name = shown(&edit.name);
-        let value = lines.join("<br>");
-        let place = place.text().as_deref().map(shown).unwrap_or_default();
-        writeln!(page, "<tr><th scope=\"row\">{name}</th><td class=\"mono\">{value}</td>")?;
-        writeln!(page, "<td class=\"soft\">{place}</td></tr>")?;
-    }
-    writeln!(page, "</tbody></table></div>")
-}
-
-fn class(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Fails => "bad",
-        Sign::Remove | Sign::Restart | Sign::Unknown | Sign::Risk => "doubtful",
-        Sign::Works | Sign::Create | Sign::Update => "good",
-    }
 }

@@ -12,9 +12,9 @@ use swarm_plan_core::plan::diff::{
 use swarm_plan_core::plural::count;
 
 use crate::masking::mask::Mask;
-use crate::output::changes::edit::top_key;
-use crate::output::changes::effect::RestartImpact;
-use crate::output::changes::problem::DiffProblem;
+use crate::output::changes::report::Problem;
+use crate::output::changes::restart::RestartImpact;
+use crate::output::changes::words::top_key;
 use crate::output::changes::{Comparison, ReviewedComparison, words};
 use crate::output::plan::nowhere;
 use crate::output::text::few;
@@ -74,7 +74,7 @@ impl ReviewedComparison<'_> {
         is_told: &dyn Fn(&str) -> bool,
         shown: &dyn Fn(&str) -> String,
     ) -> Option<String> {
-        let harm = self.harm_to(change).map(|it| shown(&it.text()).replace('`', ""));
+        let harm = self.harm_to(change).map(|it| shown(&it.block.message).replace('`', ""));
 
         let text = if self.diff.reach(Stage::Services) == Reach::Not {
             shown(&failure(failing_object(self.diff, key)?))
@@ -99,11 +99,12 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the first harm that a successful deploy does to a service. Its secrets are not masked yet.
-    fn harm_to(&self, change: &Change) -> Option<DiffProblem> {
+    fn harm_to(&self, change: &Change) -> Option<Problem> {
         let concerns = self.review.concerns.iter();
         let mut harms = concerns.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
-        let harm = harms.find(|it| it.service == change.key && self.diff.succeeds())?;
-        Some(DiffProblem::of(harm.clone(), None))
+        let harm =
+            harms.find(|it| it.service == change.key && !it.is_doubt() && self.diff.succeeds())?;
+        Some(Problem::of(harm.clone()))
     }
 }
 

@@ -1,10 +1,9 @@
-//! The wording of the changes to Traefik's routes.
+//! Masks the changes to Traefik's routes.
 
 use std::collections::BTreeSet;
 
 use crate::masking::mask::Mask;
-use crate::models::traefik::route_change::{RouteChange, RouteEvent};
-use crate::output::text::few;
+use crate::models::traefik::route_change::RouteChange;
 
 /// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in
 /// place of the address that was cut from it.
@@ -22,18 +21,4 @@ pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
         }
     };
     changes.iter().map(masked).collect()
-}
-
-/// Describes a route that is added, moved or removed, such as `added: wiki.example.org`.
-pub(super) fn line(route: &RouteChange) -> Option<String> {
-    let [old, new] = [&route.old_services, &route.new_services].map(|it| few(&Vec::from_iter(it)));
-    match route.change {
-        RouteEvent::Moves => Some(format!("{} will move from {old} to {new}", route.address)),
-        RouteEvent::Appears if route.cause.as_ref().is_some_and(|it| it.full_name() == new) => {
-            Some(format!("added: {}", route.address))
-        }
-        RouteEvent::Appears => Some(format!("added: {}, served by {new}", route.address)),
-        RouteEvent::Goes => Some(format!("removed: {}", route.name)),
-        _ => None,
-    }
 }

@@ -20,11 +20,6 @@ impl View {
         self.width.map_or(usize::MAX, |it| it.min(Self::WIDEST))
     }
 
-    /// The most objects that are named in front of an edit that they share.
-    pub(super) fn max_names(self) -> usize {
-        if self.shows_all() { usize::MAX } else { 12 }
-    }
-
     /// Whether the user asks for every detail.
     pub(in crate::output) fn shows_all(self) -> bool {
         self.unchanged && self.placement

@@ -1,43 +1,21 @@
 //! The wording of a diff.
 
 use swarm_plan_core::plan::diff::{
-    Change, Diff, Field, FieldNote, Halt, Object, Outcome, Reach, Remark, Stage,
+    Change, Diff, Field, FieldNote, Halt, Outcome, Reach, Remark, Stage,
 };
-use swarm_plan_core::plural::count;
 
+use crate::change::history::Origin;
 use crate::deploy::relative;
 use crate::output::plan::resumes;
 use crate::output::service_note;
-use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::output::watch_release::SHORT_DIGEST;
 
-/// Returns the sign of a change and the word next to it, such as `↻` and `restart`.
-pub(super) fn sign(change: &Change) -> (Sign, &'static str) {
-    let sign = match change.outcome {
-        Outcome::Ignored => return (Sign::Risk, "ignored"),
-        Outcome::None => Sign::Risk,
-        Outcome::InPlace | Outcome::Scale => Sign::Update,
-        Outcome::Unknown if change.object == Object::Service => return (Sign::Unknown, "update"),
-        Outcome::Unknown => Sign::Unknown,
-        Outcome::Create => Sign::Create,
-        Outcome::Restart => Sign::Restart,
-        Outcome::Delete => Sign::Remove,
-        Outcome::Fails => return (Sign::Fails, "rejected"),
-    };
-    (sign, sign.word())
-}
-
-/// Names the objects at which the deploy can stop. Docker's random order decides which comes first.
-pub(super) fn refused(diff: &Diff, halt: Halt) -> String {
-    let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
-    let refused: Vec<&Change> = step.filter(|it| it.outcome == Outcome::Fails).collect();
-    let word = refused.first().map_or("", |it| it.object.word());
-    match refused.as_slice() {
-        [one] => format!("{word} {}", one.name),
-        [one, other] => format!("{word} {} or {}", one.name, other.name),
-        more => format!("one of {}", count(more.len(), word)),
-    }
+/// Shortens a field name to its key in the service, or to its key under `deploy`.
+pub(super) fn top_key(name: &str) -> &str {
+    let from = if name.starts_with("deploy.") { "deploy.".len() } else { 0 };
+    let end = name[from..].find(['.', ' ']).map_or(name.len(), |it| from + it);
+    &name[..end]
 }
 
 /// Whether a change with an unknown outcome can replace tasks. The labels of a service never do.
@@ -49,47 +27,6 @@ pub(super) fn may_restart(change: &Change) -> bool {
 pub(super) fn scaling(change: &Change) -> Option<(u64, u64)> {
     let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
     field.old.as_ref()?.as_u64().zip(field.new.as_ref()?.as_u64())
-}
-
-/// Describes the effect of the deploy on an object. The result follows the object's name.
-pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
-    let is_service = change.object == Object::Service;
-    let word = change.object.word();
-    let tasks = change.tasks.map(|it| count(it, "task"));
-    match change.outcome {
-        Outcome::None => "unchanged".to_owned(),
-        Outcome::Ignored if change.object == Object::Network => {
-            "Docker does not update existing networks".to_owned()
-        }
-        Outcome::Ignored if is_service => "Docker will ignore this change".to_owned(),
-        Outcome::Ignored => "Docker updates only the labels of secrets and configs".to_owned(),
-        Outcome::InPlace | Outcome::Scale if is_service => match scaling(change) {
-            Some((1, 0)) => "its only task will stop".to_owned(),
-            Some((old, 0)) => format!("all {old} tasks will stop"),
-            _ => "no restart".to_owned(),
-        },
-        Outcome::Unknown if change.is_unread() => match change.object {
-            Object::Secret => {
-                "Swarm does not show its content; if it changed, the deploy will fail".to_owned()
-            }
-            _ => "its old content is not known; if it changed, the deploy will fail".to_owned(),
-        },
-        Outcome::Unknown if is_service => "might restart".to_owned(),
-        Outcome::Create if is_service => tasks.unwrap_or_else(|| "1 task on each node".to_owned()),
-        Outcome::InPlace | Outcome::Scale | Outcome::Unknown | Outcome::Create => word.to_owned(),
-        Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => {
-            "a job runs again with each deploy".to_owned()
-        }
-        Outcome::Restart => match change.replaced() {
-            None => "all tasks".to_owned(),
-            Some(some) => count(some, "task"),
-        },
-        Outcome::Delete => tasks.map_or_else(|| word.to_owned(), |it| format!("{it} will stop")),
-        Outcome::Fails if diff.running.services.contains_key(&change.name) => {
-            format!("the {word} will not be updated")
-        }
-        Outcome::Fails => format!("the {word} will not be created"),
-    }
 }
 
 /// Returns a note such as `might restart, depending on the value of TAG`, if variables decide whether a service changes.
@@ -221,7 +158,7 @@ fn names_with(diff: &Diff, outcomes: &[Outcome], is_wanted: impl Fn(Stage) -> bo
 }
 
 /// Returns sentences about what a deploy has changed, or might have changed, when it stops.
-fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
+pub(super) fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
     let mut lines = Vec::new();
     for (what, outcome) in
         [("removed", Outcome::Delete), ("created", Outcome::Create), ("updated", Outcome::InPlace)]
@@ -257,6 +194,20 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
         "The deploy will stop while it updates the services."
     };
     [stop.to_owned()].into_iter().chain(changed).collect()
+}
+
+impl Origin {
+    /// Says where the running version of a service comes from, if that is known.
+    pub(crate) fn sentence(&self) -> Option<String> {
+        Some(match self {
+            Self::Unknown => return None,
+            Self::Revision { id, day } => format!("It runs revision {id} of {day}."),
+            Self::ByHand => "It was changed by hand: no commit has the running value.".to_owned(),
+            Self::NotIn(count) => {
+                format!("None of the last {count} revisions has the running value.")
+            }
+        })
+    }
 }
 
 #[cfg(test)]

@@ -23,7 +23,21 @@ pub(in crate::output) struct FoldKey {
     help: Option<TextPattern>,
 }
 
+/// The most other findings that a block names.
+const MAX_OTHERS: usize = 5;
+
 impl FoldKey {
+    /// Returns the key for a group that names the other findings with their subjects.
+    fn of_remedy(block: &FindingBlock) -> Self {
+        let is_guess = block.rule.is_some_and(|it| rules::GUESSING.contains(&it));
+        let help: Vec<_> =
+            block.help.iter().map(|it| it.text.clone() + &it.commands.concat()).collect();
+        // The reader cannot derive a spelling suggestion from the first finding, so it must be the same.
+        let help = TextPattern::of(&help.join("\n")).keeping(|code| is_guess.then_some(code));
+        let message = TextPattern::of(&block.message).keeping(|_| None);
+        Self { rule: block.rule, severity: block.severity, message, help: Some(help) }
+    }
+
     /// Returns the key for a group that lists its services and stacks.
     fn of_block(block: &FindingBlock) -> Self {
         let message = block.pattern.keeping(|code| block.shared_part(code));
@@ -65,17 +79,9 @@ fn group<K: Hash + Eq, T>(items: impl Iterator<Item = (K, T)>) -> Vec<(T, Vec<T>
 pub(crate) fn fold<K: Hash + Eq + Clone>(
     blocks: impl IntoIterator<Item = (K, FindingBlock)>,
 ) -> Vec<(K, FindingBlock)> {
-    fold_by(blocks, K::clone)
-}
-
-/// Like [`fold`], but takes the key from a value that accompanies each block. A group keeps its first value.
-pub(crate) fn fold_by<T, K: Hash + Eq + Clone>(
-    blocks: impl IntoIterator<Item = (T, FindingBlock)>,
-    key_of: impl Fn(&T) -> K,
-) -> Vec<(T, FindingBlock)> {
     let mut conflict_keys = FxHashMap::default();
     let keyed = blocks.into_iter().map(|(value, block)| {
-        let mut key = (key_of(&value), block.is_existing, FoldKey::of_block(&block));
+        let mut key = (value.clone(), block.is_existing, FoldKey::of_block(&block));
         // All sides of a conflict join the group of the first.
         if let Some(conflict) = &block.conflict {
             key = conflict_keys.entry((conflict.clone(), block.severity)).or_insert(key).clone();
@@ -88,6 +94,44 @@ pub(crate) fn fold_by<T, K: Hash + Eq + Clone>(
         (value, first)
     });
     merged.collect()
+}
+
+/// Makes one block of the findings with the same rule, severity and remedy. The first is shown in full, and names the
+/// others with their subjects. With `shows_all`, only the copies of one finding are merged.
+pub(crate) fn group_by_remedy(
+    blocks: impl Iterator<Item = FindingBlock>,
+    shows_all: bool,
+) -> Vec<FindingBlock> {
+    let mut conflict_keys = FxHashMap::default();
+    let keyed = blocks.map(|block| {
+        let own = (shows_all || block.rule.is_none())
+            .then(|| (block.message.clone(), block.locations.clone()));
+        let mut key = (block.is_existing, FoldKey::of_remedy(&block), own);
+        // All sides of a conflict join the group of the first.
+        if let Some(conflict) = &block.conflict {
+            key = conflict_keys.entry((conflict.clone(), block.severity)).or_insert(key).clone();
+        }
+        (key, block)
+    });
+
+    let groups = group(keyed).into_iter().map(|(mut first, rest)| {
+        let others = rest.iter().filter(|it| {
+            it.locations != first.locations
+                || it.services != first.services
+                || it.message != first.message
+        });
+        let others: IndexSet<_> = others.filter_map(|it| first.mention_of(it)).collect();
+        first.others = Vec::from_iter(others);
+        if first.others.len() > MAX_OTHERS + 1 {
+            let omitted = first.others.split_off(MAX_OTHERS).len();
+            first.others.push(format!("and {omitted} more (-v lists them all)"));
+        }
+
+        first.stacks.extend(rest.into_iter().flat_map(|it| it.stacks));
+        remove_duplicates(&mut first.stacks);
+        first
+    });
+    groups.collect()
 }
 
 /// Groups the findings of a stack that repeat a problem within one file. Returns the index of each group's first
@@ -113,6 +157,25 @@ pub(crate) fn drop_repeated_notes<'a>(blocks: impl IntoIterator<Item = &'a mut F
 }
 
 impl FindingBlock {
+    /// Returns the location of an `other` finding, and what tells it from this one.
+    fn mention_of(&self, other: &Self) -> Option<String> {
+        let codes = |block: &Self| {
+            block.message.split('`').skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>()
+        };
+        let known = codes(self);
+        let mut subjects: IndexSet<_> =
+            codes(other).into_iter().filter(|it| !known.contains(it)).collect();
+        if subjects.is_empty() || other.conflict.is_some() {
+            subjects =
+                other.services.iter().filter(|it| !self.services.contains(it)).cloned().collect();
+        }
+
+        let location = other.locations.first()?;
+        let subjects = Vec::from_iter(subjects).join(", ");
+        let subjects = if subjects.is_empty() { subjects } else { format!(" ({subjects})") };
+        Some(format!("{}:{}{subjects}", location.path, location.line))
+    }
+
     /// Returns a code span without the block's own stack prefix, or `None` if it names the block's own service.
     fn shared_part<'a>(&self, code: &'a str) -> Option<&'a str> {
         // A label can have a suffix, as in `shop (production)`. In a conflict, the stack names matter.

@@ -10,7 +10,7 @@ mod snippet;
 mod terminal;
 
 pub(super) use grouping::{FoldKey, other_occurrences, repetitions};
-pub(crate) use grouping::{drop_repeated_notes, fold, fold_by};
+pub(crate) use grouping::{drop_repeated_notes, fold, group_by_remedy};
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
@@ -60,6 +60,8 @@ pub(crate) struct FindingBlock {
     pub docker_notes: Vec<String>,
     pub help: Vec<HelpLine>,
     pub ignore_comments: Vec<IgnoreHint>,
+    /// A line for each other finding with the same remedy.
+    pub others: Vec<String>,
 }
 
 /// A position in a file. Lines and columns start at 1.
@@ -89,9 +91,9 @@ pub(crate) struct IgnoreHint {
 
 /// A note or a help line, in any format.
 pub(crate) struct RemarkLine {
-    /// `note` or `help`.
+    /// `note`, `help` or `also`.
     pub label: &'static str,
-    /// Ends with a colon if commands follow.
+    /// A help ends with a colon if commands follow.
     pub text: String,
     pub commands: Vec<String>,
 }
@@ -158,6 +160,7 @@ impl FindingBlock {
             docker_notes: Vec::new(),
             help: Vec::new(),
             ignore_comments: Vec::new(),
+            others: Vec::new(),
         }
     }
 
@@ -171,7 +174,7 @@ impl FindingBlock {
         (!self.locations.is_empty()).then(|| self.list_locations(ToString::to_string))
     }
 
-    /// Returns what follows the locations in the compact form, such as ` (service db) (existing problem)`.
+    /// Returns what follows the locations in the compact form, such as ` (service db) (not new)`.
     pub(crate) fn context(&self) -> String {
         let list = |lead: &str, noun, names: &[String]| {
             format!(" ({lead}{} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
@@ -189,18 +192,23 @@ impl FindingBlock {
             context += &list("", "stack", &self.stacks);
         }
         if self.is_existing {
-            context += " (existing problem)";
+            context += " (not new)";
         }
         context
     }
 
-    /// Returns the notes, then the help, then the ignore comments.
+    /// Returns the notes, the help, the ignore comments, and then the other findings.
     pub(crate) fn remarks(&self) -> Vec<RemarkLine> {
         let notes = self.notes.iter().chain(&self.pinned_notes);
         let notes =
             notes.map(|it| RemarkLine { label: "note", text: it.clone(), commands: Vec::new() });
         let help = self.help.iter().cloned().chain(self.ignore_help());
-        notes.chain(help.map(HelpLine::into_remark)).collect()
+        let others = self.others.split_first().map(|(first, rest)| RemarkLine {
+            label: "also",
+            text: first.clone(),
+            commands: rest.to_vec(),
+        });
+        notes.chain(help.map(HelpLine::into_remark)).chain(others).collect()
     }
 
     /// Returns a help line for each source line that needs ignore comments.

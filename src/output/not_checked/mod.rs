@@ -1,9 +1,6 @@
 //! The `Not checked` section, which ends a report and has one entry for each topic.
 
-mod change;
 mod topic;
-
-pub(super) use change::{Gaps, assumed_values, has_changed_file};
 
 use std::io;
 
@@ -39,6 +36,22 @@ pub(super) fn human_with_all_names(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     write_section(&topics(not_checked, Coverage::AllNames), width, out)
+}
+
+/// Like [`human`], but also has the topics that nearly every report would have.
+pub(super) fn human_with_all_topics(
+    not_checked: &NotChecked,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    write_section(&topics(not_checked, Coverage::AllTopics), width, out)
+}
+
+/// Returns the gaps as one sentence, or `None` if there are none.
+pub(super) fn sentence(not_checked: &NotChecked) -> Option<String> {
+    let topics = topics(not_checked, Coverage::Usual);
+    let phrases: Vec<_> = topics.iter().map(UncheckedTopic::with_explanation).collect();
+    (!phrases.is_empty()).then(|| format!("Not checked: {}.", phrases.join("; ")))
 }
 
 fn write_section(
@@ -100,13 +113,12 @@ pub(super) fn html(not_checked: &NotChecked) -> String {
     html_list(not_checked).map(|list| html_footer(&list)).unwrap_or_default()
 }
 
-/// Like [`html`], but the page shows only a `summary` until the reader opens the list.
-fn folded_html(summary: Option<&str>, not_checked: &NotChecked) -> String {
+/// Like [`html`], but the list is hidden until the reader opens it.
+pub(super) fn folded_html(not_checked: &NotChecked) -> String {
     let Some(list) = html_list(not_checked) else { return String::new() };
-    let summary = summary.map(|it| format!("<p>{}</p>\n", escaped_html(it))).unwrap_or_default();
-    html_footer(&format!(
-        "{summary}<details><summary>All inputs that were not checked</summary>{list}</details>"
-    ))
+    let details =
+        format!("<details><summary>All inputs that were not checked</summary>{list}</details>");
+    format!("<footer class=\"unchecked\">{details}</footer>\n")
 }
 
 fn html_footer(content: &str) -> String {

@@ -5,7 +5,6 @@ use std::io::{self, Write};
 
 use swarm_plan_core::plan::{Failure, Plan};
 
-use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::escaped;
 use crate::output::finding::FindingBlock;
@@ -139,15 +138,6 @@ fn folded_sections(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write)
         return Ok(());
     }
     details(out, "Capacity", |out| table(&human::capacities(plan), out))
-}
-
-/// Writes the table of services and their nodes.
-pub(in crate::output) fn placement(
-    plan: &Plan,
-    entrances: &Entrances,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    services(plan, Some(PlanExtras::of_diff(plan, entrances)), out)
 }
 
 fn services(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {

@@ -15,26 +15,26 @@ mod words;
 
 pub(crate) use chart::UpdateChart;
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, write_pages};
-pub(in crate::output) use human::placement;
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::{MaintenanceReport, ManagerFacts};
-pub(in crate::output) use markdown::{placement as markdown_placement, table as markdown_table};
-pub(in crate::output) use page::{ColumnTable, TableCell, TerminalPage};
+pub(in crate::output) use markdown::table as markdown_table;
+pub(crate) use page::ColumnTable;
+pub(in crate::output) use page::{TableCell, TerminalPage};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
 pub(in crate::output) use words::{
-    add_simulation, left_out, nowhere, order_sentence, resumes, simulated_problems,
+    add_simulation, capitalized, left_out, nowhere, order_sentence, resumes, simulated_problems,
 };
 
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::LazyLock;
 
-use swarm_plan_core::plan::{Cause, Plan};
+use swarm_plan_core::plan::Plan;
 use swarm_plan_core::scheduler::OrderCoverage;
 use swarm_plan_core::stack::Object;
-use termcolor::{Color, WriteColor};
+use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
@@ -47,23 +47,19 @@ use crate::output::status_symbols::Sign;
 use crate::output::{Connections, ReportedFinding, not_checked};
 use crate::rules::advice::dependents::Dependents;
 
-/// Returns the color, sign and text of the plan's problems, for display below the headline of a
-/// diff.
-pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String)> {
+/// Returns a clause for each kind of problem for which a plan fails.
+pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {
     let causes = words::verdict(plan, SwarmSelection::DEFAULT).causes.into_iter();
-    // The headline of a diff already covers refusals, failing tasks and pending tasks.
-    let covered = [Cause::Refused, Cause::NotRunning, Cause::Pending];
-    let causes = causes.filter(|(cause, _)| !covered.contains(cause));
-    let with_sign = |(cause, text): (Cause, String)| {
-        let sign = if cause.is_fatal() { Sign::Fails } else { Sign::Risk };
-        (sign.color(), sign.sign(), text)
-    };
-    causes.chain(lost_managers(plan).map(|it| (Cause::NotRunning, it))).map(with_sign).collect()
+    causes.filter(|(cause, _)| cause.is_fatal()).map(|(_, text)| text).collect()
 }
 
-/// Returns the problems of a plan as findings, with the reasons of the nodes and the fixes.
-pub(in crate::output) fn problem_blocks(plan: &Plan, swarm: &SwarmSelection) -> Vec<FindingBlock> {
-    words::problems(plan, swarm, None)
+/// Returns the table of the services after the deploy of a diff. `broken` has what its errors break.
+pub(in crate::output) fn placement_table(
+    plan: &Plan,
+    entrances: &Entrances,
+    broken: &BTreeMap<String, DisprovedPart>,
+) -> ColumnTable {
+    human::services(plan, Some(PlanExtras { broken, ..PlanExtras::of_diff(plan, entrances) }))
 }
 
 /// Names the nodes that are down, if a manager is among them and the quorum still holds.
@@ -96,23 +92,6 @@ impl PlanFormat {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         self.write_with(plan, SwarmSelection::DEFAULT, view, None, out)
-    }
-
-    /// Like `write`, with commands that reach `swarm`.
-    pub(in crate::output) fn write_for(
-        self,
-        plan: &Plan,
-        swarm: &SwarmSelection,
-        entrances: &Entrances,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        self.write_with(
-            plan,
-            swarm,
-            &PlanView::default(),
-            Some(PlanExtras::of_diff(plan, entrances)),
-            out,
-        )
     }
 
     /// Like `write_view`, but includes the `extras` of the `plan` command.

@@ -163,7 +163,8 @@ impl TerminalPage<'_> {
 }
 
 /// A table with column headings.
-pub(in crate::output) struct ColumnTable {
+#[derive(Clone)]
+pub(crate) struct ColumnTable {
     pub(in crate::output) heads: Vec<String>,
     /// The indexes of the right-aligned columns.
     right: Vec<usize>,

@@ -1,44 +1,9 @@
-//! Sentences that count findings and changed services.
+//! Sentences that count findings.
 
 use swarm_plan_core::plural::count;
 
 use crate::output::text::listed;
 use crate::rules::framework::diagnostic::Severity;
-
-/// The numbers of services by what a deploy will do to them, and the severities of the findings.
-#[derive(Clone, Debug, Default)]
-pub(in crate::output) struct ChangeTotals {
-    pub create: usize,
-    pub restart: usize,
-    pub update: usize,
-    pub remove: usize,
-    pub orphaned: usize,
-    pub findings: Vec<Severity>,
-}
-
-impl ChangeTotals {
-    /// Returns a line about the services and one about the findings, unless there are none to count.
-    pub(in crate::output) fn lines(&self) -> Vec<String> {
-        let services = [
-            (self.create, "to create"),
-            (self.restart, "to restart"),
-            (self.update, "to update without a restart"),
-            (self.remove, "to remove"),
-            (self.orphaned, "orphaned"),
-        ];
-        let services = services.iter().filter(|(number, _)| *number > 0);
-        let services: Vec<_> = services.map(|(number, what)| format!("{number} {what}")).collect();
-
-        let mut lines = Vec::new();
-        if !services.is_empty() {
-            lines.push(format!("Services: {}.", services.join(", ")));
-        }
-        if !self.findings.is_empty() {
-            lines.push(format!("Found {}.", finding_counts(self.findings.iter().copied())));
-        }
-        lines
-    }
-}
 
 /// Counts findings, as in `2 errors and 5 warnings`. Returns an empty string if there are none.
 pub(in crate::output) fn finding_counts(severities: impl Iterator<Item = Severity>) -> String {

@@ -1,11 +1,11 @@
-//! The end of a report: the verdict of `check` and the hook with the lines below it, and the totals of `diff`.
+//! The end of a report: the verdict of `check` and the hook with the lines below it.
 
 mod change;
 mod commands;
 mod counts;
 
 pub(crate) use change::{ChangeOmissions, OldFailure};
-pub(super) use counts::{ChangeTotals, existing_findings, finding_counts};
+pub(super) use counts::{existing_findings, finding_counts};
 
 use std::io;
 

@@ -1,26 +1,28 @@
 //! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparedDeploy, RulesToRun};
-use crate::change::compare::{judge_after, judge_refused, judge_unchanged};
-use crate::change::existing_failures::{ExistingOutage, has_only_old_failures};
+use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparedDeploy};
+use crate::change::compare::{judge_after, judge_rejected, judge_unchanged};
 use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
+use crate::change::settings::WrittenStack;
+use crate::change::weigh::Scale;
 use crate::deploy::refused::RejectedFiles;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
-use crate::output::changes::DraftEdits;
+use crate::masking::mask::Mask;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
-    Checked, Comparison, DiffReview, RejectionSummary, ReportedFinding, ReviewedComparison,
+    Checked, Comparison, DiffReview, RejectedComparison, ReviewedComparison, WrittenVersions,
 };
-use crate::rules;
+use crate::rules::framework::change::WrittenEdit;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Stops;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
@@ -35,6 +37,17 @@ pub(crate) struct ComparisonOptions {
     pub excuses_outage: bool,
 }
 
+impl ComparisonOptions {
+    /// The lowest level at which a new finding is listed.
+    fn least(self) -> Severity {
+        self.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning))
+    }
+
+    fn scale(self, inputs: &DeployInputs, old: &OldState) -> Scale {
+        Scale::new(&inputs.deploy, old, self.least(), self.excuses_outage)
+    }
+}
+
 /// Compares a deploy with an old state, and passes the result to `show`.
 ///
 /// # Errors
@@ -47,9 +60,7 @@ pub(crate) fn compare<T>(
     show: impl FnOnce(&ReviewedComparison) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     let scope = JudgmentScope { simulation: options.simulation, ..JudgmentScope::default() };
-    let least = options.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning));
-
-    judge_after(inputs, None, old, scope, Some(least), |prepared, outcome, sources| {
+    judge_after(inputs, None, old, scope, Some(options.least()), |prepared, outcome, sources| {
         let diff =
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
 
@@ -105,17 +116,15 @@ fn review(
     let change = outcome.report.change.clone().unwrap_or_default();
     let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
 
-    let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
     let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
-    let mut concerns = status_findings::describe(outcome, sources, to_mask, inputs);
-    // After a refused version, each service only seems to start anew.
-    concerns.retain(|it| !is_old_refused || it.is_new() || it.breaks);
-
-    let is_swarm = diff.running.is_whole && old.stack.is_none();
-    let outage = if options.excuses_outage && is_swarm {
-        ExistingOutage::of(diff)
+    let weighed = options.scale(inputs, old).weigh(outcome, diff);
+    // The editor shows no edits.
+    let has_edits =
+        !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection.is_some();
+    let (written, text_edits) = if has_edits && !inputs.in_editor {
+        written_versions(inputs, &prepared.stack, sources, old)
     } else {
-        ExistingOutage::default()
+        Default::default()
     };
 
     DiffReview {
@@ -123,38 +132,27 @@ fn review(
         routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
         swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
         label: Some(inputs.deploy.label()),
-        qualifier: inputs.deploy.qualifier.clone(),
         variables: old_variables
             .map(|it| inputs.changed_variables(&prepared.stack, it))
             .unwrap_or_default(),
-        concerns,
+        concerns: status_findings::weighed(&weighed.findings, sources, to_mask, !inputs.in_editor),
+        unexplained: weighed.unexplained,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
         is_old_refused,
+        is_old_guessed: old.stack.as_ref().is_some_and(OldStack::is_guessed),
+        base_note: change.base_note.clone(),
 
-        draft_edits: draft_edits(old, prepared, named, hidden, is_masked),
         old_gaps: old.impact.as_ref().map(|it| it.old_gaps.clone()),
-        is_untouched,
-        has_only_old_failures: is_untouched || !is_swarm && has_only_old_failures(outcome),
-        has_only_excused_outage: outage.is_only_failure(outcome),
-        adds_too_much: options.fail_on.filter(|level| {
-            outcome
-                .report
-                .findings
-                .iter()
-                .any(|it| it.is_new() && it.severity >= *level && !outage.explains(it))
-        }),
-        is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
+        is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
         asides: status_findings::asides(outcome, named),
         not_checked: gaps,
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
-        image_variables: outside_inputs::image_variables(&prepared.stack, sources),
-        defaults_in_use: outside_inputs::defaults_in_use(prepared),
-        newly_pinned: status_findings::first_pins(outcome)
-            .filter_map(|it| it.service.clone())
-            .collect(),
+        new_variables: new_variables(&prepared.stack, old),
+        written,
+        text_edits,
         unshown_edits: change.unshown_edits.clone(),
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
@@ -164,82 +162,81 @@ fn review(
     }
 }
 
-/// Returns the edits of a stack whose old files Docker refuses.
-fn draft_edits(
-    old: &OldState,
-    new: &PreparedDeploy,
+/// Returns both versions of a stack as they are written, and their changed lines if one cannot be parsed.
+fn written_versions(
+    inputs: &DeployInputs,
+    stack: &Stack,
     sources: &Sources,
-    hidden: &Hidden,
-    is_masked: bool,
-) -> DraftEdits {
-    let Some(old) = old.stack.as_ref().filter(|it| it.is_refused) else {
-        return DraftEdits::default();
+    old: &OldState,
+) -> (WrittenVersions, Vec<WrittenEdit>) {
+    let old_inputs = old.stack.as_ref().and_then(OldStack::written_inputs);
+    let earlier = old_inputs.cloned().map(|mut inputs| {
+        let stack = inputs.load_uninterpolated();
+        WrittenStack::of(&stack, &inputs.sources)
+    });
+    let versions = WrittenVersions {
+        old: old.stack.as_ref().map(|_| earlier.unwrap_or_default()),
+        new: Some(WrittenStack::of(stack, sources)),
     };
 
-    let stacks = [(&old.sources, &old.hidden), (sources, hidden)]
-        .map(|(sources, hidden)| Checked { hidden, ..Checked::new(sources, &[]) });
-    let hidden = is_masked.then_some(&stacks[..]);
-    old.with_edits(new, |diff| {
-        DraftEdits::of(
-            Comparison { diff, plan: None, sources, hidden },
-            outside_inputs::defaults_in_use(new),
-        )
-    })
+    let is_partial = [&versions.old, &versions.new].into_iter().flatten().any(|it| it.is_partial);
+    let text_edits = old_inputs.filter(|_| is_partial).map(|it| inputs.text_edits(it));
+    (versions, text_edits.unwrap_or_default())
 }
 
-/// Describes stack files that Docker refuses, after the revision `old`. `dockers_error` is the reason if no finding
+/// Returns the variables of a stack that its old files don't mention. A swarm has no files to tell.
+fn new_variables(stack: &Stack, old: &OldState) -> BTreeSet<String> {
+    let Some(old) = &old.stack else { return BTreeSet::new() };
+    let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let uses = old.sources.all().flat_map(|(_, source)| source.text.split('$').skip(1));
+    let known: BTreeSet<_> = uses
+        .filter_map(|it| it.trim_start_matches('{').split(|it| !is_of_name(it)).next())
+        .collect();
+    stack
+        .variables
+        .iter()
+        .filter(|it| !known.contains(&*it.name))
+        .map(|it| it.name.clone())
+        .collect()
+}
+
+/// Describes stack files that Docker cannot load, after the state `old`. `dockers_error` is the reason if no finding
 /// gives one.
-pub(crate) fn refusal(
+pub(crate) fn rejection(
     inputs: &DeployInputs,
     refused: RejectedFiles,
     old: &OldState,
-    show_secrets: bool,
+    options: ComparisonOptions,
     dockers_error: impl FnOnce(RejectedFiles) -> String,
-) -> RejectionSummary {
-    let impact = old.impact.clone().unwrap_or_default();
-    let mut outcome = Judgment::default();
-    outcome.report.findings = impact.findings;
+) -> RejectedComparison {
+    let outcome = judge_rejected(inputs, old);
+    let weighed = options.scale(inputs, old).weigh_rejected(&outcome);
 
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
-    let mut named = refused.sources.clone();
-    make_names_relative(&mut named);
-    let edits = judge_refused(inputs, old, RulesToRun::Verdict, |prepared, findings| {
-        outcome.report.findings.extend(findings);
-        draft_edits(old, prepared, &named, &hidden, !show_secrets)
-    });
-
-    let mut findings = status_findings::describe(
-        &outcome,
-        &refused.sources,
-        (!show_secrets).then_some(&hidden),
-        inputs,
+    let to_mask = (!options.show_secrets).then_some(&hidden);
+    let mut versions = vec![Checked { hidden: &hidden, ..Checked::new(&refused.sources, &[]) }];
+    versions.extend(
+        old.stack.iter().map(|it| Checked { hidden: &it.hidden, ..Checked::new(&it.sources, &[]) }),
     );
-    let first = take_first_mistake(&mut findings);
-    let service = first.as_ref().and_then(|it| it.service.as_ref());
-    // What the service of the mistake lacks can be below a misspelled key.
-    findings
-        .retain(|finding| finding.is_new() && !service.is_some_and(|it| is_lack_of(it, finding)));
 
-    RejectionSummary {
-        dockers_error: first.is_none().then(|| dockers_error(refused)),
-        findings: first.into_iter().chain(findings).collect(),
-        is_untouched: !impact.is_touched,
-        draft_edits: edits.unwrap_or_default(),
+    let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
+    let (written, text_edits) = if is_untouched {
+        Default::default()
+    } else {
+        written_versions(inputs, &refused.stack, &refused.sources, old)
+    };
+    let mut sources = refused.sources.clone();
+    make_names_relative(&mut sources);
+
+    RejectedComparison {
+        findings: status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true),
+        mask: Mask::of(to_mask.map(|_| &versions[..])),
+        written,
+        text_edits,
+        sources,
+        old_name: old.running.name.clone(),
+        unexplained: weighed.unexplained.map(|it| (it, dockers_error(refused))),
     }
-}
-
-/// Removes and returns the first finding that stops the deploy, a new one if there is any.
-fn take_first_mistake(findings: &mut Vec<ReportedFinding>) -> Option<ReportedFinding> {
-    let stopping =
-        findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
-    let (at, _) = stopping.min_by_key(|(_, it)| !it.is_new())?;
-    Some(findings.remove(at))
-}
-
-/// Whether a finding says that this service lacks something.
-fn is_lack_of(service: &str, finding: &ReportedFinding) -> bool {
-    finding.service.as_deref() == Some(service)
-        && rules::find(finding.rule).is_some_and(|it| rules::is_of_absence(it.rule))
 }
 
 /// The options for showing a stack that a change does not touch.
@@ -285,7 +282,9 @@ pub(crate) fn unchanged<T>(
             // No value is shown, so there is nothing to mask.
             let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
 
-            let concerns = status_findings::describe(outcome, sources, hidden.as_ref(), inputs);
+            let weighed = Scale::of_unchanged(&inputs.deploy).weigh(outcome, diff);
+            let concerns =
+                status_findings::weighed(&weighed.findings, sources, hidden.as_ref(), true);
             let label = Some(inputs.deploy.label());
             let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
             let mut review = DiffReview {
@@ -293,7 +292,7 @@ pub(crate) fn unchanged<T>(
                 concerns,
                 swarm,
                 is_untouched: true,
-                has_only_old_failures: true,
+                unexplained: weighed.unexplained,
                 ..DiffReview::default()
             };
 

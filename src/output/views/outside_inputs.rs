@@ -7,7 +7,6 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::analysis::PreparedDeploy;
 use crate::analysis::not_checked::GapKind;
 
 /// A network, secret or config that the stack file declares.
@@ -55,7 +54,7 @@ fn used_names(service: &ServiceSpec) -> impl Iterator<Item = &String> {
 }
 
 /// Returns the variables and placeholders in the names of a stack's images.
-pub(super) fn image_variables(stack: &Stack, sources: &Sources) -> BTreeSet<String> {
+pub(crate) fn image_variables(stack: &Stack, sources: &Sources) -> BTreeSet<String> {
     let images: BTreeSet<Span> =
         stack.services.iter().filter_map(|it| Some(it.image.as_ref()?.span())).collect();
     let written: String =
@@ -67,15 +66,4 @@ pub(super) fn image_variables(stack: &Stack, sources: &Sources) -> BTreeSet<Stri
         .chain(stack.unknown.marks.iter().filter(|mark| written.contains(*mark)))
         .cloned()
         .collect()
-}
-
-/// Returns the variables whose default applies, by the location of each use.
-pub(super) fn defaults_in_use(prepared: &PreparedDeploy) -> BTreeMap<Span, String> {
-    let environment = prepared.context.request.environment;
-    let defaulted = prepared
-        .stack
-        .variables
-        .iter()
-        .filter(|it| it.has_default && !environment.contains_key(&it.name));
-    defaulted.map(|it| (it.span, it.name.clone())).collect()
 }

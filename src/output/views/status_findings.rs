@@ -4,14 +4,14 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
-use crate::analysis::outcome::{DeployStatus, StatusFinding, doubted_service};
-use crate::analysis::verdict::{Blame, Weight};
+use crate::analysis::outcome::{StatusFinding, doubted_service};
+use crate::analysis::verdict::Weight;
+use crate::change::LooseFinding;
+use crate::change::weigh::weigh_alone;
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::FindingLocation;
 use crate::output::{self, Checked, ReportedFinding, without_secrets};
-use crate::rules;
-use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, NoteRole};
 
@@ -35,29 +35,18 @@ pub(crate) fn of_rejected(rejected: &RejectedStack, show_secrets: bool) -> Vec<R
     describe(&outcome, &refused.sources, hidden.as_ref(), inputs)
 }
 
-/// Returns a sentence for each harm that leaves the sign alone: one that a comment silences without naming it, and data
-/// that a first pin might leave behind. The compared commit comes first, unless it is the base. Secrets are not
-/// masked yet.
+/// Returns a sentence for each harm that a comment silences without naming it. Secrets are not masked yet.
 pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
-    let report = &outcome.report;
-    let silenced = report
-        .unnamed_harms
-        .iter()
-        .map(|it| format!("Ignored by a comment: {}.", located(it, sources)));
-    let pins = first_pins(outcome);
-    let base = report.change.iter().filter_map(|it| it.base_note.clone());
-    base.chain(silenced)
-        .chain(pins.map(|it| format!("Note that {}.", located(it, sources))))
-        .collect()
+    let silenced = outcome.report.unnamed_harms.iter();
+    silenced.map(|it| format!("Ignored by a comment: {}.", located(it, sources))).collect()
 }
 
-/// Returns the findings about services that get their first node constraint, while their data is on an unknown node.
-pub(super) fn first_pins<'a>(outcome: &'a Judgment) -> impl Iterator<Item = &'a Finding> {
-    outcome.report.findings.iter().filter(|finding| {
-        finding.rule == rules::id::DATA_LEFT_BEHIND
-            && finding.assumptions.contains(&Assumption::Possible)
-            && !finding.is_concern()
-    })
+/// Describes the findings of a change that belong to no stack. They quote no secret.
+pub(crate) fn of_loose(loose: &LooseFinding) -> Vec<ReportedFinding> {
+    let findings: Vec<_> = loose.report.findings.iter().map(|it| (it, weigh_alone(it))).collect();
+    let described = weighed(&findings, &loose.report.sources, None, false).into_iter();
+    // A removed stack has no line for a comment.
+    described.map(|it| ReportedFinding { accepted_by: None, ..it }).collect()
 }
 
 /// Returns the message of a finding, followed by its file and line.
@@ -67,10 +56,7 @@ pub(crate) fn located(finding: &Diagnostic, sources: &Sources) -> String {
 }
 
 /// Describes findings that come without a diff. Their secrets are not masked.
-pub(in crate::output) fn of_findings(
-    findings: Vec<Finding>,
-    sources: &Sources,
-) -> Vec<ReportedFinding> {
+pub(crate) fn of_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<ReportedFinding> {
     let mut outcome = Judgment::default();
     outcome.report.findings = findings;
     shown(&outcome.concerns(), sources, None, false)
@@ -83,12 +69,23 @@ pub(super) fn shown(
     hidden: Option<&Hidden>,
     is_relative: bool,
 ) -> Vec<ReportedFinding> {
+    let findings: Vec<_> = concerns.iter().map(|it| (it.finding, it.weight())).collect();
+    weighed(&findings, sources, hidden, is_relative)
+}
+
+/// Like [`shown`], for findings that have been weighed.
+pub(super) fn weighed(
+    concerns: &[(&Finding, Weight)],
+    sources: &Sources,
+    hidden: Option<&Hidden>,
+    is_relative: bool,
+) -> Vec<ReportedFinding> {
     if concerns.is_empty() {
         return Vec::new();
     }
 
     let mut findings: Vec<Diagnostic> =
-        concerns.iter().map(|it| it.finding.diagnostic.clone()).collect();
+        concerns.iter().map(|(it, _)| it.diagnostic.clone()).collect();
     if let Some(hidden) = hidden {
         findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
     }
@@ -101,17 +98,17 @@ pub(super) fn shown(
     concerns
         .iter()
         .zip(findings)
-        .map(|(concern, finding)| describe_one(concern, finding, &sources))
+        .map(|(&(original, weight), finding)| describe_one(original, weight, finding, &sources))
         .collect()
 }
 
 /// Describes a concern with the texts of its `masked` diagnostic.
 fn describe_one(
-    concern: &StatusFinding,
+    original: &Finding,
+    weight: Weight,
     mut masked: Diagnostic,
     sources: &Sources,
 ) -> ReportedFinding {
-    let original = concern.finding;
     let mut finding = original.clone();
     finding.docker_notes.clear();
     for (index, note) in std::mem::take(&mut masked.notes).into_iter().enumerate() {
@@ -129,8 +126,8 @@ fn describe_one(
         path,
         line,
         column,
-        breaks: concern.sign == DeployStatus::Fails,
-        weight: Weight::in_deploy(original, concern.sign, Blame::Change),
+        breaks: weight.effect().is_certain_failure(),
+        weight,
         copies: original.copies(sources),
         doubted_service: doubted_service(original).map(str::to_owned),
         accepted_by: original.intentional_name(),

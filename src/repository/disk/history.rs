@@ -57,6 +57,23 @@ pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<CommitChanges> {
     steps.collect()
 }
 
+/// Like [`steps_to`], but continues to the first commit that has a parent.
+pub(crate) fn first_parents(root: &Path, tip: String) -> impl Iterator<Item = CommitChanges> {
+    let mut next = Some(tip);
+    let batches = std::iter::from_fn(move || {
+        let steps = steps_to(root, &next.take()?);
+        next = steps.last().map(|it| it.parent.clone());
+        Some(steps)
+    });
+    batches.flatten()
+}
+
+/// Returns the first line of a commit's message.
+pub(crate) fn subject_of(root: &Path, commit: &str) -> String {
+    answer(root, &["log", "-1", "--no-show-signature", "--format=%s", commit, "--"])
+        .unwrap_or_default()
+}
+
 /// Returns the hash of the commit that a revision names, if there is one.
 pub(crate) fn commit_of(root: &Path, name: &str) -> Option<String> {
     answer(

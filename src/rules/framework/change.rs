@@ -16,8 +16,8 @@ pub(crate) struct ChangeFacts {
     /// What the stack does to the addresses of its swarm, the losses first.
     pub routes: Vec<RouteChange>,
     pub lost: Vec<LostInput>,
-    /// The paths of the changed files that may reach the stack in a way that is not known.
-    pub unfollowed: Vec<String>,
+    /// The changed files that may reach the stack in a way that is not known.
+    pub unfollowed: Vec<UncheckedFile>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
     pub stale_configs: BTreeMap<String, Vec<String>>,
     /// A use of each variable whose edit has no effect here, because the caller sets it.
@@ -39,6 +39,15 @@ pub(crate) struct ChangeFacts {
     pub histories: ServiceHistories,
     /// A sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
+}
+
+/// A changed file whose effect on a deploy is not known.
+#[derive(Clone, Debug)]
+pub(crate) struct UncheckedFile {
+    /// As the user sees it.
+    pub path: String,
+    /// A clause that says how it reaches the deploy, such as "which `web` mounts".
+    pub reason: String,
 }
 
 /// An env file whose content is unknown, and that only one version of the deploy loads.
@@ -64,8 +73,8 @@ pub(crate) struct WrittenLine {
     pub span: Span,
     /// The lines of the keys that it is nested in.
     pub parents: Vec<Span>,
-    /// The text after its key. Whatever looks like a secret is masked.
-    pub value: String,
+    /// The text after its key; `None` unless that key cannot hold a secret.
+    pub value: Option<String>,
 }
 
 /// An edit of a stack file that makes no difference to the specs, but might make one to the deploy.
@@ -131,9 +140,11 @@ impl ChangeFacts {
 #[derive(Clone, Debug, Default)]
 pub(crate) enum ChangeDoubt {
     /// These files have changed, but were not checked.
-    UncheckedFiles(Vec<String>),
+    UncheckedFiles(Vec<UncheckedFile>),
     /// A shell cannot run this script as intended.
     BrokenScript(String),
+    /// An edit of a stack file has an unknown effect, which the rows of `diff` show with the edit.
+    ShownInRows,
     /// The message cannot be combined with others.
     #[default]
     Other,
@@ -144,10 +155,14 @@ impl ChangeDoubt {
     pub(crate) fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
         match self {
             Self::UncheckedFiles(files) => {
-                Self::UncheckedFiles(files.iter().map(|file| convert(file)).collect())
+                let converted = files.iter().map(|file| UncheckedFile {
+                    path: convert(&file.path),
+                    reason: convert(&file.reason),
+                });
+                Self::UncheckedFiles(converted.collect())
             }
             Self::BrokenScript(file) => Self::BrokenScript(convert(file)),
-            Self::Other => Self::Other,
+            Self::ShownInRows | Self::Other => self.clone(),
         }
     }
 }

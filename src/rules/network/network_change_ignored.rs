@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for change in

@@ -52,7 +52,7 @@
 
 use std::collections::BTreeSet;
 
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Span;
@@ -62,7 +62,7 @@ use crate::models::files::mention;
 use crate::models::services::services_key;
 use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
-use crate::rules::framework::change::{ChangeDoubt, ScriptError};
+use crate::rules::framework::change::{ChangeDoubt, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::id;
@@ -109,11 +109,11 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
     let change = found.change();
 
     if let [first, ..] = &change.unfollowed[..] {
-        let draft = found.draft().about(FindingSubject::named(first));
+        let draft = found.draft().about(FindingSubject::named(&first.path));
         draft
             .with_doubt(ChangeDoubt::UncheckedFiles(change.unfollowed.clone()))
             .report_known_part(
-                mention(first, stack).unwrap_or(top),
+                mention(&first.path, stack).unwrap_or(top),
                 has_changed(&change.unfollowed),
             )
             .help(BY_HAND);
@@ -189,6 +189,7 @@ fn check_uninterpreted_edits(top: Span, found: &mut Findings) {
     found
         .draft()
         .about(FindingSubject::named(&first.file))
+        .with_doubt(ChangeDoubt::ShownInRows)
         .report_known_part(top, message)
         .help("review the edit, or compare the rendered files with `swarm-plan diff OLD NEW`");
 }
@@ -206,7 +207,10 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, found: &mut Findi
     let variables: BTreeSet<_> =
         open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
     let message = format!("the effect on {names} depends on the value of {}", together(variables));
-    let draft = found.draft().of_every_restart_if(diff.running.is_whole);
+    let draft = found
+        .draft()
+        .with_doubt(ChangeDoubt::ShownInRows)
+        .of_every_restart_if(diff.running.is_whole);
     draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
 }
 
@@ -246,16 +250,16 @@ fn unseen(change: &Change) -> Option<&'static str> {
     })
 }
 
-fn has_changed(files: &[String]) -> String {
+fn has_changed(files: &[UncheckedFile]) -> String {
+    let names = together(files.iter().map(|it| it.path.as_str()));
     match files {
         [only] => {
-            path(only)
-                + " has changed, but was not checked: swarm-plan cannot tell how the deploy uses it"
+            format!("{}, {}, has changed, but was not checked", path(&only.path), only.reason)
         }
-        _ => {
-            together(files.iter().map(String::as_str))
-                + " have changed, but were not checked: swarm-plan cannot tell how the deploy uses them"
+        [first, rest @ ..] if rest.iter().all(|it| it.reason == first.reason) => {
+            format!("{names}, {}, have changed, but were not checked", first.reason)
         }
+        _ => format!("{names} have changed, but were not checked"),
     }
 }
 
@@ -270,22 +274,27 @@ pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
 pub(crate) fn join_doubts(
     doubts: impl IntoIterator<Item = (ChangeDoubt, String)>,
 ) -> Option<String> {
-    let mut files = IndexSet::new();
+    let mut files = IndexMap::new();
     let mut broken_scripts = IndexSet::new();
     let mut reasons = IndexSet::new();
     for (doubt, message) in doubts {
         match doubt {
-            ChangeDoubt::UncheckedFiles(paths) => files.extend(paths),
+            ChangeDoubt::UncheckedFiles(unchecked) => {
+                for file in unchecked {
+                    files.entry(file.path.clone()).or_insert(file);
+                }
+            }
             ChangeDoubt::BrokenScript(script) => {
                 broken_scripts.insert(script);
                 reasons.insert(message);
             }
-            ChangeDoubt::Other => _ = reasons.insert(message),
+            ChangeDoubt::ShownInRows | ChangeDoubt::Other => _ = reasons.insert(message),
         }
     }
 
     // The message about a broken script already names it.
-    let files: Vec<_> = files.difference(&broken_scripts).cloned().collect();
+    let files: Vec<_> =
+        files.into_values().filter(|it| !broken_scripts.contains(&it.path)).collect();
     let mut clauses = if files.is_empty() { Vec::new() } else { vec![has_changed(&files)] };
 
     let omitted = reasons.len().saturating_sub(MAX_NAMED);
@@ -297,10 +306,14 @@ pub(crate) fn join_doubts(
 }
 
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.
-pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> (Diagnostic, ChangeDoubt) {
+pub(crate) fn of_file(
+    unchecked: UncheckedFile,
+    error: Option<ScriptError>,
+) -> (Diagnostic, ChangeDoubt) {
+    let file = unchecked.path.clone();
     let doubt = match error {
         Some(_) => ChangeDoubt::BrokenScript(file.clone()),
-        None => ChangeDoubt::UncheckedFiles(vec![file.clone()]),
+        None => ChangeDoubt::UncheckedFiles(vec![unchecked.clone()]),
     };
     let (message, help) = match error {
         Some(ScriptError::CarriageReturn { .. }) => (
@@ -314,9 +327,10 @@ pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> (Diagnostic, 
             format!("{} has a syntax error in line {line}, and was not checked", path(&file)),
             "correct that line, or close the block or the quote that starts there",
         ),
-        None => {
-            (has_changed(&[file]), "check the file that Docker gets: `swarm-plan check -c FILE`")
-        }
+        None => (
+            has_changed(&[unchecked]),
+            "check the file that Docker gets: `swarm-plan check -c FILE`",
+        ),
     };
 
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);

@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_DEPLOY };
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     content::report(Object::Secret, diff, deployment, found);

@@ -57,8 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { is_in_diff: true, is_in_plan: true, ..Traits::STOPS_DEPLOY };
+pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_DEPLOY };
 
 /// Checks against the services that an inventory lists. If the running state is known, `check`
 /// compares the full specs instead.

@@ -20,7 +20,7 @@ use crate::cli::error::shown;
 use crate::cli::{terminal, write};
 use crate::deploy;
 use crate::masking::mask::stream;
-use crate::output::{Comparison, Overview, PlanFormat, ReviewedComparison, StackChange, View};
+use crate::output::{ComparedChange, ComparedStack, Comparison, JsonShape, ReviewedComparison};
 
 pub(super) use names::use_saved_names;
 
@@ -33,12 +33,19 @@ pub(super) struct CurrentChanges<T> {
     pub unmasked: T,
 }
 
-/// Verifies the changes in `document` against those of `--check`, and then writes them atomically to
+/// Verifies the changes of the `stacks` against those of `--check`, and then writes them atomically to
 /// `--output`. Returns `false`, after saying why, if they differ.
 pub(super) fn check_and_save(
     args: &Arguments,
-    document: &CurrentChanges<String>,
+    stacks: CurrentChanges<Vec<ComparedStack>>,
+    shape: JsonShape,
 ) -> Result<bool, Error> {
+    // If Docker rejects the only stack, there is nothing to save, and the report says why.
+    if shape == JsonShape::OneStack && stacks.masked.is_empty() {
+        return Ok(true);
+    }
+
+    let document = &render(stacks, shape)?;
     if let Some(path) = &args.check {
         let differences = differences(path, document)?;
         for difference in &differences {
@@ -151,27 +158,16 @@ pub(super) fn unmasked<'a>(reviewed: &ReviewedComparison<'a>) -> ReviewedCompari
     }
 }
 
-/// Returns the document for the changes of several stacks, whose reports are JSON.
-pub(super) fn of_several(
-    stacks: &CurrentChanges<Vec<StackChange>>,
+/// Returns the documents with the changes of some stacks.
+fn render(
+    stacks: CurrentChanges<Vec<ComparedStack>>,
+    shape: JsonShape,
 ) -> Result<CurrentChanges<String>, Error> {
-    render(stacks, |stacks, out| Overview { stacks }.write(PlanFormat::Json, View::default(), out))
-}
-
-/// Returns the document for the changes of one stack.
-pub(super) fn of_one(reviewed: &ReviewedComparison) -> Result<CurrentChanges<String>, Error> {
-    let changes = CurrentChanges { masked: reviewed, unmasked: &unmasked(reviewed) };
-    render(&changes, |it, out| it.show(PlanFormat::Json, View::default(), out))
-}
-
-fn render<T>(
-    changes: &CurrentChanges<T>,
-    write: impl Fn(&T, &mut NoColor<Vec<u8>>) -> std::io::Result<()>,
-) -> Result<CurrentChanges<String>, Error> {
-    let text = |changes| {
+    let text = |stacks| {
         let mut out = NoColor::new(Vec::new());
-        write(changes, &mut out).map(|()| String::from_utf8_lossy(out.get_ref()).into_owned())
+        let change = ComparedChange { stacks, shape, ..ComparedChange::default() };
+        change.write_json(&mut out).map(|()| String::from_utf8_lossy(out.get_ref()).into_owned())
     };
-    let masked = stream::without_secrets(&text(&changes.masked)?).into_owned();
-    Ok(CurrentChanges { masked, unmasked: text(&changes.unmasked)? })
+    let masked = stream::without_secrets(&text(stacks.masked)?).into_owned();
+    Ok(CurrentChanges { masked, unmasked: text(stacks.unmasked)? })
 }

@@ -18,9 +18,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
-use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::view::{PlanSection, PlanView};
@@ -86,22 +84,6 @@ fn optional_sections(
     }
 
     Ok(())
-}
-
-/// Writes the table of services and their nodes.
-pub(in crate::output) fn placement(
-    plan: &Plan,
-    entrances: &Entrances,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    service::write(
-        plan,
-        Some(PlanExtras::of_diff(plan, entrances)),
-        false,
-        true,
-        &mut TerminalPage { out, width: WIDTH },
-    )
-    .map(drop)
 }
 
 /// The maximum number of risks that are listed without `--show failures`.

@@ -70,7 +70,7 @@ pub(super) fn known_as<'a>(plan: &'a Plan, index: u32) -> &'a str {
 }
 
 /// Capitalizes the first letter.
-pub(super) fn capitalized(text: &str) -> String {
+pub(in crate::output) fn capitalized(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map(|it| it.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }

@@ -15,8 +15,6 @@ pub(crate) struct Traits {
     pub(crate) can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.
     pub(crate) can_rise_to: Option<Severity>,
-    /// Whether the table of `diff` shows the same as the findings.
-    pub(crate) is_in_diff: bool,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
     pub(crate) is_in_plan: bool,
     /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
@@ -56,7 +54,6 @@ impl Traits {
         harm: Impact::Other,
         can_be_info: false,
         can_rise_to: None,
-        is_in_diff: false,
         is_in_plan: false,
         loses_variable: false,
         is_of_pending: false,

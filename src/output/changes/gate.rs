@@ -7,13 +7,12 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
 use termcolor::WriteColor;
 
+use crate::analysis::verdict::{Entry, Objection, Policy, Verdict, Weight};
 use crate::deploy::full_path;
 use crate::output::changes::View;
-use crate::output::changes::body::DiffBody;
-use crate::output::changes::overview::{Overview, StackChange};
-use crate::output::changes::problem::DiffProblem;
+use crate::output::changes::report::{ComparedChange, DiffReport, Problem, ReportOptions};
+use crate::output::changes::terminal::Printer;
 use crate::output::links::WebLinks;
-use crate::output::status_symbols::Sign;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
     CheckFormat, CheckView, Checked, FindingMetadata, ReportedFinding, fingerprint, place,
@@ -21,6 +20,9 @@ use crate::output::{
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, ListingFacts};
+
+/// The part of the verdict for a job that has no changes to show.
+const NO_BASE: &str = "could not compare with a base, so the changes are not checked";
 
 /// What `check` and `diff` both know of a finding: its rule, its file and its line.
 type Key = (&'static str, PathBuf, usize);
@@ -78,17 +80,18 @@ fn key_of_concern(concern: &ReportedFinding) -> Key {
     (concern.rule, full_path(concern.path.as_ref()), concern.line)
 }
 
-/// The changes of a CI job, and its verdict.
+/// The changes of a CI job, joined with the findings of `check`.
 pub(crate) struct GateReport {
-    /// Empty if there is no base, or the comparison has failed.
-    pub stacks: Vec<StackChange>,
+    /// `None` if there is no base, or the comparison has failed.
+    pub change: Option<ComparedChange>,
+    /// The options that the job passes to `diff`.
+    pub policy: Policy,
     /// Whether the change edits an input of a stack, even to no effect.
     pub has_edit: bool,
-    pub fails: bool,
     /// Whether something could not be read.
     pub is_incomplete: bool,
-    /// The number of errors that the base has too, if the job does not list them.
-    pub old_errors: usize,
+    /// The severities of the errors that the base has too, if the job does not list them.
+    pub old_errors: Vec<Severity>,
     /// The message of `ci-base`, if it has found no base.
     pub why_no_base: Option<String>,
     /// The URL under which the files of the commit are shown, if `ci-base` has found one.
@@ -96,62 +99,65 @@ pub(crate) struct GateReport {
     pub fail_on: Severity,
     /// The findings that the changes show.
     shown: FxHashSet<Key>,
+    /// The findings of `check` that count in the verdict, and that the changes don't show.
+    others: Vec<Entry>,
 }
 
 impl GateReport {
     pub(crate) fn new(fail_on: Severity) -> Self {
         Self {
-            stacks: Vec::new(),
+            change: None,
+            policy: Policy::of_check(fail_on),
             has_edit: false,
-            fails: false,
             is_incomplete: false,
-            old_errors: 0,
+            old_errors: Vec::new(),
             why_no_base: None,
             files_url: None,
             fail_on,
             shown: FxHashSet::default(),
+            others: Vec::new(),
         }
     }
 
-    /// Gives each finding one level in both reports, adds those to `checked` that only the changes have, and decides.
+    /// Gives each finding one level in both reports, and adds those to `checked` that only the changes have.
     pub(crate) fn join(&mut self, mut checked: Vec<Listed>) {
-        self.match_findings(&mut checked);
-
-        let mut findings = checked.iter().flat_map(|(_, findings, _)| findings.iter());
-        self.fails |= findings.any(|it| it.severity >= self.fail_on);
-
-        if !self.fails {
-            for problem in problems_of_change(&mut self.stacks).filter(|it| it.sign == Sign::Fails)
-            {
-                problem.sign = Sign::Risk;
-            }
+        let mut index = CheckIndex::of(&checked);
+        for problem in self.change.iter_mut().flat_map(problems_of_change) {
+            self.shown.extend(match_finding(problem, &mut index, &mut checked, self.fail_on));
         }
-    }
 
-    /// Pairs each finding of the changes with that of `check`, and gives both the higher level.
-    fn match_findings(&mut self, checked: &mut [Listed]) {
-        let mut index = CheckIndex::of(checked);
-
-        for DiffProblem { sign, finding, .. } in problems_of_change(&mut self.stacks) {
-            let Some(concern) = finding else { continue };
-
-            // A new finding that only `diff` has joins those of `check`.
-            let key = index.key_for(concern);
-            if !index.positions.contains_key(&key) && concern.is_new() {
-                index.positions.insert(key.clone(), add(concern, checked).into_iter().collect());
-            }
-
-            if let Some(candidates) = index.positions.get(&key)
-                && let Some(same) = best_match(concern, candidates, checked)
-            {
-                concern.finding.severity = concern.severity.max(same.severity);
-                same.severity = concern.severity;
-                if concern.severity >= self.fail_on {
-                    *sign = Sign::Fails;
-                    concern.breaks = true;
+        for (sources, findings, marks) in &checked {
+            for (finding, mark) in findings.iter().zip(marks.iter()) {
+                let is_new = mark.listing.is_new && finding.severity >= Severity::Warning;
+                if (is_new || finding.severity >= self.fail_on)
+                    && !self.shown.contains(&key_of(finding, sources))
+                {
+                    let stack = mark.listing.labels.first().cloned().unwrap_or_default();
+                    let weight = Weight::of_other_in_job(finding);
+                    self.others.push(Entry { stack, rule: Some(finding.rule), weight });
                 }
             }
-            self.shown.insert(key);
+        }
+    }
+
+    /// Returns the verdict of the job.
+    pub(crate) fn verdict(&self) -> Verdict {
+        let mut entries = self
+            .change
+            .as_ref()
+            .map_or_else(|| vec![Entry::without_base()], ComparedChange::entries);
+        entries.extend_from_slice(&self.others);
+        Verdict::of_command(&entries, self.job_policy())
+    }
+
+    fn job_policy(&self) -> Policy {
+        Policy {
+            fail_on: self.policy.fail_on.into_iter().chain([self.fail_on]).min(),
+            objection: self
+                .is_incomplete
+                .then_some(Objection::UnreadableInput)
+                .or(self.policy.objection),
+            ..self.policy
         }
     }
 
@@ -165,11 +171,16 @@ impl GateReport {
 
     /// Whether the change has to do with a stack, or may have.
     pub(crate) fn is_touched(&self) -> bool {
-        self.has_edit || self.stacks.is_empty() || self.is_incomplete || !self.shown.is_empty()
+        self.has_edit || self.change.is_none() || self.is_incomplete || !self.shown.is_empty()
     }
 
     /// Writes the report to the `log`, and returns it as Markdown. `check` has all findings.
-    pub(crate) fn write(&self, check: CheckView, log: &mut dyn WriteColor) -> io::Result<String> {
+    pub(crate) fn write(
+        mut self,
+        check: CheckView,
+        verdict: &Verdict,
+        log: &mut dyn WriteColor,
+    ) -> io::Result<String> {
         let findings: Vec<_> =
             check.stacks.iter().map(|it| self.other_findings(it, check.least)).collect();
         let stacks = check.stacks.iter().zip(&findings);
@@ -177,68 +188,79 @@ impl GateReport {
             stacks.map(|(it, diagnostics)| Checked { diagnostics, ..*it }).collect();
         let others = CheckView { stacks: &stacks, ..check };
 
-        let levels = findings.iter().flatten().map(|it| it.severity);
-        let failing: Vec<_> = levels.clone().filter(|it| *it >= self.fail_on).collect();
-
-        let overview = Overview { stacks: &self.stacks };
         let view = View { width: Some(check.width), ..View::default() };
-        let mut body = overview.body(view);
-        body.links = WebLinks { top: self.files_url.as_deref(), below: check.below };
-        self.add_verdict(&mut body, &failing);
+        let options =
+            ReportOptions { view, is_of_job: true, ..ReportOptions::new(self.job_policy()) };
+        let has_base = self.change.is_some();
+        let mut change = self.change.take().unwrap_or_default();
+        change.notes.extend(self.notes(has_base));
+        change.listed_elsewhere = self.others;
 
-        overview.human(&body, view, log)?;
-        let mut comment = overview.markdown(&body, view);
+        let mut report = DiffReport::new(&change, verdict, options);
+        if !has_base {
+            let reason = verdict.fails().then(|| report.verdict_text + "; ");
+            report.verdict_text = reason.unwrap_or_default() + NO_BASE;
+        }
 
+        let links = WebLinks { top: self.files_url.as_deref(), below: check.below };
+        let mut comment = report.markdown(links);
+        let mut printer = Printer::new(view, log);
+        printer.body(&report)?;
+
+        let levels = findings.iter().flatten().map(|it| it.severity);
         if levels.clone().next().is_some() {
             let title = format!("Other findings: {}", finding_counts(levels));
-            writeln!(log, "\n{title}")?;
-            CheckFormat::Short.write(others, log)?;
-            pull_request::add_findings(
-                others,
-                &title,
-                failing.is_empty(),
-                body.links,
-                &mut comment,
-            );
+            let out = printer.paragraph()?;
+            writeln!(out, "{title}")?;
+            CheckFormat::Short.write(others, out)?;
+            let is_folded = change.listed_elsewhere.is_empty();
+            pull_request::add_findings(others, &title, is_folded, links, &mut comment);
         }
+        printer.ending(&report)?;
         Ok(comment.into_text())
     }
 
-    /// Makes the first line agree with the result of the job. `failing` has the levels of the other findings that fail it.
-    fn add_verdict(&self, body: &mut DiffBody, failing: &[Severity]) {
-        let line = &mut body.headline;
-        if self.stacks.is_empty() {
-            line.sign = Sign::Risk;
-            "could not compare with a base, so the changes are not checked"
-                .clone_into(&mut line.text);
-            body.halts.extend(self.why_no_base.iter().map(|it| format!("The job {it}.")));
-        }
-
-        if line.sign != Sign::Fails && !failing.is_empty() {
-            let findings = finding_counts(failing.iter().copied());
-            line.remarks.push(format!("The job fails because of {findings} listed below."));
-        }
-        if self.old_errors > 0 {
-            line.remarks
-                .push(existing_findings(std::iter::repeat_n(Severity::Error, self.old_errors)));
+    /// Returns the sentences about what the job leaves out.
+    fn notes(&self, has_base: bool) -> Vec<String> {
+        let why = self.why_no_base.iter().filter(|_| !has_base);
+        let mut notes: Vec<_> = why.map(|it| format!("The job {it}.")).collect();
+        if !self.old_errors.is_empty() {
+            notes.push(existing_findings(self.old_errors.iter().copied()));
         }
         if self.is_incomplete {
-            line.remarks.push("Some inputs could not be read. See the log of the job.".to_owned());
+            notes.push("Some inputs could not be read. See the log of the job.".to_owned());
         }
-
-        if self.fails || self.is_incomplete {
-            line.sign = Sign::Fails;
-        }
-        body.status = std::cmp::max_by_key(body.status, line.sign, |it| it.gravity());
+        notes
     }
 }
 
-/// Returns the problems of the stacks that the change touches, and those that belong to no stack.
-fn problems_of_change(stacks: &mut [StackChange]) -> impl Iterator<Item = &mut DiffProblem> {
-    stacks.iter_mut().flat_map(|StackChange { content, loose, is_untouched, .. }| {
-        let own = (!*is_untouched).then_some(content);
-        loose.iter_mut().chain(own).flat_map(|it| &mut it.problems)
-    })
+/// Returns the problems that the report of the changes shows.
+fn problems_of_change(change: &mut ComparedChange) -> impl Iterator<Item = &mut Problem> {
+    let of_stacks = change.stacks.iter_mut().flat_map(|it| &mut it.problems);
+    let all = change.loose.iter_mut().map(|(_, it)| it).chain(of_stacks);
+    all.filter(|it| it.weight.is_of_change() && it.weight.is_notable())
+}
+
+/// Pairs a problem of the changes with the same finding of `check`. Returns its key, unless it is no finding.
+fn match_finding(
+    problem: &mut Problem,
+    index: &mut CheckIndex,
+    checked: &mut [Listed],
+    fail_on: Severity,
+) -> Option<Key> {
+    let concern = problem.finding.as_ref()?;
+
+    // A new finding that only `diff` has joins those of `check`.
+    let key = index.key_for(concern);
+    if !index.positions.contains_key(&key) && concern.is_new() {
+        index.positions.insert(key.clone(), add(concern, checked).into_iter().collect());
+    }
+
+    if let Some(same) = index.positions.get(&key).and_then(|it| best_match(concern, it, checked)) {
+        problem.weight = problem.weight.joined_with(same, fail_on);
+        problem.block.severity = problem.weight.severity();
+    }
+    Some(key)
 }
 
 /// Returns the candidate with the identity of a concern, or else the first.

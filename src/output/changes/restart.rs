@@ -1,17 +1,17 @@
-//! The wording of what a deploy does to the tasks of one service.
+//! How a service gets through its restart. The rows of `diff` and the lenses of the editor both take it from here.
 
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
 use swarm_plan_core::plan::{Plan, Service, Update};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::scheduler::Fate;
-use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::Entrances;
-use crate::output::changes::{ReviewedComparison, words};
+use crate::output::changes::ReviewedComparison;
 use crate::output::downtime::Downtime;
 
-/// How a service gets through its restart. The first line, the row and the lens all show this.
+/// What the callers of a service notice of its restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum RestartImpact {
     Unknown,
@@ -29,7 +29,7 @@ pub(super) enum RestartImpact {
 }
 
 impl RestartImpact {
-    /// Returns the words for a row, if callers notice anything.
+    /// Returns the words for a lens, if callers notice anything.
     pub(super) fn words(&self) -> Option<String> {
         match self {
             Self::Unknown | Self::Seamless | Self::Rolling => None,
@@ -42,48 +42,17 @@ impl RestartImpact {
 }
 
 impl ReviewedComparison<'_> {
-    /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.
-    pub(super) fn effect(&self, change: &diff::Change) -> String {
-        if change.outcome == Outcome::Unknown
-            && let Some(dependency) = words::dependency(change)
-        {
-            return dependency;
-        }
-
-        let text = words::outcome(self.diff, change);
-        if change.outcome == Outcome::Scale
-            && let Some(pending @ 1..) = self.planned(change).map(Service::missing)
-        {
-            return format!("{text}, but {} cannot run", count(pending, "task"));
-        }
-
-        let restart = self.restart(change);
-        let noticed = restart.words().map(|it| format!(", {it}")).unwrap_or_default();
-        if !is_update(change)
-            || matches!(
-                restart,
-                RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::AlreadyDown
-            )
-        {
-            return format!("{text}{noticed}");
-        }
-
+    /// Says how many tasks restart, and how long that takes if it was simulated.
+    pub(super) fn pace(&self, change: &diff::Change) -> String {
+        let tasks =
+            change.replaced().map_or_else(|| "all tasks".to_owned(), |it| count(it, "task"));
+        let proceeds = is_update(change) && !self.fails(change);
         match (self.simulation(change), self.spec(change)) {
-            (Some((plan, update)), _) => simulated_update(plan, update, self.entrances()),
-            (None, Some(spec)) if change.replaced() != Some(0) => {
-                format!("{text}{}{noticed}", configured_pace(spec, change.replaced()))
+            (Some((plan, update)), _) if proceeds => {
+                simulated_update(plan, update, self.entrances())
             }
-            _ => text,
-        }
-    }
-
-    /// Like [`Self::effect`], for a row of one line.
-    pub(super) fn brief_effect(&self, change: &diff::Change) -> Option<String> {
-        match self.restart(change) {
-            RestartImpact::Seamless => Some("no downtime".to_owned()),
-            RestartImpact::Rolling => Some("rolling update".to_owned()),
-            RestartImpact::Fails | RestartImpact::Stuck => None,
-            other => other.words(),
+            (None, Some(spec)) if proceeds => tasks + &configured_pace(spec, change.replaced()),
+            _ => tasks,
         }
     }
 
@@ -141,7 +110,7 @@ impl ReviewedComparison<'_> {
         }
 
         // The simulation assumes that the new tasks work.
-        if self.review.failing_services().any(|it| Some(it) == change.key.as_deref()) {
+        if self.fails(change) {
             return RestartImpact::Fails;
         }
         if self.plan.and_then(|it| planned_update(it, &change.name)).is_some_and(Update::never_ends)
@@ -156,7 +125,7 @@ impl ReviewedComparison<'_> {
         let downtime = match self.simulation(change) {
             Some((plan, update)) => entrances.downtime(plan, update),
             None if change.replaced() == Some(0) => return RestartImpact::Unknown,
-            None if stops_all(spec, change.replaced()) => Some(Downtime::Untimed),
+            None if stops_all(spec, change) => Some(Downtime::Untimed),
             None => entrances.downtime_without_plan(spec),
         };
 
@@ -169,6 +138,11 @@ impl ReviewedComparison<'_> {
         }
     }
 
+    /// Whether a finding says that the new tasks of a service get a node, but do not work.
+    pub(super) fn fails(&self, change: &diff::Change) -> bool {
+        self.review.failing_services().any(|it| Some(it) == change.key.as_deref())
+    }
+
     fn is_already_down(&self, change: &diff::Change) -> bool {
         match self.plan.and_then(|it| planned_update(it, &change.name)) {
             Some(update) => update.course.initial_running == 0,
@@ -176,29 +150,9 @@ impl ReviewedComparison<'_> {
         }
     }
 
-    fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
+    pub(super) fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
         let plan = self.plan?;
         plan.services.get(plan.place_of(&self.spec(change)?.name)?)
-    }
-
-    /// Whether a service runs no task for some time during or after the deploy.
-    pub(super) fn is_down(&self, change: &diff::Change) -> bool {
-        let Some(spec) = self.spec(change).filter(|it| !it.mode.is_job()) else { return false };
-        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst)
-            || has_no_running_task(change)
-        {
-            return true;
-        }
-
-        let is_stopped = matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
-        match (change.outcome, self.simulation(change)) {
-            (Outcome::Scale | Outcome::Restart, _) if is_stopped => true,
-            (Outcome::Restart, Some((plan, update))) => self.entrances().is_down(plan, update),
-            (Outcome::Restart, None) => {
-                change.replaced() != Some(0) && stops_all(spec, change.replaced())
-            }
-            _ => false,
-        }
     }
 }
 
@@ -267,12 +221,13 @@ fn configured_pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
     if spec.starts_first() { format!("{text}, start-first") } else { text }
 }
 
-/// Whether the `update_config` stops this number of tasks before a new one starts.
-fn stops_all(spec: &ServiceSpec, tasks: Option<u64>) -> bool {
-    !spec.starts_first() && is_one_batch(parallelism(spec), tasks)
+/// Whether the `update_config` stops all tasks before a new one starts.
+fn stops_all(spec: &ServiceSpec, change: &diff::Change) -> bool {
+    let keeps_some = change.replaced().zip(change.tasks).is_some_and(|(some, all)| some < all);
+    !spec.starts_first() && !keeps_some && is_one_batch(parallelism(spec), change.replaced())
 }
 
-fn parallelism(spec: &ServiceSpec) -> u64 {
+pub(super) fn parallelism(spec: &ServiceSpec) -> u64 {
     spec.update_config.as_ref().map_or(1, |it| it.parallelism)
 }
 

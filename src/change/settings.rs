@@ -1,0 +1,292 @@
+//! A stack as the user wrote it, and the edits between two such versions.
+//!
+//! The files are merged and their anchors are resolved, but variables are not replaced.
+
+use indexmap::IndexMap;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::{Node, Value};
+
+/// The depth below which values are not told apart. No key of a stack file is that deep.
+const MAX_DEPTH: usize = 16;
+
+/// The keys whose entries have names that the user chooses. Each can be written as a list or as a mapping.
+const NAMED_ENTRIES: [&str; 6] =
+    ["environment", "labels", "deploy.labels", "sysctls", "networks", "depends_on"];
+
+/// The keys whose lists are one value, in which the order matters.
+const COMMANDS: [&str; 3] = ["command", "entrypoint", "healthcheck.test"];
+
+/// The keys that take one item or a list.
+const ONE_OR_MORE: [&str; 4] = ["env_file", "dns", "dns_search", "tmpfs"];
+
+/// The top-level keys that declare objects.
+pub(crate) const SECTIONS: [&str; 5] = ["services", "networks", "volumes", "secrets", "configs"];
+
+/// A value with its location. Two settings are equal if their values are.
+#[derive(Clone, Debug)]
+pub(crate) struct Setting {
+    pub value: SettingValue,
+    pub span: Span,
+}
+
+/// The value of a [`Setting`]. Its secrets are not masked.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SettingValue {
+    Empty,
+    Text(String),
+    List(Vec<Setting>),
+    Map(IndexMap<String, Setting>),
+}
+
+/// The objects of a stack, by their section and their key.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WrittenStack {
+    objects: IndexMap<(&'static str, String), Setting>,
+    /// Whether a file has lines that could not be parsed, and that are missing here.
+    pub is_partial: bool,
+}
+
+/// One difference between two versions of an object.
+#[derive(Clone, Debug)]
+pub(crate) struct SettingEdit<'a> {
+    /// The path of keys, such as `deploy.replicas`.
+    pub key: String,
+    /// The name of the variable, label or network.
+    pub name: Option<&'a str>,
+    pub old: Option<&'a Setting>,
+    pub new: Option<&'a Setting>,
+}
+
+impl PartialEq for Setting {
+    fn eq(&self, other: &Self) -> bool {
+        self.value == other.value
+    }
+}
+
+impl WrittenStack {
+    /// Merges the files of a stack.
+    pub(crate) fn of(stack: &Stack, sources: &Sources) -> Self {
+        let mut written = Self::default();
+        for file in &stack.files {
+            written.is_partial |= !file.document.errors.is_empty();
+            for section in SECTIONS {
+                let objects = file.document.root.get(section).and_then(Node::as_map);
+                for entry in objects.iter().flat_map(|it| &it.entries) {
+                    let object = Setting::read(&entry.node, "", 0, sources);
+                    merge_entry(
+                        &mut written.objects,
+                        (section, entry.key.text.clone()),
+                        object,
+                        "",
+                    );
+                }
+            }
+        }
+        written
+    }
+
+    pub(crate) fn get(&self, section: &'static str, key: &str) -> Option<&Setting> {
+        self.objects.get(&(section, key.to_owned()))
+    }
+
+    /// Returns the section and the key of each object.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        self.objects.keys().map(|(section, key)| (*section, key.as_str()))
+    }
+}
+
+impl Setting {
+    /// Reads the value of the setting at the path `key`.
+    fn read(node: &Node, key: &str, depth: usize, sources: &Sources) -> Self {
+        let span = node.span();
+        let child = |node, key: &str| Self::read(node, key, depth + 1, sources);
+
+        let value = match &node.value {
+            _ if depth > MAX_DEPTH => SettingValue::Empty,
+            Value::Null => SettingValue::Empty,
+            Value::Text(text) if ONE_OR_MORE.contains(&key) => {
+                SettingValue::List(vec![Self { value: SettingValue::Text(text.clone()), span }])
+            }
+            Value::Text(text) => SettingValue::Text(text.clone()),
+            Value::List(items) if has_named_entries(key) => {
+                SettingValue::Map(items.iter().filter_map(named_item).collect())
+            }
+            Value::List(items) => {
+                SettingValue::List(items.iter().map(|it| child(it, "-")).collect())
+            }
+            Value::Map(map) => {
+                let entries = map.entries.iter().map(|entry| {
+                    (entry.key.text.clone(), child(&entry.node, &joined(key, &entry.key.text)))
+                });
+                SettingValue::Map(entries.collect())
+            }
+            // Numbers keep their spelling, such as `0440`.
+            _ => {
+                let text = sources.get(span.source).text.get(span.range());
+                SettingValue::Text(text.unwrap_or_default().to_owned())
+            }
+        };
+        Self { value, span }
+    }
+
+    /// Applies the same setting of a later file.
+    fn merge(&mut self, later: Self, key: &str) {
+        match (&mut self.value, later.value) {
+            (_, SettingValue::Empty) => {}
+            (SettingValue::Map(own), SettingValue::Map(entries)) => {
+                for (name, setting) in entries {
+                    let key = joined(key, &name);
+                    merge_entry(own, name, setting, &key);
+                }
+            }
+            (SettingValue::List(own), SettingValue::List(items)) if !is_command(key) => {
+                let added: Vec<_> = items.into_iter().filter(|it| !own.contains(it)).collect();
+                own.extend(added);
+            }
+            (_, value) => *self = Self { value, span: later.span },
+        }
+    }
+
+    /// Returns the setting at a path such as `deploy.replicas`.
+    pub(crate) fn at(&self, key: &str) -> Option<&Self> {
+        key.split('.').try_fold(self, |setting, name| setting.entries()?.get(name))
+    }
+
+    /// Returns the entries, if it is a mapping.
+    pub(crate) fn entries(&self) -> Option<&IndexMap<String, Self>> {
+        match &self.value {
+            SettingValue::Map(entries) => Some(entries),
+            _ => None,
+        }
+    }
+
+    /// Returns all texts in it.
+    pub(crate) fn texts(&self) -> Vec<&str> {
+        match &self.value {
+            SettingValue::Empty => Vec::new(),
+            SettingValue::Text(text) => vec![text],
+            SettingValue::List(items) => items.iter().flat_map(Self::texts).collect(),
+            SettingValue::Map(entries) => entries.values().flat_map(Self::texts).collect(),
+        }
+    }
+}
+
+fn merge_entry<K: std::hash::Hash + Eq>(
+    entries: &mut IndexMap<K, Setting>,
+    name: K,
+    setting: Setting,
+    key: &str,
+) {
+    match entries.get_mut(&name) {
+        Some(earlier) => earlier.merge(setting, key),
+        None => _ = entries.insert(name, setting),
+    }
+}
+
+/// Splits a list item such as `LEVEL=debug`.
+fn named_item(node: &Node) -> Option<(String, Setting)> {
+    let text = node.as_text()?;
+    let (name, value) = match text.split_once('=') {
+        Some((name, value)) => (name, SettingValue::Text(value.to_owned())),
+        None => (text, SettingValue::Empty),
+    };
+    Some((name.to_owned(), Setting { value, span: node.span() }))
+}
+
+fn joined(key: &str, name: &str) -> String {
+    if key.is_empty() { name.to_owned() } else { format!("{key}.{name}") }
+}
+
+/// Whether the entries under a key are variables, labels or the like.
+pub(crate) fn has_named_entries(key: &str) -> bool {
+    NAMED_ENTRIES.contains(&key)
+}
+
+/// Whether a key holds a command.
+pub(crate) fn is_command(key: &str) -> bool {
+    COMMANDS.contains(&key)
+}
+
+/// Whether the values under a key, such as `deploy.replicas`, cannot be secret.
+pub(crate) fn is_harmless(key: &str) -> bool {
+    const HARMLESS: &str = "image ports expose restart container_name hostname depends_on user \
+        working_dir env_file secrets configs cap_add cap_drop privileged read_only init tty \
+        stdin_open network_mode mem_limit cpus shm_size ulimits stop_signal stop_grace_period \
+        platform pull_policy profiles dns tmpfs file name external driver attachable internal \
+        deploy.replicas deploy.mode deploy.placement deploy.resources deploy.update_config \
+        deploy.rollback_config deploy.restart_policy deploy.endpoint_mode healthcheck.interval \
+        healthcheck.timeout healthcheck.retries healthcheck.start_period logging.driver";
+    let is_under =
+        |it: &str| key.strip_prefix(it).is_some_and(|it| it.is_empty() || it.starts_with('.'));
+    HARMLESS.split_whitespace().any(is_under)
+}
+
+/// Returns the edits between two versions of the setting at `key`, which is empty for a whole object.
+pub(crate) fn edits<'a>(
+    key: &str,
+    old: Option<&'a Setting>,
+    new: Option<&'a Setting>,
+) -> Vec<SettingEdit<'a>> {
+    let [old, new] = [old, new].map(|it| it.filter(|it| it.value != SettingValue::Empty));
+    let edit = |name, old, new| SettingEdit { key: key.to_owned(), name, old, new };
+    if old == new {
+        return Vec::new();
+    }
+
+    if let Some(names) = names_to_compare(key, old, new) {
+        let mut all = Vec::new();
+        for name in names {
+            let [old, new] = [old, new].map(|it| it?.entries()?.get(name));
+            if !has_named_entries(key) {
+                all.extend(edits(&joined(key, name), old, new));
+            } else if old != new {
+                all.push(edit(Some(name), old, new));
+            }
+        }
+        return all;
+    }
+
+    let (Some(before), Some(after), false) = (items(old), items(new), is_command(key)) else {
+        return vec![edit(None, old, new)];
+    };
+    let removed: Vec<_> = before.iter().filter(|it| !after.contains(it)).collect();
+    let added: Vec<_> = after.iter().filter(|it| !before.contains(it)).collect();
+    if let ([old], [new]) = (&removed[..], &added[..]) {
+        return vec![edit(None, Some(*old), Some(*new))];
+    }
+    let removed = removed.into_iter().map(|it| edit(None, Some(it), None));
+    removed.chain(added.into_iter().map(|it| edit(None, None, Some(it)))).collect()
+}
+
+/// Returns the entries of two mappings, unless the setting is better shown as one value. That applies to a mapping that
+/// is added or removed as a whole, such as a health check.
+fn names_to_compare<'a>(
+    key: &str,
+    old: Option<&'a Setting>,
+    new: Option<&'a Setting>,
+) -> Option<Vec<&'a str>> {
+    let names = |it: &'a Setting| Some(it.entries()?.keys().map(String::as_str));
+    match (old, new) {
+        (Some(old), Some(new)) => {
+            let removed =
+                names(old)?.filter(|it| new.entries().is_some_and(|all| !all.contains_key(*it)));
+            Some(removed.chain(names(new)?).collect())
+        }
+        (Some(only), None) | (None, Some(only)) => {
+            let names: Vec<_> = names(only)?.collect();
+            let has_unrelated_keys = ["", "deploy", "deploy.placement"].contains(&key);
+            (has_unrelated_keys || has_named_entries(key) || names.len() == 1).then_some(names)
+        }
+        (None, None) => None,
+    }
+}
+
+/// Returns the items of a list. A missing list has none.
+fn items(setting: Option<&Setting>) -> Option<&[Setting]> {
+    match setting.map(|it| &it.value) {
+        None => Some(&[]),
+        Some(SettingValue::List(items)) => Some(items),
+        Some(_) => None,
+    }
+}

@@ -1,0 +1,226 @@
+//! Builds the one list of problems from which every form of `diff` gets its report and its verdict.
+//!
+//! The list has the findings that the change adds, those about the change itself, and the existing findings that the
+//! deploy runs into.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::{Change, Diff, Object};
+
+use crate::analysis::Judgment;
+use crate::analysis::outcome::{self, DeployStatus, StatusFinding, starts_tasks};
+use crate::analysis::verdict::{Blame, Effect, Weight};
+use crate::change::existing_failures::{ExistingOutage, has_only_old_failures};
+use crate::change::old_state::OldState;
+use crate::deploy::StackDeploy;
+use crate::repository::discovery::DeployEvidence;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+
+/// The problems of one deploy.
+pub(crate) struct WeighedDeploy<'a> {
+    /// The most serious first.
+    pub findings: Vec<(&'a Finding, Weight)>,
+    /// The failure of the deploy, if no finding explains it. Settings can turn a rule off, but not make Docker comply.
+    pub unexplained: Option<Weight>,
+}
+
+/// What decides how the findings of a deploy are weighed.
+#[derive(Clone, Copy)]
+pub(crate) struct Scale {
+    old_side: OldSide,
+    /// Whether nothing is known to deploy the stack.
+    is_guess: bool,
+    /// Whether Docker cannot load the old files.
+    is_old_rejected: bool,
+    /// The lowest severity at which a new finding is listed.
+    least: Severity,
+}
+
+/// What the old side is, compared with the new one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum OldSide {
+    /// With `excuses_outage`, services that are already down and stay as they are count as failures of the past.
+    Swarm {
+        excuses_outage: bool,
+    },
+    /// A single stack file.
+    File,
+    Revision {
+        is_same: bool,
+    },
+}
+
+impl Scale {
+    /// Returns the scale for a deploy after `old`. New findings are listed from the severity `least` on.
+    pub(crate) fn new(
+        deploy: &StackDeploy,
+        old: &OldState,
+        least: Severity,
+        excuses_outage: bool,
+    ) -> Self {
+        let old_side = match (&old.stack, &old.impact) {
+            (None, _) => OldSide::Swarm { excuses_outage },
+            (Some(_), None) => OldSide::File,
+            (Some(_), Some(impact)) => OldSide::Revision { is_same: !impact.is_touched },
+        };
+        let is_old_rejected = old.stack.as_ref().is_some_and(|it| it.is_refused);
+        Self { old_side, is_old_rejected, least, ..Self::of_unchanged(deploy) }
+    }
+
+    /// Returns the scale for a stack that the change does not touch.
+    pub(crate) fn of_unchanged(deploy: &StackDeploy) -> Self {
+        Self {
+            old_side: OldSide::Revision { is_same: true },
+            is_guess: deploy.evidence == DeployEvidence::Resembles && deploy.from.is_some(),
+            is_old_rejected: false,
+            least: Severity::Warning,
+        }
+    }
+
+    /// Lists the problems of a deploy whose files Docker can load.
+    pub(crate) fn weigh<'a>(self, outcome: &'a Judgment, diff: &Diff) -> WeighedDeploy<'a> {
+        let is_swarm = matches!(self.old_side, OldSide::Swarm { .. });
+        let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
+            && diff.running.is_whole
+        {
+            ExistingOutage::of(diff)
+        } else {
+            ExistingOutage::default()
+        };
+        let failed_before =
+            if is_swarm { outage.is_only_failure(outcome) } else { has_only_old_failures(outcome) };
+        let existing = self.blame_for_existing(failed_before);
+
+        let mut findings = Vec::new();
+        for StatusFinding { finding, sign } in self.candidates(outcome) {
+            let blame = match (outage.explains(finding), finding.is_new()) {
+                (true, _) => Blame::Past,
+                (false, true) => Blame::Change,
+                (false, false) => existing,
+            };
+            let mut weight = Weight::in_deploy(finding, sign, blame);
+            if weight.effect() == Effect::Risk && might_stop(finding, diff) {
+                weight = weight.with_effect(Effect::MightStop);
+            } else if weight.effect() == Effect::Risk && !is_swarm && is_aside(finding, diff) {
+                weight = weight.with_effect(Effect::None);
+            }
+            findings.push((finding, weight));
+        }
+
+        let failure = unexplained_failure(outcome, diff, &findings);
+        WeighedDeploy {
+            findings,
+            unexplained: failure.map(|it| Weight::without_finding(it, existing)),
+        }
+    }
+
+    /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the first old mistake.
+    pub(crate) fn weigh_rejected<'a>(self, outcome: &'a Judgment) -> WeighedDeploy<'a> {
+        let candidates = self.candidates(outcome);
+        let adds_cause = candidates.iter().map(|it| it.finding).any(|it| {
+            it.is_new()
+                && (it.fails_deploy()
+                    || it.stops == Stops::Deploy && it.severity >= Severity::Warning)
+        });
+        let existing = self
+            .blame_for_existing(!adds_cause && matches!(self.old_side, OldSide::Revision { .. }));
+
+        let weigh = |StatusFinding { finding, sign }: StatusFinding<'a>| {
+            let blame = if finding.is_new() { Blame::Change } else { existing };
+            (finding, Weight::in_deploy(finding, sign, blame))
+        };
+        let (mut findings, old): (Vec<_>, Vec<_>) =
+            candidates.into_iter().map(weigh).partition(|(it, _)| it.is_new());
+
+        let rejects = |(_, weight): &(_, Weight)| weight.effect() == Effect::Rejects;
+        if !findings.iter().any(rejects) {
+            findings.extend(old.into_iter().find(rejects));
+        }
+        let is_explained = findings.iter().any(rejects);
+        let unexplained =
+            (!is_explained).then(|| Weight::without_finding(Effect::Rejects, existing));
+        WeighedDeploy { findings, unexplained }
+    }
+
+    /// Returns the findings that affect the status of the deploy, and the other new ones from the level `least` on.
+    fn candidates<'a>(self, outcome: &'a Judgment) -> Vec<StatusFinding<'a>> {
+        let mut candidates = outcome.concerns();
+        // After a rejected version, each service only seems to start anew.
+        if self.is_old_rejected {
+            candidates.retain(|it| it.finding.is_new() || it.sign == DeployStatus::Fails);
+        }
+
+        let known: FxHashSet<_> =
+            candidates.iter().map(|it| std::ptr::from_ref(it.finding)).collect();
+        let others = outcome.report.findings.iter().filter(|it| {
+            it.is_new() && it.severity >= self.least && !known.contains(&std::ptr::from_ref(*it))
+        });
+        candidates.extend(others.map(StatusFinding::without_effect));
+        candidates
+    }
+
+    /// Returns the blame for a problem that is not new. The deploy `failed_before` if the change adds no reason to fail.
+    fn blame_for_existing(self, failed_before: bool) -> Blame {
+        match (self.old_side == OldSide::Revision { is_same: true }, self.is_guess) {
+            (true, true) => Blame::UnchangedGuess,
+            (true, false) => Blame::UnchangedStack,
+            (false, _) if failed_before => Blame::Past,
+            (false, _) => Blame::Deploy,
+        }
+    }
+}
+
+/// Weighs a finding of the change that belongs to no deploy, or that comes without one.
+pub(crate) fn weigh_alone(finding: &Finding) -> Weight {
+    Weight::of_listed(finding, Some(finding))
+}
+
+/// Whether a finding says why Docker might reject a change.
+fn might_stop(finding: &Finding, diff: &Diff) -> bool {
+    finding.stops == Stops::Deploy && diff.may_stop().any(|change| is_about(finding, change))
+}
+
+/// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
+fn is_aside(finding: &Finding, diff: &Diff) -> bool {
+    let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
+    !finding.is_new() && !(finding.harms_new_tasks() && is_deployed())
+}
+
+fn is_about(finding: &Finding, change: &Change) -> bool {
+    match &finding.service {
+        Some(_) => change.object == Object::Service && change.key == finding.service,
+        None => change.span == Some(finding.span),
+    }
+}
+
+/// Returns how the deploy fails, unless one of the `findings` says so.
+fn unexplained_failure(
+    outcome: &Judgment,
+    diff: &Diff,
+    findings: &[(&Finding, Weight)],
+) -> Option<Effect> {
+    let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
+
+    // The plan is no more certain than the inventory and the findings that it rests on.
+    let is_half_read = outcome.report.change.as_ref().is_some_and(|it| it.is_inventory_half_read);
+    let doubted = findings.iter().filter_map(|(finding, _)| outcome::doubted_service(finding));
+    let plan =
+        outcome.plan.as_ref().filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted));
+    failure_beyond(worst, diff, plan)
+}
+
+/// Returns how a deploy fails, if that is more serious than the `worst` effect of its findings.
+pub(crate) fn failure_beyond(worst: Effect, diff: &Diff, plan: Option<&Plan>) -> Option<Effect> {
+    let failure = if !diff.succeeds() {
+        Effect::Rejects
+    } else if plan.is_some_and(|it| !outcome::failures(it).is_empty()) {
+        Effect::Breaks
+    } else if diff.may_stop().next().is_some() {
+        Effect::MightStop
+    } else {
+        return None;
+    };
+    (failure > worst).then_some(failure)
+}

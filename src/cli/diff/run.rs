@@ -1,0 +1,109 @@
+//! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
+
+use crate::analysis::verdict::{Objection, Policy, Verdict};
+use crate::cli::args::Global;
+use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::compare::{Comparer, IfSame};
+use crate::cli::diff::drift::{self, SwarmOverview};
+use crate::cli::diff::pair::StackPair;
+use crate::cli::diff::saved::{self, CurrentChanges};
+use crate::cli::diff::sides::Sides;
+use crate::cli::error::Error;
+use crate::cli::outcome::Outcome;
+use crate::cli::terminal::Terminal;
+use crate::output::views::status_findings;
+use crate::output::{
+    ComparedChange, ComparedStack, JsonShape, PlanFormat, Problem, ReportOptions, StackState,
+};
+use crate::repository::phase::Phase;
+
+/// The result of comparing all stacks.
+pub(super) struct Compared {
+    pub change: ComparedChange,
+    /// The stacks in the forms that `--output` and `--check` need.
+    pub saved: CurrentChanges<Vec<ComparedStack>>,
+    /// Whether `--exit-code` has a reason to fail.
+    pub has_differences: bool,
+}
+
+/// Prints the report about the `sides`. Fails if one cannot be read.
+pub(super) fn report(
+    sides: Sides,
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
+    let mut options = args.report_options(global, terminal.room());
+    let Compared { change, saved, has_differences } = compare_all(sides, args, global, options)?;
+
+    let objection = if args.is_saved() && !saved::check_and_save(args, saved, change.shape)? {
+        Some(Objection::OtherChanges)
+    } else {
+        (args.exit_code && has_differences).then_some(Objection::Changes)
+    };
+    options.policy = Policy { objection, ..options.policy };
+    let verdict = Verdict::of_command(&change.entries(), options.policy);
+
+    if verdict.fails() || !global.quiet || !args.is_for_people() {
+        let _phase = Phase::start("printing");
+        let out = if args.is_for_people() { terminal.text() } else { terminal.out() };
+        change.write(&verdict, options, out)?;
+    }
+    Ok(Outcome::of(&verdict))
+}
+
+/// Compares all stacks. Fails if one cannot be read.
+pub(super) fn compare_all(
+    Sides { pairs, one, rest }: Sides,
+    args: &Arguments,
+    global: &Global,
+    options: ReportOptions,
+) -> Result<Compared, Error> {
+    let _phase = Phase::start("comparing");
+    let mut change = ComparedChange {
+        gaps: rest.gaps,
+        old_side: pairs.first().map(|it| it.old.name()).unwrap_or_default(),
+        shape: if one { JsonShape::OneStack } else { JsonShape::Several },
+        ..ComparedChange::default()
+    };
+    if args.is_whole() && options.format == PlanFormat::Json {
+        change.undeclared = drift::undeclared(&pairs);
+    }
+
+    let mut comparer = Comparer::new(args, global, options, if_same(&pairs, one, args));
+    let is_overview =
+        args.is_whole() && args.is_for_people() && !global.verbose && args.show.is_empty();
+    if is_overview && let Some(overview) = SwarmOverview::of(&pairs, args) {
+        overview.compare(pairs, &mut comparer, &mut change)?;
+    } else {
+        // A commit that edits no stack can still be released to any of them, with another `TAG`.
+        let has_edit = pairs.iter().any(StackPair::is_touched);
+        for pair in pairs {
+            let has_caveat = pair.is_touched() || !has_edit;
+            change.stacks.push(comparer.compare(pair, has_caveat, &mut |_, _| {})?);
+        }
+    }
+
+    for loose in &rest.findings {
+        let findings = status_findings::of_loose(loose).into_iter();
+        change.loose.extend(findings.map(|it| (loose.report.label.clone(), Problem::of(it))));
+    }
+    if options.format != PlanFormat::Json {
+        let mut comparer = Comparer::new(args, global, options, IfSame::Compare);
+        change.stacks.extend(rest.skipped.into_iter().filter_map(|it| comparer.hypothetical(it)));
+    }
+
+    let has_differences =
+        comparer.has_differences || change.stacks.iter().any(|it| it.state == StackState::Gone);
+    Ok(Compared { change, saved: comparer.saved, has_differences })
+}
+
+fn if_same(pairs: &[StackPair], is_named: bool, args: &Arguments) -> IfSame {
+    if args.is_saved() || is_named {
+        IfSame::Compare
+    } else if pairs.len() == 1 || PlanFormat::from(args.format) == PlanFormat::Json {
+        IfSame::Show
+    } else {
+        IfSame::Count
+    }
+}

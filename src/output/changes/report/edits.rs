@@ -1,0 +1,242 @@
+//! Chooses the edits below the row of an object. The files say what was edited, and the specs add what they don't show.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::plan::diff::{self, Change, FieldNote, Object, Outcome};
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+
+use crate::change::settings::{self, Setting, SettingEdit, WrittenStack};
+use crate::masking::mask::Mask;
+use crate::output::changes::document::{FieldChangeJson, JsonChange};
+use crate::output::changes::report::line::EditLine;
+use crate::output::changes::report::{resolved, written};
+use crate::output::changes::words::top_key;
+use crate::output::place;
+use crate::output::text::listed;
+
+/// The keys whose items refer to a top-level declaration.
+const DECLARED: [&str; 4] = ["volumes", "secrets", "configs", "networks"];
+
+/// The stack as it is written on both sides. A swarm has no files, so it has no old version.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WrittenVersions {
+    pub old: Option<WrittenStack>,
+    pub new: Option<WrittenStack>,
+}
+
+/// Formats the edits of one stack.
+#[derive(Clone, Copy)]
+pub(super) struct EditWriter<'a> {
+    pub versions: &'a WrittenVersions,
+    /// The files of the new version.
+    pub sources: &'a Sources,
+    pub mask: &'a Mask,
+    /// Whether each edit names its line.
+    pub shows_locations: bool,
+}
+
+impl<'a> EditWriter<'a> {
+    /// Returns the edits of an object in the files, whatever their effect is.
+    pub(super) fn as_written(self, section: &'static str, key: &str) -> Vec<EditLine> {
+        match self.pair(section, key) {
+            (None, Some(new)) if section == "services" => written::of_new_service(new, self.mask),
+            (_, None) => Vec::new(),
+            (old, new) => {
+                let mut edits = settings::edits("", old, new);
+                let moved = written::take_moved_labels(&mut edits);
+                moved
+                    .into_iter()
+                    .chain(edits.iter().flat_map(|it| self.written_lines(it)))
+                    .collect()
+            }
+        }
+    }
+
+    /// Returns the edits that lead to a change of the specs.
+    pub(super) fn of_change(self, change: &Change, shown: &JsonChange) -> Vec<EditLine> {
+        let (old, new) = match &change.key {
+            Some(key) if change.object == Object::Service => self.pair("services", key),
+            _ => (None, None),
+        };
+        if change.fields.is_empty() && change.outcome != Outcome::Restart {
+            return new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect();
+        }
+
+        let mut edits = if old.is_some() { settings::edits("", old, new) } else { Vec::new() };
+        let mut fields: Vec<_> = change.fields.iter().zip(&shown.fields).collect();
+        if !fields.iter().all(|(_, it)| is_implied(it)) {
+            fields.retain(|(_, it)| !is_implied(it));
+        }
+        let unwritten: Vec<_> = fields
+            .iter()
+            .filter(|(field, shown)| !edits.iter().any(|it| explains(it, field, shown)))
+            .collect();
+
+        let mut lines = written::take_moved_labels(&mut edits);
+        for edit in &edits {
+            let has_effect =
+                edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
+            if has_effect || uses_variable(edit) {
+                lines.extend(self.written_lines(edit));
+            } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
+                // Another spelling of the same value is left out, but a key that Swarm ignores is worth knowing about.
+                lines.extend(with_remark(self.written_lines(edit), Some("no effect".to_owned())));
+            }
+        }
+
+        for (field, shown) in unwritten {
+            let source = self.source_of(field, shown, new.filter(|_| old.is_some()));
+            let location = shown.place.as_ref().filter(|_| self.shows_locations);
+            let edit = with_remark(resolved::lines(shown), source);
+            lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
+        }
+        lines
+    }
+
+    /// Whether the files have an edit of a service.
+    pub(super) fn is_edited(self, key: &str) -> bool {
+        let (old, new) = self.pair("services", key);
+        old != new
+    }
+
+    fn pair(self, section: &'static str, key: &str) -> (Option<&'a Setting>, Option<&'a Setting>) {
+        let object = |version: &'a Option<WrittenStack>| version.as_ref()?.get(section, key);
+        (object(&self.versions.old), object(&self.versions.new))
+    }
+
+    fn is_fully_read(self) -> bool {
+        [&self.versions.old, &self.versions.new].into_iter().flatten().all(|it| !it.is_partial)
+    }
+
+    fn written_lines(self, edit: &SettingEdit) -> Vec<EditLine> {
+        let location = edit.new.filter(|_| self.shows_locations).map(|it| self.location(it.span));
+        with_remark(written::lines(edit, self.mask), location)
+    }
+
+    fn location(self, span: Span) -> String {
+        let (line, _) = place(self.sources, span, span.start());
+        format!("{}:{line}", self.sources.get(span.source).name)
+    }
+
+    /// Says where the new value of a field comes from. `service` is its entry, if both sides have files.
+    fn source_of(
+        self,
+        field: &diff::Field,
+        shown: &FieldChangeJson,
+        service: Option<&Setting>,
+    ) -> Option<String> {
+        let service = service?;
+        let own_file = &self.sources.get(field.span.unwrap_or(service.span).source).name;
+        if let Some(place) = shown.place.as_ref().filter(|it| it.file != own_file) {
+            return Some(format!("from {}", place.file));
+        }
+
+        let (key, item) = resolved::key_and_item(shown);
+        let mut setting = service.at(key).or_else(|| service.at(top_key(key)));
+        if settings::has_named_entries(key) && key != "networks" {
+            setting = setting.and_then(|it| it.entries()?.get(item?));
+        }
+        if key == "environment" && setting.is_none() {
+            let files = service.at("env_file").map(Setting::texts).unwrap_or_default();
+            let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();
+            let is_in_env_file = field.new.is_some() && !files.is_empty() && files.len() > 1;
+            let names = if is_in_env_file { own_file.clone() } else { listed(&files) };
+            return (!files.is_empty()).then(|| format!("from {}", self.mask.text(&names)));
+        }
+
+        let variables = variables_in(setting?);
+        if DECLARED.contains(&key) && variables.is_empty() {
+            Some(format!("from the top-level `{key}`"))
+        } else {
+            (!variables.is_empty()).then(|| format!("from {}", listed(&Vec::from_iter(variables))))
+        }
+    }
+}
+
+/// Returns the sentences about the fields whose effect would surprise the reader.
+pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
+    let is_in_effect = |note: FieldNote| {
+        matches!(
+            note,
+            FieldNote::ContainerLabel
+                | FieldNote::MovesUnknown
+                | FieldNote::NetworkKept
+                | FieldNote::ObjectKept
+                | FieldNote::ContentUnknown
+        )
+    };
+    let fields = change.fields.iter().zip(&shown.fields);
+    let explained = fields.filter(|(field, _)| field.note.is_some_and(|it| !is_in_effect(it)));
+    let notes: indexmap::IndexSet<_> = explained.filter_map(|(_, it)| it.note.clone()).collect();
+    notes.into_iter().collect()
+}
+
+fn with_remark(mut lines: Vec<EditLine>, remark: Option<String>) -> Vec<EditLine> {
+    if let Some(last) = lines.last_mut() {
+        last.remarks.extend(remark);
+    }
+    lines
+}
+
+/// Whether a field is under the key of an edit.
+fn is_same_setting(edit: &SettingEdit, field: &FieldChangeJson) -> bool {
+    let (key, item) = resolved::key_and_item(field);
+    // These keys share a field of the spec.
+    let family = |key: &str| match top_key(key) {
+        "deploy.replicas" => "deploy.mode".to_owned(),
+        "dns_search" => "dns".to_owned(),
+        other => other.to_owned(),
+    };
+    let is_same_name = match edit.name.zip(item).filter(|_| key != "networks") {
+        Some((name, item)) => name == item || name.contains('$'),
+        None => true,
+    };
+    family(key) == family(&edit.key) && is_same_name
+}
+
+/// Whether an edit in the files is why a field changes. An item can also change through its top-level declaration.
+fn explains(edit: &SettingEdit, field: &diff::Field, shown: &FieldChangeJson) -> bool {
+    let is_modified_item = field.old.is_some()
+        && field.new.is_some()
+        && matches!(edit.key.as_str(), "volumes" | "secrets" | "configs")
+        && !field.is_order;
+    let is_elsewhere = is_modified_item
+        && field.span.is_some_and(|span| {
+            edit.new.is_none_or(|it| !it.span.contains(span) && !span.contains(it.span))
+        });
+    is_same_setting(edit, shown) && !is_elsewhere
+}
+
+fn uses_variable(edit: &SettingEdit) -> bool {
+    [edit.old, edit.new].into_iter().flatten().any(|it| !variables_in(it).is_empty())
+}
+
+/// Returns the names of the variables that a setting uses.
+fn variables_in(setting: &Setting) -> BTreeSet<&str> {
+    let uses = setting.texts().into_iter().flat_map(|it| it.split("$$"));
+    let uses = uses.flat_map(|it| it.split('$').skip(1));
+    let names = uses.filter_map(|rest| {
+        let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+        let name = rest.trim_start_matches('{').split(|it| !is_of_name(it)).next()?;
+        // In `pa$word`, the name can be a part of a password.
+        (rest.starts_with('{') || !name.contains(|it: char| it.is_ascii_lowercase()))
+            .then_some(name)
+    });
+    names.filter(|it| !it.is_empty()).collect()
+}
+
+/// Whether a field has a value that Docker sets anyway: the namespace label of a volume, or a default of
+/// `update_config` or `rollback_config`.
+fn is_implied(field: &FieldChangeJson) -> bool {
+    let ((Some(value), None) | (None, Some(value))) = (&field.old, &field.new) else {
+        return false;
+    };
+    match field.path.split_once("Config.") {
+        _ if field.unit == Unit::Content => false,
+        Some(("Update" | "Rollback", "FailureAction")) => value == "pause",
+        Some(("Update" | "Rollback", "MaxFailureRatio")) => value.as_f64() == Some(0.0),
+        _ => field.path.contains(".Mounts[") && field.name.ends_with(NAMESPACE_LABEL),
+    }
+}

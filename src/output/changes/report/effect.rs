@@ -1,0 +1,293 @@
+//! What a deploy does to one object. Each row has one such effect, and the verdict counts them.
+
+use swarm_plan_core::amount::time;
+use swarm_plan_core::plan::Service;
+use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark, ServiceNote};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+
+use crate::analysis::requests::RequestPath;
+use crate::output::changes::restart::{RestartImpact, parallelism};
+use crate::output::changes::{ReviewedComparison, words};
+use crate::output::downtime::Downtime;
+use crate::output::status_symbols::Sign;
+use crate::output::text::either;
+use crate::rules::framework::rule::Stops;
+
+/// The kinds of effects, in the order of the rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum EffectKind {
+    /// The new tasks will not work.
+    Fails,
+    /// The update will wait forever, or might.
+    Stalls,
+    Downtime,
+    FailedRequests,
+    Restarts,
+    Removed,
+    Stops,
+    MightRestart,
+    RunsAgain,
+    Updated,
+    Created,
+    /// Docker rejects the stack or ignores the edit, so we claim no effect.
+    Changed,
+    New,
+    /// It is no longer in the stack file, and we claim no effect.
+    Dropped,
+    /// The deploy leaves it alone, but the reader should know about its state.
+    Noted,
+}
+
+/// The effect in a row.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Effect {
+    pub kind: EffectKind,
+    /// The words after the names. `{will}`, `{has}`, `{is}` and `{it}` stand for the words that depend on the subject.
+    template: String,
+}
+
+impl EffectKind {
+    pub(crate) fn sign(self) -> Sign {
+        match self {
+            Self::Fails
+            | Self::Stalls
+            | Self::Downtime
+            | Self::FailedRequests
+            | Self::Restarts
+            | Self::RunsAgain => Sign::Restart,
+            Self::Removed | Self::Dropped => Sign::Remove,
+            Self::MightRestart => Sign::Unknown,
+            Self::Stops | Self::Updated | Self::Changed => Sign::Update,
+            Self::Created | Self::New => Sign::Create,
+            Self::Noted => Sign::Risk,
+        }
+    }
+
+    /// Whether the clients of a service notice it.
+    pub(super) fn is_noticed(self) -> bool {
+        matches!(self, Self::Fails | Self::Downtime | Self::FailedRequests | Self::Stops)
+    }
+}
+
+impl Effect {
+    pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
+        Self { kind, template: template.into() }
+    }
+
+    /// Returns the effect for an object whose deploy we cannot predict.
+    pub(super) fn without_claim(is_in_old: bool, is_in_new: bool) -> Self {
+        match (is_in_old, is_in_new) {
+            (false, _) => Self::new(EffectKind::New, "{is} new"),
+            (true, false) => Self::new(EffectKind::Dropped, "{is} no longer in the stack file"),
+            (true, true) => Self::new(EffectKind::Changed, "{has} changed"),
+        }
+    }
+
+    /// Returns the effect of edits that only matter for some values of these variables.
+    pub(super) fn if_variables(names: &[impl AsRef<str>], condition: &str) -> Self {
+        Self::new(
+            EffectKind::MightRestart,
+            format!("might restart if {} {condition}", either(names)),
+        )
+    }
+
+    /// Returns the words that follow the names of this number of objects.
+    pub(super) fn words(&self, objects: usize, is_hypothetical: bool) -> String {
+        let [has, is, it] =
+            if objects == 1 { ["has", "is", "it"] } else { ["have", "are", "they"] };
+        let will = if is_hypothetical { "would" } else { "will" };
+        let text = self.template.replace("{will}", will).replace("{has}", has);
+        text.replace("{is}", is).replace("{it}", it)
+    }
+
+    fn followed_by(self, text: &str) -> Self {
+        Self { template: self.template + text, ..self }
+    }
+}
+
+impl ReviewedComparison<'_> {
+    /// Returns what the deploy does to an object.
+    pub(super) fn effect(&self, change: &Change) -> Effect {
+        let exists = change.outcome != Outcome::Create
+            && (change.outcome != Outcome::Fails || self.exists(change));
+        if !self.diff.succeeds() && change.outcome != Outcome::None {
+            return Effect::without_claim(exists, change.outcome != Outcome::Delete);
+        }
+
+        let is_service = change.object == Object::Service;
+        match change.outcome {
+            Outcome::None => Effect::new(EffectKind::Noted, "{will} not change"),
+            Outcome::Ignored | Outcome::Fails => {
+                Effect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
+            }
+            Outcome::Delete => Effect::new(EffectKind::Removed, "{will} be removed"),
+            Outcome::Create => {
+                self.with_failure(change, Effect::new(EffectKind::Created, "{will} be created"))
+            }
+            Outcome::Unknown if !is_service => Effect::new(EffectKind::Changed, "might change"),
+            _ if !is_service => Effect::new(EffectKind::Updated, "{will} be updated"),
+            _ if matches!(words::scaling(change), Some((1.., 0))) => {
+                Effect::new(EffectKind::Stops, "{will} stop")
+            }
+            Outcome::Restart => self.restart_effect(change),
+            Outcome::Unknown if words::may_restart(change) => possible_restart(change),
+            Outcome::InPlace | Outcome::Scale | Outcome::Unknown => {
+                let updated =
+                    Effect::new(EffectKind::Updated, "{will} be updated without a restart");
+                if change.outcome == Outcome::Scale {
+                    self.with_failure(change, updated)
+                } else {
+                    updated
+                }
+            }
+        }
+    }
+
+    fn exists(&self, change: &Change) -> bool {
+        let running = self.diff.running;
+        match change.object {
+            Object::Service => running.services.contains_key(&change.name),
+            Object::Network => running.networks.contains_key(&change.name),
+            Object::Secret => running.secrets.contains_key(&change.name),
+            Object::Config => running.configs.contains_key(&change.name),
+        }
+    }
+
+    /// Adds that the tasks which a change starts will not run.
+    fn with_failure(&self, change: &Change, effect: Effect) -> Effect {
+        match self.planned(change).map(Service::missing) {
+            Some(pending @ 1..) => {
+                effect.followed_by(&format!(", but {} cannot run", count(pending, "task")))
+            }
+            _ if self.fails(change) => effect.followed_by(", but {will} fail"),
+            _ => effect,
+        }
+    }
+
+    fn restart_effect(&self, change: &Change) -> Effect {
+        let restarts =
+            |text: &str| Effect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
+        let Some(spec) = self.spec(change) else { return restarts("") };
+        if change.remarks.contains(&Remark::RunsAgain) {
+            return Effect::new(
+                EffectKind::RunsAgain,
+                "{will} run again, because each deploy repeats a job",
+            );
+        }
+        if change.service_notes.contains(&ServiceNote::RemovedFirst) {
+            let text = "{will} restart with downtime, because the deploy removes the stack first";
+            return Effect::new(EffectKind::Downtime, text);
+        }
+        if change.tasks == Some(0)
+            && matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))
+        {
+            let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
+            return Effect::new(EffectKind::Updated, text);
+        }
+
+        let impact = self.restart(change);
+        if !matches!(impact, RestartImpact::Fails | RestartImpact::Stuck)
+            && let Some(effect) = self.doubtful_update(change)
+        {
+            return effect;
+        }
+        let effect = match impact {
+            RestartImpact::Fails => {
+                return Effect::new(EffectKind::Fails, "{will} restart and fail");
+            }
+            RestartImpact::Stuck => return stalled_update("cannot"),
+            RestartImpact::Loses(downtime) => self.lost_requests(spec, downtime),
+            RestartImpact::AlreadyDown => restarts(", and {is} not running now"),
+            RestartImpact::Seamless => restarts(" without downtime"),
+            RestartImpact::Rolling if spec.starts_first() => restarts(self.readiness(spec)),
+            RestartImpact::Rolling | RestartImpact::Unknown => restarts(&pace(spec, change)),
+        };
+        self.with_failure(change, effect)
+    }
+
+    /// Returns the effect if a finding says that the new tasks will not get a node, or might not work. The simulation
+    /// assumes that they work, and does not run without nodes.
+    fn doubtful_update(&self, change: &Change) -> Option<Effect> {
+        let findings = self.review.concerns.iter().filter(|it| it.weight.is_notable());
+        let mut findings =
+            findings.filter(|it| it.stops == Stops::Tasks && it.service == change.key);
+        let finding = findings.next()?;
+
+        if !finding.is_of_placement() {
+            return Some(Effect::new(EffectKind::Restarts, "{will} restart, and might fail"));
+        }
+        self.plan
+            .is_none()
+            .then(|| stalled_update(if finding.breaks { "cannot" } else { "might not" }))
+    }
+
+    fn lost_requests(&self, spec: &ServiceSpec, downtime: Downtime) -> Effect {
+        let down =
+            |text: &str| Effect::new(EffectKind::Downtime, format!("{{will}} restart{text}"));
+        let failing = |cause: &str| {
+            let text = format!("{{will}} restart, and some requests {{will}} fail {cause}");
+            Effect::new(EffectKind::FailedRequests, text)
+        };
+
+        let entrance = self.review.connections.entrances.of(spec);
+        match (downtime, &entrance.way) {
+            (Downtime::Untimed, _) => down(" with downtime"),
+            (Downtime::Whole(length), _) => down(&format!(" and be down {length}")),
+            (Downtime::OnEachNode(length), _) => {
+                failing(&format!("because a port in host mode closes {length} on each node"))
+            }
+            (Downtime::PortMoves, _) => {
+                failing("because a port in host mode moves to another node")
+            }
+            (Downtime::Partial(_), RequestPath::Traefik { refresh, .. })
+                if entrance.lag().is_some() =>
+            {
+                failing(&format!("because Traefik refreshes only every {}", time(*refresh)))
+            }
+            (Downtime::Partial(_), _) if entrance.has_health_check == Some(false) => {
+                failing("because {it} {has} no health check")
+            }
+            (Downtime::Partial(length), _) => failing(&length),
+        }
+    }
+
+    /// Returns the words for an update that starts each new task before it stops the old one.
+    fn readiness(&self, spec: &ServiceSpec) -> &'static str {
+        let entrance = self.review.connections.entrances.of(spec);
+        match entrance.has_health_check {
+            _ if entrance.way == RequestPath::None => " without downtime",
+            Some(false) => ", and requests might fail because {it} {has} no health check",
+            _ => " without downtime if the image has a health check",
+        }
+    }
+}
+
+fn stalled_update(certainty: &str) -> Effect {
+    Effect::new(EffectKind::Stalls, format!("{{will}} start an update that {certainty} finish"))
+}
+
+/// Returns the words for the number of tasks that restart together.
+fn pace(spec: &ServiceSpec, change: &Change) -> String {
+    let noun = if change.tasks.is_none() { "node" } else { "task" };
+    match (parallelism(spec), change.replaced().zip(change.tasks)) {
+        _ if spec.mode.is_job() || change.replaced() == Some(0) => String::new(),
+        (_, Some((some, all))) if some < all => format!(" {some} of {}", count(all, "task")),
+        (0, _) => String::new(),
+        (1, _) => format!(" one {noun} at a time"),
+        (several, _) => format!(" {} at a time", count(several, noun)),
+    }
+}
+
+fn possible_restart(change: &Change) -> Effect {
+    if !change.depends_on.is_empty() {
+        let names: Vec<_> = change.depends_on.iter().map(|it| format!("`{it}`")).collect();
+        let text = format!("might restart, depending on the value of {}", either(&names));
+        return Effect::new(EffectKind::MightRestart, text);
+    }
+
+    let may_move = change.fields.iter().any(|it| it.note == Some(FieldNote::MovesUnknown))
+        || change.service_notes.contains(&ServiceNote::GlobalTasksUnknown);
+    let condition = if may_move { " if a task is on a node that no longer matches" } else { "" };
+    Effect::new(EffectKind::MightRestart, format!("might restart{condition}"))
+}

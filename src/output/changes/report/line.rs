@@ -1,0 +1,279 @@
+//! One line of an edit, such as `~ image: postgres:16 → 17`. Only the parts of a value that stay the same are left out.
+
+use std::ops::Range;
+
+use similar::{DiffOp, DiffTag};
+
+use crate::rules::framework::edit::lines::steps;
+
+/// An old and a new value with up to this many characters together share a line.
+const SHORT: usize = 72;
+
+/// The number of unchanged words around a changed part of a longer value.
+const CONTEXT: usize = 2;
+
+/// The most words or lines that are matched one by one, which can take quadratic time.
+const MAX_MATCHED: usize = 4_000;
+
+/// The number of digits that are shown of a digest.
+const DIGEST_DIGITS: usize = 12;
+
+/// What an edit does to a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Mark {
+    Added,
+    Removed,
+    Changed,
+}
+
+/// A line below a row. Its texts are masked, but not escaped.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct EditLine {
+    pub mark: Mark,
+    /// The key in the stack file, such as `deploy.replicas`.
+    pub key: String,
+    /// `None` if the value might be secret.
+    pub value: Option<String>,
+    /// Follows in parentheses, such as `from shop.env`.
+    pub remarks: Vec<String>,
+}
+
+impl Mark {
+    pub(crate) fn symbol(self) -> char {
+        match self {
+            Self::Added => '+',
+            Self::Removed => '-',
+            Self::Changed => '~',
+        }
+    }
+
+    /// Returns the mark of a setting that is missing on one side, or on neither.
+    pub(super) fn of(has_old: bool, has_new: bool) -> Self {
+        match (has_old, has_new) {
+            (false, true) => Self::Added,
+            (true, false) => Self::Removed,
+            _ => Self::Changed,
+        }
+    }
+}
+
+impl EditLine {
+    pub(super) fn new(mark: Mark, key: &str, value: &str) -> Self {
+        let words: Vec<_> = value.split_whitespace().collect();
+        let value = Some(with_short_masks(&with_short_digests(&words.join(" "))));
+        Self { value, ..Self::without_value(mark, key) }
+    }
+
+    pub(super) fn without_value(mark: Mark, key: &str) -> Self {
+        Self { mark, key: key.to_owned(), value: None, remarks: Vec::new() }
+    }
+
+    /// Returns the line without its mark and its remarks.
+    pub(crate) fn text(&self) -> String {
+        match (&self.value, self.mark) {
+            (Some(value), _) => format!("{}: {value}", self.key),
+            (None, Mark::Changed) => format!("{} has changed", self.key),
+            (None, _) => self.key.clone(),
+        }
+    }
+
+    /// Returns the remarks in parentheses, or an empty string.
+    pub(crate) fn remark(&self) -> String {
+        if self.remarks.is_empty() {
+            String::new()
+        } else {
+            format!("({})", self.remarks.join("; "))
+        }
+    }
+}
+
+/// The place of some values in a service.
+#[derive(Clone, Copy)]
+pub(super) struct Slot<'a> {
+    pub key: &'a str,
+    /// What precedes each value, such as `LEVEL=`.
+    pub prefix: &'a str,
+}
+
+impl Slot<'_> {
+    pub(super) fn line(self, mark: Mark, value: &str) -> EditLine {
+        EditLine::new(mark, self.key, &format!("{}{value}", self.prefix))
+    }
+
+    /// Describes a value that is added, removed or replaced.
+    pub(super) fn edit(self, old: Option<&str>, new: Option<&str>) -> Vec<EditLine> {
+        match (old, new) {
+            (Some(old), Some(new)) => self.replaced(old, new),
+            (Some(old), None) => vec![self.line(Mark::Removed, old)],
+            (None, Some(new)) => vec![self.line(Mark::Added, new)],
+            (None, None) => vec![EditLine::without_value(Mark::Changed, self.key)],
+        }
+    }
+
+    /// Describes a value that is replaced by another. Both are masked, so they can look the same.
+    fn replaced(self, old: &str, new: &str) -> Vec<EditLine> {
+        let [old, new] = [old, new].map(|it| with_short_masks(&with_short_digests(it)));
+        if old == new {
+            let mut line = self.line(Mark::Changed, &new);
+            line.remarks.push("what changed is hidden".to_owned());
+            return vec![line];
+        }
+
+        let [old_lines, new_lines] = [&old, &new]
+            .map(|it| it.lines().map(str::trim).filter(|it| !it.is_empty()).collect::<Vec<_>>());
+        if old.split_whitespace().eq(new.split_whitespace()) {
+            vec![self.line(Mark::Changed, "only whitespace has changed")]
+        } else if old_lines.len().max(new_lines.len()) > 1 && !is_short(&old, &new) {
+            self.items(&old_lines, &new_lines)
+        } else if let Some(tag) = new_tag(&old, &new).filter(|_| self.key == "image") {
+            vec![self.line(Mark::Changed, &format!("{old} → {tag}"))]
+        } else if is_short(&old, &new) {
+            vec![self.line(Mark::Changed, &format!("{old} → {new}"))]
+        } else {
+            self.words(&old, &new)
+        }
+    }
+
+    /// Describes a command whose words are replaced.
+    pub(super) fn command(self, old: &[&str], new: &[&str]) -> Vec<EditLine> {
+        let [before, after] = [old, new].map(|it| format!("[{}]", it.join(", ")));
+        if is_short(&before, &after) || old == new {
+            self.replaced(&before, &after)
+        } else {
+            self.items(old, new)
+        }
+    }
+
+    /// Returns a line for each item that a list loses or gains.
+    fn items(self, old: &[&str], new: &[&str]) -> Vec<EditLine> {
+        let mut lines = Vec::new();
+        for step in operations(old, new).iter().filter(|it| it.tag() != DiffTag::Equal) {
+            match (&old[step.old_range()], &new[step.new_range()]) {
+                ([old], [new]) => lines.extend(self.replaced(old, new)),
+                (removed, added) => {
+                    lines.extend(removed.iter().map(|it| self.line(Mark::Removed, it)));
+                    lines.extend(added.iter().map(|it| self.line(Mark::Added, it)));
+                }
+            }
+        }
+        lines
+    }
+
+    /// Returns an old and a new line for each run of changed words, with some words around it.
+    fn words(self, old: &str, new: &str) -> Vec<EditLine> {
+        let [old, new] =
+            [old, new].map(|it| it.split_inclusive([' ', ',', '&', ';']).collect::<Vec<_>>());
+        let hunks = similar::group_diff_ops(operations(&old, &new), CONTEXT);
+        let ends = hunks.iter().filter_map(|it| it.first().zip(it.last()));
+        ends.flat_map(|(first, last)| {
+            let old = excerpt(&old, first.old_range().start..last.old_range().end);
+            let new = excerpt(&new, first.new_range().start..last.new_range().end);
+            [self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
+        })
+        .collect()
+    }
+}
+
+fn is_short(old: &str, new: &str) -> bool {
+    old.chars().count() + new.chars().count() <= SHORT
+}
+
+/// Returns the tag or digest of the `new` image, if it has the same name as the `old` one.
+fn new_tag<'a>(old: &str, new: &'a str) -> Option<&'a str> {
+    let (name, tag) = split_image(new)?;
+    (split_image(old)?.0 == name).then_some(tag)
+}
+
+/// Splits an image at the colon before its tag. A registry's port, a digest and `${TAG:-1}` have colons too.
+fn split_image(image: &str) -> Option<(&str, &str)> {
+    let mut depth = 0_usize;
+    let mut colon = None;
+    for (at, character) in image.char_indices() {
+        match character {
+            '{' => depth += 1,
+            '}' => depth = depth.saturating_sub(1),
+            '/' if depth == 0 => colon = None,
+            ':' if depth == 0 => colon = colon.or(Some(at)),
+            '@' if depth == 0 => break,
+            _ => {}
+        }
+    }
+    colon.map(|at| (&image[..at], &image[at + 1..]))
+}
+
+/// Returns the operations that turn one list into another.
+fn operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
+    if old.len() + new.len() <= MAX_MATCHED {
+        return steps(old, new);
+    }
+
+    // All between the common start and the common end counts as replaced.
+    let start = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+    let rests = old[start..].iter().rev().zip(new[start..].iter().rev());
+    let same = start + rests.take_while(|(old, new)| old == new).count();
+
+    let old_len = old.len() - same;
+    let new_len = new.len() - same;
+    vec![DiffOp::Replace { old_index: start, old_len, new_index: start, new_len }]
+}
+
+/// Joins a range of words, with `…` in the place of the others.
+fn excerpt(words: &[&str], range: Range<usize>) -> String {
+    let start = if range.start > 0 { "… " } else { "" };
+    let end = if range.end < words.len() { " …" } else { "" };
+    format!("{start}{}{end}", words[range].concat().trim_end())
+}
+
+/// Shortens each mask to `***`, which also hides the length of the secret.
+fn with_short_masks(text: &str) -> String {
+    let mut short = String::with_capacity(text.len());
+    for character in text.chars() {
+        if character != '*' || !short.ends_with("***") {
+            short.push(character);
+        }
+    }
+    short
+}
+
+fn with_short_digests(text: &str) -> String {
+    let mut parts = text.split("@sha256:");
+    let mut short = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let digits = part.bytes().take_while(u8::is_ascii_hexdigit).count();
+        short.extend(["@sha256:", &part[..digits.min(DIGEST_DIGITS)], &part[digits..]]);
+    }
+    short
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Slot;
+
+    fn shown(key: &str, old: &str, new: &str) -> Vec<String> {
+        let lines = Slot { key, prefix: "" }.edit(Some(old), Some(new));
+        lines.iter().map(|it| format!("{} {}", it.mark.symbol(), it.text())).collect()
+    }
+
+    #[test]
+    fn every_changed_part_of_a_long_value_is_shown() {
+        let command = |a: &str, b: &str| format!("run {a} {}{b} end", "same ".repeat(20));
+        assert_eq!(
+            shown("command", &command("-a", "info"), &command("-b", "debug")),
+            [
+                "- command: run -a same same …",
+                "+ command: run -b same same …",
+                "- command: … same same info end",
+                "+ command: … same same debug end"
+            ]
+        );
+    }
+
+    #[test]
+    fn the_name_of_an_image_is_not_repeated() {
+        assert_eq!(
+            shown("image", "a:5000/b:1", "a:5000/b:${T:-2}"),
+            ["~ image: a:5000/b:1 → ${T:-2}"]
+        );
+        assert_eq!(shown("image", "a:5000/b", "a:5001/b"), ["~ image: a:5000/b → a:5001/b"]);
+    }
+}

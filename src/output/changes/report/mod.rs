@@ -1,0 +1,281 @@
+//! The report of `diff` as one value. The terminal, Markdown and HTML only print it.
+
+mod closing;
+mod edits;
+mod effect;
+mod line;
+mod problems;
+mod resolved;
+mod rows;
+mod sections;
+mod stack;
+mod verdict;
+mod written;
+
+pub(crate) use edits::WrittenVersions;
+pub(super) use effect::EffectKind;
+pub(super) use line::{EditLine, Mark};
+pub(crate) use problems::Problem;
+pub(super) use sections::{Section, ShownRow};
+pub(crate) use stack::{ComparedStack, StackState};
+
+use std::cmp::Reverse;
+
+use indexmap::IndexSet;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict, Weight};
+use crate::output::PlanFormat;
+use crate::output::changes::report::closing::{Doubts, sentence};
+use crate::output::changes::{JsonShape, UndeclaredObjects, View};
+use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
+use crate::output::not_checked;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The most unchanged stacks whose errors are shown if nothing else is.
+const MAX_UNCHANGED_STACKS: usize = 3;
+
+/// The options that decide what a report contains.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReportOptions {
+    pub format: PlanFormat,
+    pub view: View,
+    /// Whether the user has asked how the updates proceed.
+    pub shows_updates: bool,
+    pub policy: Policy,
+    /// Whether the report is that of a CI job, which has a level at which it fails even if the user sets none.
+    pub is_of_job: bool,
+}
+
+/// All stacks of one comparison, and the problems that belong to none of them.
+#[derive(Default)]
+pub(crate) struct ComparedChange {
+    pub stacks: Vec<ComparedStack>,
+    /// Each has the label of the stack or the file that it is about.
+    pub loose: Vec<(String, Problem)>,
+    pub gaps: NotChecked,
+    /// Sentences about the comparison as a whole.
+    pub notes: Vec<String>,
+    /// The problems that count in the verdict, but that the caller lists itself.
+    pub listed_elsewhere: Vec<Entry>,
+    /// The parts of a swarm that need attention. Each has a row.
+    pub troubles: Vec<Entry>,
+    /// The revision, the file or the swarm that the stacks are compared with.
+    pub old_side: String,
+    pub shape: JsonShape,
+    pub undeclared: UndeclaredObjects,
+}
+
+/// A report, in the order of its parts in a terminal. Its texts are masked, but not escaped.
+pub(crate) struct DiffReport<'a> {
+    /// Sentences that name the compared commit.
+    pub(super) base_notes: Vec<&'a str>,
+    pub(super) sections: Vec<Section>,
+    pub(super) findings: Vec<FindingBlock>,
+    /// The stacks, for the details that the user has asked for.
+    pub(super) stacks: &'a [ComparedStack],
+    /// What the deploy now needs, and what was not checked.
+    pub(super) closing: Vec<String>,
+    /// All that was not checked, if the user has asked for it.
+    pub(super) all_gaps: NotChecked,
+    pub(super) verdict: &'a Verdict,
+    pub(super) verdict_text: String,
+}
+
+impl ReportOptions {
+    /// Returns the options for a terminal without optional sections.
+    pub(crate) fn new(policy: Policy) -> Self {
+        let view = View::default();
+        Self { format: PlanFormat::Human, view, shows_updates: false, policy, is_of_job: false }
+    }
+
+    /// Whether the rows give the number of tasks and the duration of each update.
+    fn shows_pace(self) -> bool {
+        self.shows_updates || self.view.shows_all() || self.format == PlanFormat::Html
+    }
+}
+
+impl ComparedChange {
+    /// Returns the list from which the verdict follows.
+    pub(crate) fn entries(&self) -> Vec<Entry> {
+        let own = self.problems().map(|(stack, problem)| problem.entry(stack));
+        own.chain(self.listed_elsewhere.iter().chain(&self.troubles).cloned()).collect()
+    }
+
+    /// Returns each problem with the label of its stack.
+    pub(crate) fn problems(&self) -> impl Iterator<Item = (&str, &Problem)> {
+        let of_stacks = self
+            .stacks
+            .iter()
+            .flat_map(|stack| stack.problems.iter().map(|it| (&*stack.label, it)));
+        of_stacks.chain(self.loose.iter().map(|(label, it)| (label.as_str(), it)))
+    }
+
+    /// Returns everything that was not checked.
+    pub(super) fn all_gaps(&self) -> NotChecked {
+        let deployed = self.stacks.iter().filter(|it| !it.is_hypothetical);
+        deployed.map(|it| &it.all_gaps).chain([&self.gaps]).collect()
+    }
+
+    /// Whether the change does something to a stack, or adds a problem.
+    pub(crate) fn has_effect(&self) -> bool {
+        self.stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone)
+            || self
+                .problems()
+                .any(|(_, it)| it.weight.is_notable() && it.weight.blame() == Blame::Change)
+    }
+}
+
+impl<'a> DiffReport<'a> {
+    pub(crate) fn new(
+        change: &'a ComparedChange,
+        verdict: &'a Verdict,
+        options: ReportOptions,
+    ) -> Self {
+        let ReportOptions { view, policy, .. } = options;
+        let stacks = &change.stacks[..];
+
+        let (doubts, others): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
+            it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
+        });
+        let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
+        let doubts = Doubts::of(doubts, stacks);
+        let shown = shown_problems(others, change, options);
+
+        let mut findings = counted_findings(&shown, policy);
+        findings.extend(change.listed_elsewhere.iter().map(|it| it.weight));
+        let counts = verdict::Counts {
+            stacks,
+            findings: &findings,
+            troubles: change.troubles.len(),
+            doubts: doubts.count(),
+            names_threshold: !options.is_of_job,
+        };
+
+        let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
+        let mut closing: IndexSet<_> = notes.collect();
+        closing.extend(closing::needs(stacks));
+        closing.extend(doubts.sentences(view.shows_all()));
+        if !view.shows_all() {
+            closing
+                .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
+        }
+
+        let base_notes: IndexSet<_> =
+            stacks.iter().filter_map(|it| it.base_note.as_deref()).collect();
+        let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
+        Self {
+            base_notes: Vec::from_iter(base_notes),
+            sections: sections::of(stacks, view),
+            findings: blocks(&shown, stacks, options),
+            stacks,
+            closing: Vec::from_iter(closing),
+            all_gaps: if shows_gaps { change.all_gaps() } else { NotChecked::default() },
+            verdict,
+            verdict_text: verdict::text(verdict, &counts),
+        }
+    }
+
+    /// Returns one sentence about the change: its worst finding, or else the verdict.
+    pub(crate) fn gist(&self) -> String {
+        let worst = self.findings.first().filter(|it| !it.is_existing);
+        sentence(worst.map_or(&self.verdict_text, |it| &it.message))
+    }
+
+    /// Returns the number of services with one of these effects.
+    pub(super) fn count_services(&self, kinds: &[EffectKind]) -> usize {
+        self.stacks
+            .iter()
+            .flat_map(ComparedStack::service_effects)
+            .filter(|it| kinds.contains(it))
+            .count()
+    }
+}
+
+/// Returns the problems that the report shows, the most serious first. Each has the label of its stack.
+fn shown_problems<'a>(
+    mut problems: Vec<(&'a str, &'a Problem)>,
+    change: &ComparedChange,
+    ReportOptions { view, policy, .. }: ReportOptions,
+) -> Vec<(&'a str, &'a Problem)> {
+    if !view.shows_all() {
+        // The verdict names an unchanged stack that fails. If nothing else is shown, there is room to say why.
+        let has_room = !change.has_effect();
+        let mut explained = IndexSet::new();
+        problems.retain(|(stack, Problem { weight, .. })| {
+            if weight.is_of_change() {
+                weight.is_notable() || policy.rejects(*weight)
+            } else {
+                has_room
+                    && policy.rejects(*weight)
+                    && explained.len() < MAX_UNCHANGED_STACKS
+                    && explained.insert(*stack)
+            }
+        });
+    }
+
+    problems.sort_by_key(|(_, it)| {
+        let impact = it.finding.as_ref().map(|it| it.harm());
+        let is_failure = it.weight.effect().is_failure() && it.weight.is_of_change();
+        let is_new = it.weight.blame() == Blame::Change;
+        Reverse((is_failure, is_new, it.weight.severity(), it.weight.effect(), impact))
+    });
+    problems
+}
+
+/// Returns the weights of the problems that affect the verdict. A finding in a file that stacks share counts once.
+fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<Weight> {
+    let mut seen = IndexSet::new();
+    let mut weights = Vec::new();
+    for (_, Problem { weight, block, .. }) in shown {
+        let counts = policy.rejects(*weight) || weight.is_notable() && weight.is_of_change();
+        let key = block
+            .conflict
+            .clone()
+            .unwrap_or_else(|| format!("{:?} {:?}", block.rule, block.locations));
+        let message = if block.rule.is_none() { &block.message[..] } else { "" };
+        if counts && seen.insert((key, message)) {
+            weights.push(*weight);
+        }
+    }
+    weights
+}
+
+/// Turns problems into the blocks that a report prints.
+fn blocks(
+    problems: &[(&str, &Problem)],
+    stacks: &[ComparedStack],
+    options: ReportOptions,
+) -> Vec<FindingBlock> {
+    let shows_all = options.view.shows_all();
+    let has_several_stacks = problems.iter().any(|(stack, _)| *stack != problems[0].0);
+
+    let blocks = problems.iter().map(|(stack, problem)| {
+        let mut block = problem.block.clone();
+        block.stacks = vec![(*stack).to_owned()];
+        if block.locations.is_empty() && has_several_stacks {
+            block.message = format!("{stack}: {}", block.message);
+        }
+        if !shows_all && problem.finding.is_some() {
+            block.notes.retain(|it| !problem.block.docker_notes.contains(it));
+        }
+        // An ignore comment is only needed for a finding that fails this command or a CI job.
+        if !options.policy.rejects(problem.weight) && block.severity < Severity::Error && !shows_all
+        {
+            block.ignore_comments.clear();
+        }
+        block
+    });
+
+    let mut blocks = group_by_remedy(blocks, shows_all);
+    drop_repeated_notes(&mut blocks);
+
+    // A finding in a file that several stacks share names them, unless it applies to all.
+    for block in &mut blocks {
+        let is_user = |stack: &&ComparedStack| {
+            block.locations.iter().any(|it| stack.about.files.contains(&it.path))
+        };
+        block.shows_stacks = stacks.iter().filter(is_user).count() > block.stacks.len();
+    }
+    blocks
+}

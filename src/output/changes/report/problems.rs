@@ -1,0 +1,173 @@
+//! The problems of a comparison, each with its weight in the verdict and its text.
+
+use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+
+use crate::analysis::verdict::{Effect, Entry, Weight};
+use crate::masking::mask::Mask;
+use crate::output::changes::document::{DiffJson, JsonChange};
+use crate::output::changes::{ReviewedComparison, words};
+use crate::output::few;
+use crate::output::finding::{FindingBlock, HelpLine};
+use crate::output::plan::{add_simulation, causes, simulated_problems};
+use crate::output::reported_finding::ReportedFinding;
+use crate::rules::framework::diagnostic::docker_note;
+use crate::rules::framework::finding::FindingOrigin;
+use crate::rules::framework::rule::Stops;
+
+/// One problem. Its secrets are masked.
+#[derive(Clone, Debug)]
+pub(crate) struct Problem {
+    pub weight: Weight,
+    /// `None` if no rule reports it.
+    pub finding: Option<ReportedFinding>,
+    pub block: FindingBlock,
+}
+
+impl Problem {
+    pub(crate) fn of(finding: ReportedFinding) -> Self {
+        let mut block = finding.block();
+        block.is_existing = !finding.is_new();
+        if !finding.outages.is_empty() {
+            let verb = if finding.breaks { "will" } else { "might" };
+            let routes = few(&finding.outages);
+            block.message = format!("{routes} {verb} go down: {}", block.message);
+        }
+        Self { weight: finding.weight, finding: Some(finding), block }
+    }
+
+    /// Returns a problem that no rule reports.
+    pub(crate) fn without_finding(weight: Weight, message: String, help: &str) -> Self {
+        let mut block = FindingBlock::new(weight.severity(), message);
+        block.help.push(HelpLine::new(help));
+        Self { weight, finding: None, block }
+    }
+
+    /// Returns the problem of the stack with this label, for a verdict.
+    pub(crate) fn entry(&self, stack: &str) -> Entry {
+        Entry { stack: stack.to_owned(), rule: self.block.rule, weight: self.weight }
+    }
+}
+
+/// The help for a failure that no finding explains.
+pub(super) const SEE_CHECK: &str = "run `swarm-plan check --select all` to find the line";
+
+/// Returns the problems of a deploy. The comparison and the plan add what they know to the findings.
+pub(super) fn of_comparison(
+    reviewed: &ReviewedComparison,
+    document: &DiffJson,
+    mask: &Mask,
+) -> Vec<Problem> {
+    let findings = reviewed.review.concerns.iter();
+    let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.concern(it))).collect();
+    let simulated = add_plan(&mut problems, reviewed);
+
+    let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
+    let rejected = changes.filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
+    let mut unexplained = Vec::new();
+    for (change, shown) in rejected.filter(|(it, _)| !it.is_unread()) {
+        match problem_about(&mut problems, change, shown) {
+            Some(problem) => add_advice(problem, shown),
+            None => unexplained.push((change, shown)),
+        }
+    }
+
+    if let Some(weight) = reviewed.review.unexplained {
+        let blocks = if weight.effect() == Effect::Breaks {
+            failures_of_plan(reviewed, simulated, weight, mask)
+        } else {
+            unexplained
+                .into_iter()
+                .map(|(change, shown)| rejection(change, shown, weight))
+                .collect()
+        };
+        if blocks.is_empty() {
+            problems.push(Problem::without_finding(
+                weight,
+                "the deploy will fail".to_owned(),
+                SEE_CHECK,
+            ));
+        }
+        problems.extend(blocks.into_iter().map(|block| Problem { weight, finding: None, block }));
+    }
+    problems
+}
+
+/// Gives the findings about placement the reasons and fixes of the plan. Returns the plan's other problems.
+fn add_plan(problems: &mut [Problem], reviewed: &ReviewedComparison) -> Vec<FindingBlock> {
+    let Some(plan) = reviewed.plan else { return Vec::new() };
+    let findings = problems.iter_mut().filter_map(|it| Some((it.finding.as_ref()?, &mut it.block)));
+    add_simulation(findings.collect(), simulated_problems(plan, &reviewed.review.swarm, None))
+}
+
+fn failures_of_plan(
+    reviewed: &ReviewedComparison,
+    mut simulated: Vec<FindingBlock>,
+    weight: Weight,
+    mask: &Mask,
+) -> Vec<FindingBlock> {
+    simulated.retain(|it| it.severity == weight.severity());
+    if simulated.is_empty() {
+        let cause = reviewed.plan.and_then(|it| causes(it).into_iter().next());
+        let problem = cause.map(|it| {
+            Problem::without_finding(weight, mask.text(&it), "run `swarm-plan plan` for details")
+        });
+        simulated.extend(problem.map(|it| it.block));
+    }
+    simulated
+}
+
+/// Describes a change that Docker rejects, or might reject, although no finding says so.
+fn rejection(change: &Change, shown: &JsonChange, weight: Weight) -> FindingBlock {
+    let verb = if change.outcome == Outcome::Fails { "will" } else { "might" };
+    let message = format!("the deploy {verb} fail at {} {}", change.object.word(), change.name);
+    let mut block = Problem::without_finding(weight, message, SEE_CHECK).block;
+
+    block.notes.extend(shown.message.iter().map(|it| docker_note(words::docker(it))));
+    if let Some(advice) = &shown.advice {
+        block.help = vec![advice.help()];
+    }
+    block
+}
+
+/// Returns the problem that reports the rejection of a change.
+fn problem_about<'p>(
+    problems: &'p mut [Problem],
+    change: &Change,
+    shown: &JsonChange,
+) -> Option<&'p mut Problem> {
+    let is_at_edit = |finding: &ReportedFinding| {
+        let mut places = shown.fields.iter().flat_map(|it| &it.place).chain(&shown.place);
+        places.any(|it| it.file == finding.path && it.line == finding.line)
+    };
+    let is_in_service = |finding: &ReportedFinding| {
+        change.object == Object::Service
+            && finding.service.is_some()
+            && finding.service == change.key
+    };
+    let position = |matches: &dyn Fn(&ReportedFinding) -> bool| {
+        problems.iter().position(|problem| {
+            let finding = problem.finding.as_ref().filter(|it| it.stops == Stops::Deploy);
+            problem.weight.effect().is_failure() && finding.is_some_and(matches)
+        })
+    };
+
+    // In flow style, an existing finding about another key can be on the same line.
+    let index = position(&|it| it.is_new() && is_at_edit(it))
+        .or_else(|| position(&is_at_edit))
+        .or_else(|| position(&is_in_service))?;
+    problems.get_mut(index)
+}
+
+/// Adds the way to make Docker accept a change. If the file itself is wrong, only the help of the rule applies.
+fn add_advice(problem: &mut Problem, shown: &JsonChange) {
+    let Some(advice) = &shown.advice else { return };
+    let is_about_update =
+        problem.finding.as_ref().is_some_and(|it| it.origin == FindingOrigin::Change);
+    let help = &mut problem.block.help;
+    let is_known = |own: &HelpLine| {
+        own.text.contains(advice.command.as_ref().unwrap_or(&advice.text)) || *own == advice.help()
+    };
+    if (is_about_update || help.is_empty()) && !help.iter().any(is_known) {
+        help.push(advice.help());
+    }
+}

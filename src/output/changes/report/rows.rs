@@ -1,0 +1,309 @@
+//! The rows of one stack: which objects change, what that does, and which edits cause it.
+
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::masking::mask::Mask;
+use crate::models::calls::ServiceId;
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
+use crate::output::changes::document::{DiffJson, JsonChange};
+use crate::output::changes::report::ReportOptions;
+use crate::output::changes::report::edits::{self, EditWriter};
+use crate::output::changes::report::effect::{Effect, EffectKind};
+use crate::output::changes::report::line::{EditLine, Mark};
+use crate::output::changes::report::written;
+use crate::output::changes::{ReviewedComparison, words};
+use crate::output::text::few;
+use crate::rules::advice::dependents::Dependents;
+use crate::rules::framework::change::WrittenEdit;
+
+/// The noun of the objects that need none in a row.
+pub(super) const SERVICE: &str = "service";
+
+/// What happens to one or more objects of a kind.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Row {
+    /// The kind of the objects, such as `service` or `config`.
+    pub(super) noun: &'static str,
+    /// Their keys in the stack file.
+    pub(super) names: Vec<String>,
+    pub effect: Effect,
+    /// The routes and the callers that notice the effect.
+    pub(super) affected: Vec<String>,
+    pub edits: Vec<EditLine>,
+    /// Sentences below the edits.
+    pub notes: Vec<String>,
+}
+
+impl Row {
+    pub(super) fn new(noun: &'static str, name: String, effect: Effect) -> Self {
+        let (affected, edits, notes) = Default::default();
+        Self { noun, names: vec![name], effect, affected, edits, notes }
+    }
+
+    /// Whether it is about the service with this key.
+    pub(super) fn is_of_service(&self, key: &str) -> bool {
+        self.noun == SERVICE && self.names.iter().any(|it| it == key)
+    }
+}
+
+/// Returns the rows of a stack that Docker can load. `document` has its masked values.
+pub(super) fn of_comparison(
+    reviewed: &ReviewedComparison,
+    document: &DiffJson,
+    mask: &Mask,
+    options: ReportOptions,
+) -> Vec<Row> {
+    let review = reviewed.review;
+    let shows_locations = options.view.shows_all();
+    let writer =
+        EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
+    if review.is_old_refused || review.is_old_guessed && !review.text_edits.is_empty() {
+        return as_written(writer, &review.text_edits);
+    }
+
+    let builder =
+        RowBuilder { reviewed, writer, dependents: review.connections.dependents(), options };
+    let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
+    let mut rows: Vec<_> =
+        changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
+    // Each deploy repeats its jobs, so that alone is no change.
+    if review.old_gaps.is_some()
+        && rows.iter().all(|it| it.effect.kind == EffectKind::RunsAgain && it.edits.is_empty())
+    {
+        rows.clear();
+    }
+
+    if review.is_old_guessed {
+        let declarations = as_written(writer, &[]).into_iter().filter(|it| it.noun != SERVICE);
+        rows.retain(|it| it.noun == SERVICE);
+        rows.extend(declarations);
+    }
+    rows.extend(builder.orphaned_services());
+    builder.add_unshown_edits(&mut rows);
+    builder.add_routes(&mut rows, &document.route_changes);
+    rows
+}
+
+/// Returns the rows of a stack that Docker rejects on one side, so that only the edits are known. `text_edits` replace
+/// those of a file that cannot be parsed.
+pub(super) fn as_written(writer: EditWriter, text_edits: &[WrittenEdit]) -> Vec<Row> {
+    let Some(new) = &writer.versions.new else { return Vec::new() };
+    let Some(old) = &writer.versions.old else { return Vec::new() };
+
+    let mut rows = Vec::new();
+    if !text_edits.is_empty() {
+        for edit in text_edits {
+            add_text_edit(&mut rows, edit, Effect::without_claim(true, true), writer.mask);
+        }
+        return rows;
+    }
+
+    let objects: IndexSet<_> = new.keys().chain(old.keys()).collect();
+    for (section, key) in objects {
+        let [before, after] = [old, new].map(|it| it.get(section, key));
+        let is_part_of_new_stack = section != "services" && old.keys().next().is_none();
+        let effect = Effect::without_claim(before.is_some(), after.is_some());
+        let mut row = Row::new(section.trim_end_matches('s'), writer.mask.text(key), effect);
+        row.edits = writer.as_written(section, key);
+
+        if !is_part_of_new_stack && (before.is_none() || after.is_none() || !row.edits.is_empty()) {
+            rows.push(row);
+        }
+    }
+    rows
+}
+
+/// Adds an edit that was only compared as text to the row of its service. A new row gets this `effect`.
+fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
+    let (noun, name, keys) = match &edit.keys[..] {
+        [section, service, keys @ ..] if section == "services" => {
+            (SERVICE, mask.text(service), keys)
+        }
+        keys => ("", "the rest of the file".to_owned(), keys),
+    };
+
+    let known = rows.iter().position(|it| it.noun == noun && it.names == [name.clone()]);
+    let index = known.unwrap_or_else(|| {
+        let effect = if noun == SERVICE { effect } else { Effect::without_claim(true, true) };
+        rows.push(Row::new(noun, name, effect));
+        rows.len() - 1
+    });
+
+    let lines = &mut rows[index].edits;
+    for line in written::of_text(edit, keys, mask) {
+        if !lines.iter().any(|it| it.key == line.key && it.value == line.value) {
+            lines.push(line);
+        }
+    }
+}
+
+struct RowBuilder<'a> {
+    reviewed: &'a ReviewedComparison<'a>,
+    writer: EditWriter<'a>,
+    dependents: Dependents<'a>,
+    options: ReportOptions,
+}
+
+impl RowBuilder<'_> {
+    /// Returns the row of an object, unless the reader needs none.
+    fn row(&self, change: &Change, shown: &JsonChange) -> Option<Row> {
+        if !self.is_listed(change, shown) {
+            return None;
+        }
+
+        let mut row =
+            Row::new(change.object.word(), self.name_of(change), self.reviewed.effect(change));
+        row.notes = shown.told.iter().cloned().chain(edits::notes(change, shown)).collect();
+        if !matches!(change.outcome, Outcome::None | Outcome::Delete) {
+            row.edits = self.writer.of_change(change, shown);
+        }
+
+        if let Some(spec) = self.reviewed.spec(change) {
+            let image = &spec.task_template.container_spec.image;
+            if change.outcome == Outcome::Create && row.edits.is_empty() && !image.is_empty() {
+                row.edits.push(EditLine::new(Mark::Added, "image", &self.writer.mask.text(image)));
+            }
+            if row.effect.kind.is_noticed() {
+                row.affected = self.affected_by(change, image);
+            }
+            if self.options.shows_pace() && change.outcome == Outcome::Restart {
+                row.notes.push(self.reviewed.pace(change));
+            }
+        }
+        if self.options.view.shows_all() {
+            let kind = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
+            row.notes.extend(
+                shown.message.iter().map(|it| format!("Docker's {kind}: {}", words::docker(it))),
+            );
+        }
+        Some(row)
+    }
+
+    fn is_listed(&self, change: &Change, shown: &JsonChange) -> bool {
+        let review = self.reviewed.review;
+        let is_service = change.object == Object::Service;
+        match change.outcome {
+            Outcome::None => !shown.told.is_empty(),
+            _ if change.is_unread() && change.fields.len() == 1 => false,
+            // Without a version that Docker accepts, the specs show more than was edited.
+            _ if review.is_old_guessed && is_service => {
+                change.key.as_ref().is_none_or(|it| self.writer.is_edited(it))
+            }
+            // A finding explains the rejection, which has no edit if the base had it too.
+            Outcome::Fails => {
+                !change.fields.is_empty()
+                    || is_service && change.key.as_ref().is_some_and(|it| self.writer.is_edited(it))
+            }
+            // The rows of the services show who gets a new network or config, and a new stack is all new.
+            Outcome::Create if !is_service => {
+                let has_service_row = self
+                    .reviewed
+                    .diff
+                    .changes()
+                    .any(|it| it.object == Object::Service && it.outcome >= Outcome::Unknown);
+                self.options.view.shows_all() || !has_service_row
+            }
+            _ => true,
+        }
+    }
+
+    /// Returns the key of an object, because its full name can have a guessed stack name or a stand-in.
+    fn name_of(&self, change: &Change) -> String {
+        let name = change.key.as_deref().unwrap_or_else(|| self.namespace().strip(&change.name));
+        self.writer.mask.text(name)
+    }
+
+    fn namespace(&self) -> Namespace<'_> {
+        Namespace(self.reviewed.diff.name)
+    }
+
+    /// Names the routes and the callers that notice if a service is down.
+    fn affected_by(&self, change: &Change, image: &str) -> Vec<String> {
+        if has_role(image, Role::Traefik) {
+            return vec!["all routes".to_owned()];
+        }
+        let affected = self.dependents.of(&change.name);
+        let callers = affected.callers.iter().map(|it| self.namespace().strip(it).to_owned());
+        affected
+            .routes
+            .iter()
+            .cloned()
+            .chain(callers)
+            .map(|it| self.writer.mask.text(&it))
+            .collect()
+    }
+
+    /// Returns a row for each service that will keep running, unless a finding says so.
+    fn orphaned_services(&self) -> impl Iterator<Item = Row> {
+        let reported: Vec<_> =
+            self.reviewed.review.concerns.iter().flat_map(|it| &it.removed_service).collect();
+        let left = self.reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
+        left.filter(move |it| !reported.contains(&&it.name)).map(|service| {
+            let text = "{is} no longer in the stack file, but {will} keep running";
+            let name = self.namespace().strip(&service.name).to_owned();
+            Row::new(SERVICE, name, Effect::new(EffectKind::Dropped, text))
+        })
+    }
+
+    /// Adds the edits that make no difference to our specs, but might make one to the deploy.
+    fn add_unshown_edits(&self, rows: &mut Vec<Row>) {
+        let mask = self.writer.mask;
+        let mut variables: IndexMap<&str, IndexSet<String>> = IndexMap::new();
+        for unshown in &self.reviewed.review.unshown_edits {
+            match &unshown.edit.keys[..] {
+                [section, service, ..]
+                    if section == "services" && !unshown.variables.is_empty() =>
+                {
+                    let names = unshown.variables.iter().map(|it| format!("`{}`", mask.text(it)));
+                    variables.entry(service).or_default().extend(names);
+                }
+                _ => {
+                    let text = "might restart, depending on how the deploy processes the file";
+                    add_text_edit(
+                        rows,
+                        &unshown.edit,
+                        Effect::new(EffectKind::MightRestart, text),
+                        mask,
+                    );
+                }
+            }
+        }
+
+        for (service, names) in variables {
+            if !rows.iter().any(|it| it.is_of_service(service)) {
+                let effect = Effect::if_variables(&Vec::from_iter(names), "is set");
+                let edits = self.writer.as_written("services", service);
+                rows.push(Row { edits, ..Row::new(SERVICE, mask.text(service), effect) });
+            }
+        }
+    }
+
+    /// Lists the routes that appear or move below the service that causes it. A finding reports a lost route.
+    fn add_routes(&self, rows: &mut [Row], routes: &[RouteChange]) {
+        for route in routes {
+            let Some(cause) = route.cause.as_ref().map(ServiceId::full_name) else { continue };
+            let key = self.namespace().strip(&cause);
+            let Some(row) = rows.iter_mut().find(|it| it.is_of_service(key)) else { continue };
+
+            let host = route.address.split(['/', ' ']).next().unwrap_or_default();
+            let is_in_edit = !host.is_empty()
+                && row.edits.iter().any(|it| it.key != "route" && it.text().contains(host));
+            match route.change {
+                RouteEvent::Appears if !is_in_edit => {
+                    row.edits.push(EditLine::new(Mark::Added, "route", &route.address));
+                }
+                RouteEvent::Moves => {
+                    let [old, new] = [&route.old_services, &route.new_services]
+                        .map(|it| few(&Vec::from_iter(it)));
+                    let text = format!("{} will move from {old} to {new}", route.address);
+                    row.edits.push(EditLine::new(Mark::Changed, "route", &text));
+                }
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,200 @@
+//! Folds the rows of the changed stacks into the sections of a report.
+
+use indexmap::{IndexMap, IndexSet};
+use rustc_hash::FxHashMap;
+use swarm_plan_core::plural::{count, plural};
+
+use crate::output::changes::View;
+use crate::output::changes::report::line::EditLine;
+use crate::output::changes::report::rows::{Row, SERVICE};
+use crate::output::changes::report::stack::ComparedStack;
+use crate::output::status_symbols::Sign;
+use crate::output::text::{few, listed, shortened};
+
+/// The most rows of a stack, edits of a row, and names in a row. The rest is counted.
+const MAX_ROWS: usize = 12;
+const MAX_EDITS: usize = 15;
+const MAX_NAMES: usize = 12;
+
+/// The most routes and callers that a row names.
+const MAX_AFFECTED: usize = 2;
+
+/// The most stacks that are named above the rows that they share.
+const MAX_HEADINGS: usize = 4;
+
+/// The rows of one stack, or of several that have the same.
+pub(crate) struct Section {
+    /// A line for each stack.
+    pub headings: Vec<String>,
+    pub rows: Vec<ShownRow>,
+    /// Counts the rows that are left out.
+    pub omitted: Option<String>,
+}
+
+/// A row, ready to be printed.
+pub(crate) struct ShownRow {
+    pub sign: Sign,
+    /// The objects, such as `api and worker`.
+    pub subject: String,
+    /// What happens to them.
+    pub predicate: String,
+    pub edits: Vec<EditLine>,
+    /// The lines below the edits.
+    pub notes: Vec<String>,
+}
+
+/// Returns a section for each stack that has rows.
+pub(super) fn of(stacks: &[ComparedStack], view: View) -> Vec<Section> {
+    let mut alike: IndexMap<_, Vec<&ComparedStack>> = IndexMap::new();
+    for stack in stacks.iter().filter(|it| !it.rows.is_empty()) {
+        alike.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
+    }
+
+    let mut folder = RowFolder { shows_all: view.shows_all(), printed: FxHashMap::default() };
+    let sections = alike.iter().map(|((rows, is_hypothetical), stacks)| {
+        let shown =
+            if folder.shows_all || rows.len() <= MAX_ROWS + 1 { rows.len() } else { MAX_ROWS };
+        let (rows, omitted) = rows.split_at(shown);
+        let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
+        Section {
+            headings: headings(stacks, folder.shows_all),
+            rows: rows
+                .iter()
+                .map(|it| folder.show(it, &stacks[0].label, *is_hypothetical))
+                .collect(),
+            omitted: (omitted > 0)
+                .then(|| format!("and {} (-v lists them)", count(omitted, "more change"))),
+        }
+    });
+    sections.collect()
+}
+
+/// Joins the objects with the same effect and the same edits, and puts the most noticeable rows first.
+fn merged(rows: &[Row]) -> Vec<Row> {
+    let mut merged: IndexMap<_, Row> = IndexMap::new();
+    for row in rows {
+        // A row without a noun has a sentence that fits only one subject.
+        let own = row.noun.is_empty().then_some(&row.names);
+        let key = (row.noun, own, &row.effect, &row.edits, &row.notes);
+        if let Some(same) = merged.get_mut(&key) {
+            same.names.extend_from_slice(&row.names);
+            same.affected.extend_from_slice(&row.affected);
+        } else {
+            merged.insert(key, row.clone());
+        }
+    }
+
+    let mut merged: Vec<_> = merged.into_values().collect();
+    merged.sort_by_key(|it| (it.noun != SERVICE, it.effect.kind));
+    merged
+}
+
+fn headings(stacks: &[&ComparedStack], shows_all: bool) -> Vec<String> {
+    let headings: IndexSet<_> = stacks.iter().map(|it| heading(it)).collect();
+    let mut headings = Vec::from_iter(headings);
+    if !shows_all && headings.len() > MAX_HEADINGS + 1 {
+        let others = headings.split_off(MAX_HEADINGS).len();
+        headings.push(format!("and {} with the same changes", count(others, "more stack")));
+    }
+    headings
+}
+
+/// Names a stack and its files, as in `shop (production: stack.yml)`.
+fn heading(stack: &ComparedStack) -> String {
+    let files = few(&stack.about.files);
+    if stack.is_hypothetical {
+        return format!("{files} (if you deploy this file)");
+    }
+    if stack.about.files.is_empty() {
+        return stack.label.clone();
+    }
+
+    let name = &stack.about.name;
+    let qualifier = stack.label.strip_prefix(name.as_str()).unwrap_or_default();
+    let qualifier = qualifier.trim_matches([' ', '(', ')']);
+    // A qualifier is only a number, or a part of a path, if no environment tells the stack from its namesakes.
+    let is_in_files =
+        qualifier.split(", ").all(|it| files.contains(it) || it.parse::<u32>().is_ok());
+    if is_in_files { format!("{name} ({files})") } else { format!("{name} ({qualifier}: {files})") }
+}
+
+struct RowFolder<'a> {
+    shows_all: bool,
+    /// The first service and its stack for each list of edits so far.
+    printed: FxHashMap<&'a [EditLine], (&'a str, &'a str)>,
+}
+
+impl<'a> RowFolder<'a> {
+    fn show(&mut self, row: &'a Row, stack: &'a str, is_hypothetical: bool) -> ShownRow {
+        let mut predicate = row.effect.words(row.names.len(), is_hypothetical);
+        let affected: IndexSet<_> =
+            row.affected.iter().filter(|it| !row.names.contains(it)).collect();
+        if !affected.is_empty() {
+            let most = if self.shows_all { usize::MAX } else { MAX_AFFECTED };
+            let names = shortened(&Vec::from_iter(affected), most, "and");
+            // "Which" would refer to the cause.
+            let link =
+                if predicate.contains("because") { "; this affects" } else { ", which affects" };
+            predicate = format!("{predicate}{link} {names}");
+        }
+
+        let (edits, omitted) = self.edits(row, stack);
+        let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
+        ShownRow {
+            sign: row.effect.kind.sign(),
+            subject: self.subject(row),
+            predicate,
+            edits,
+            notes,
+        }
+    }
+
+    fn subject(&self, row: &Row) -> String {
+        let names = if self.shows_all {
+            listed(&row.names)
+        } else {
+            shortened(&row.names, MAX_NAMES, "and")
+        };
+        match row.noun {
+            SERVICE | "" => names,
+            noun => format!("{} {names}", plural(row.names.len(), noun)),
+        }
+    }
+
+    /// Returns the edits to print, and a line that stands for the others.
+    fn edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
+        if self.shows_all {
+            return (row.edits.clone(), None);
+        }
+
+        if let Some((service, other)) = self.printed.get(&row.edits[..]) {
+            let place = if *other == stack { String::new() } else { format!(" in {other}") };
+            return (Vec::new(), Some(format!("(the same edits as {service}{place})")));
+        }
+        if row.edits.len() > 1 {
+            self.printed.insert(&row.edits, (&row.names[0], stack));
+        }
+        if row.edits.len() <= MAX_EDITS + 1 {
+            return (row.edits.clone(), None);
+        }
+
+        let mut kept: Vec<_> = row.edits.iter().enumerate().collect();
+        kept.sort_by_key(|(_, it)| importance(&it.key));
+        let omitted = kept.split_off(MAX_EDITS);
+        kept.sort_by_key(|(index, _)| *index);
+
+        let keys: IndexSet<_> = omitted.iter().map(|(_, it)| &it.key).collect();
+        let edits = count(omitted.len(), "more edit");
+        let note = format!("(and {edits} of {}; -v lists them)", few(&Vec::from_iter(keys)));
+        (kept.into_iter().map(|(_, it)| it.clone()).collect(), Some(note))
+    }
+}
+
+/// Ranks the key of an edit. Those with the lowest numbers are the last to be left out.
+fn importance(key: &str) -> u8 {
+    match key.split('.').next().unwrap_or_default() {
+        "image" | "volumes" | "networks" | "ports" | "healthcheck" => 0,
+        _ if key == "environment" || key.ends_with("labels") => 2,
+        _ => 1,
+    }
+}

@@ -1,0 +1,245 @@
+//! Puts the verdict of a comparison into words. It counts the findings, and then the services by their effect.
+
+use indexmap::IndexSet;
+use swarm_plan_core::plural::count;
+
+use crate::analysis::verdict::{Blame, DeployFailure, Effect, Objection, Reason, Verdict, Weight};
+use crate::output::changes::report::effect::EffectKind;
+use crate::output::changes::report::stack::{ComparedStack, StackState};
+use crate::output::summary::finding_counts;
+use crate::output::text::{either, few, shortened};
+use crate::rules::framework::diagnostic::Severity;
+
+/// The most stacks that the verdict names.
+const MAX_STACKS: usize = 2;
+
+/// The most variables that "no changes" names.
+const MAX_VARIABLES: usize = 3;
+
+/// The facts that the verdict counts.
+pub(super) struct Counts<'a> {
+    pub stacks: &'a [ComparedStack],
+    /// The weight of each finding in the report.
+    pub findings: &'a [Weight],
+    /// The number of rows about the state of a swarm.
+    pub troubles: usize,
+    /// The part about the changes that were not checked.
+    pub doubts: Option<String>,
+    /// Whether the user has chosen the level of `--fail-on` for `diff`. A CI job always has one.
+    pub names_threshold: bool,
+}
+
+/// Returns the text after the symbol. If the command fails, it starts with the reason.
+pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
+    let mut parts = problems(verdict, counts);
+
+    let fixed: Vec<_> = counts.stacks.iter().filter(|it| it.is_fixed).map(|it| &it.label).collect();
+    if !fixed.is_empty() {
+        parts.push(format!("Docker no longer rejects {}", stack_names(&fixed)));
+    }
+
+    if counts.troubles > 0 {
+        parts.push(format!("the swarm needs attention in {}", count(counts.troubles, "place")));
+    }
+
+    let stacks: Vec<_> = counts.stacks.iter().collect();
+    let has_effects = stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone);
+    if has_effects || parts.is_empty() && counts.doubts.is_none() {
+        parts.push(effects(&stacks));
+    }
+    parts.extend(counts.doubts.clone());
+
+    match verdict.reason() {
+        Some(Reason::Objection(Objection::Changes)) => {
+            parts.push("this fails with --exit-code".to_owned())
+        }
+        Some(Reason::Objection(Objection::OtherChanges)) => {
+            parts.push("this fails with --check, because other changes were saved".to_owned());
+        }
+        _ => {}
+    }
+    parts.join("; ")
+}
+
+/// Returns the parts about the reason to fail and the findings.
+fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
+    let mut findings = counts.findings.to_vec();
+    let mut parts = Vec::new();
+
+    let failure = match verdict.reason() {
+        Some(Reason::Deploy(failure)) => Some(failure),
+        Some(Reason::Threshold(level)) => {
+            findings.retain(|it| it.blame() == Blame::Change);
+            let counted = finding_counts(findings.iter().map(|it| it.severity()));
+            let is_obvious = *level == Severity::Error && !counts.names_threshold;
+            return vec![if is_obvious {
+                counted
+            } else {
+                format!("{counted}, and --fail-on is {level}")
+            }];
+        }
+        Some(Reason::Objection(Objection::UnreadableInput)) => {
+            parts.push("some inputs could not be read".to_owned());
+            None
+        }
+        _ => verdict.tolerated(),
+    };
+
+    if let Some(failure) = failure {
+        let is_cause = |it: &Weight| (it.effect(), it.blame()) == (failure.effect, failure.blame);
+        parts.push(failed_deploy(failure, findings.iter().filter(|it| is_cause(it)).count()));
+        findings.retain(|it| !is_cause(it) && it.is_of_change());
+    }
+
+    let (new, existing): (Vec<Weight>, Vec<_>) =
+        findings.iter().partition(|it| it.blame() == Blame::Change);
+    let errors = new.iter().filter(|it| it.severity() == Severity::Error).count();
+    let warnings =
+        || finding_counts(new.iter().map(|it| it.severity()).filter(|it| *it < Severity::Error));
+    match errors {
+        _ if new.is_empty() => {}
+        1.. if !verdict.fails() || matches!(verdict.reason(), Some(Reason::Objection(_))) => {
+            let them = if errors == 1 { "it" } else { "them" };
+            parts.push(format!(
+                "{} that will not stop the deploy (--fail-on error makes {them} fail)",
+                count(errors, "error")
+            ));
+            parts.extend((new.len() > errors).then(warnings));
+        }
+        _ => {
+            let more = if failure.is_some() && errors > 0 { "also " } else { "" };
+            parts.push(format!("{more}{}", finding_counts(new.iter().map(|it| it.severity()))));
+        }
+    }
+    if !existing.is_empty() {
+        let are_warnings = existing.iter().all(|it| it.severity() == Severity::Warning);
+        parts.push(count(
+            existing.len(),
+            if are_warnings { "existing warning" } else { "existing problem" },
+        ));
+    }
+    parts
+}
+
+/// Says which deploys fail. `causes` is the number of findings in the report that make them fail.
+fn failed_deploy(failure: &DeployFailure, causes: usize) -> String {
+    let stacks = stack_names(&failure.stacks);
+    let errors = count(causes.max(1), "error");
+    match (failure.blame, failure.effect) {
+        (Blame::UnchangedStack | Blame::UnchangedGuess, effect) => {
+            let (noun, them) =
+                if failure.stacks.len() == 1 { ("stack", "it") } else { ("stacks", "them") };
+            let unchanged = format!("the unchanged {noun} {stacks}");
+            if effect == Effect::Rejects {
+                format!("Docker rejects {unchanged} (--changed skips {them})")
+            } else {
+                format!("{unchanged} cannot be deployed (--changed skips {them})")
+            }
+        }
+        (_, Effect::MightStop) => format!("the deploy of {stacks} might fail"),
+        (Blame::Past, Effect::Rejects) => format!("Docker still rejects {stacks}"),
+        (Blame::Past, _) => format!("{stacks} will still not work"),
+        (_, Effect::Rejects) => format!("Docker will reject {stacks} because of {errors}"),
+        _ => format!("{errors} will break {stacks}"),
+    }
+}
+
+fn stack_names(labels: &[impl AsRef<str>]) -> String {
+    let names: Vec<_> = labels.iter().map(AsRef::as_ref).collect();
+    shortened(&names, MAX_STACKS, "and")
+}
+
+/// Counts the services of some stacks by their effect, or says that nothing changes.
+pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
+    let (hypothetical, real): (Vec<&ComparedStack>, Vec<_>) =
+        stacks.iter().partition(|it| it.is_hypothetical);
+    let mut parts = Vec::from_iter(service_counts(&real, "will"));
+
+    if let Some(counts) = service_counts(&hypothetical, "would") {
+        let edited: Vec<_> = hypothetical.iter().filter(|it| !it.rows.is_empty()).collect();
+        let files = if edited.len() == 1 {
+            few(&edited[0].about.files)
+        } else {
+            count(edited.len(), "such file")
+        };
+        parts.push(format!("{counts} if you deploy {files}"));
+    }
+
+    let removed = real.iter().filter(|it| it.state == StackState::Gone).count();
+    if removed > 0 {
+        let verb = if removed == 1 { "is" } else { "are" };
+        parts.push(format!("{} {verb} no longer in the repository", count(removed, "stack")));
+    }
+
+    let mut rows = stacks.iter().flat_map(|it| &it.rows);
+    if !parts.is_empty() {
+        parts.join("; ")
+    } else if rows.any(|it| it.effect.kind != EffectKind::Noted) {
+        "no service will restart".to_owned()
+    } else {
+        no_changes(stacks)
+    }
+}
+
+fn no_changes(stacks: &[&ComparedStack]) -> String {
+    let names: IndexSet<_> = stacks.iter().flat_map(|it| &it.image_variables).collect();
+    let names = Vec::from_iter(names);
+    match names.len() {
+        0 => "no changes".to_owned(),
+        1..=MAX_VARIABLES => format!("no changes, unless {} has changed", either(&names)),
+        many => format!("no changes, unless one of {many} variables in image names has changed"),
+    }
+}
+
+/// Returns a list such as `3 services will restart (1 with downtime), 1 will be created`.
+fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
+    use EffectKind as Kind;
+    let effects: Vec<_> = stacks.iter().flat_map(|it| it.service_effects()).collect();
+    let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
+
+    let restarts = number(&[Kind::Fails, Kind::Downtime, Kind::FailedRequests, Kind::Restarts]);
+    let losses =
+        [(Kind::Downtime, "with downtime"), (Kind::FailedRequests, "with failed requests")];
+    let losses: Vec<_> = losses
+        .iter()
+        .map(|(kind, text)| (number(&[*kind]), text))
+        .filter(|(it, _)| *it > 0)
+        .collect();
+    let noticed = match losses[..] {
+        [] => String::new(),
+        [(all, text)] if all == restarts => format!(" {text}"),
+        _ => format!(
+            " ({})",
+            losses.iter().map(|(it, text)| format!("{it} {text}")).collect::<Vec<_>>().join(", ")
+        ),
+    };
+
+    let counted = |kind: Kind, one: &str, several: &str| {
+        let number = number(&[kind]);
+        (number, (if number == 1 { one } else { several }).to_owned())
+    };
+    let future = |kind: Kind, verb: &str| (number(&[kind]), format!("{will} {verb}"));
+    let clauses = [
+        future(Kind::Stalls, "not finish updating"),
+        (restarts, format!("{will} restart{noticed}")),
+        future(Kind::Removed, "be removed"),
+        future(Kind::Stops, "stop"),
+        counted(Kind::MightRestart, "might restart", "might restart"),
+        future(Kind::RunsAgain, "run again"),
+        future(Kind::Updated, "be updated"),
+        future(Kind::Created, "be created"),
+        counted(Kind::Changed, "has changed", "have changed"),
+        counted(Kind::New, "is new", "are new"),
+        counted(Kind::Dropped, "is no longer in the file", "are no longer in the file"),
+    ];
+
+    let clauses = clauses.into_iter().filter(|(number, _)| *number > 0).enumerate();
+    let clauses = clauses.map(|(index, (number, text))| {
+        if index == 0 {
+            format!("{} {text}", count(number, "service"))
+        } else {
+            format!("{number} {text}")
+        }
+    });
+    clauses.reduce(|all, it| format!("{all}, {it}"))
+}

@@ -1,0 +1,238 @@
+//! Shows edits as the user wrote them. Their values pass through the same masks as those of the specs.
+
+use serde_json::Value;
+use swarm_plan_core::plural::count;
+
+use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
+use crate::masking::mask::Mask;
+use crate::output::changes::report::line::{EditLine, Mark, Slot};
+use crate::rules::framework::change::{WrittenEdit, WrittenLine};
+
+/// The keys that a mask knows how to search, each with a path of the Engine API that has such values.
+const MASKED_KEYS: [(&str, &str); 13] = [
+    ("environment", "Env["),
+    ("labels", "Labels["),
+    ("deploy.labels", "Labels["),
+    ("command", "ContainerSpec.Args"),
+    ("entrypoint", "ContainerSpec.Command"),
+    ("healthcheck.test", "Healthcheck.Test"),
+    ("healthcheck", ""),
+    ("logging", "Options["),
+    ("networks", "DriverOpts["),
+    ("volumes", "Options["),
+    ("sysctls", "Options["),
+    ("extra_hosts", ""),
+    ("security_opt", ""),
+];
+
+/// The keys that describe a new service.
+const KEYS_OF_NEW_SERVICE: [&str; 5] =
+    ["image", "deploy.mode", "deploy.replicas", "ports", "volumes"];
+
+/// The two places in which a service can have labels.
+const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
+
+/// Returns the lines of one edit.
+pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
+    let key = mask.text(&edit.key);
+    if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
+        // Docker does not load this key, so nothing has searched it for secrets.
+        return vec![EditLine::without_value(
+            Mark::of(edit.old.is_some(), edit.new.is_some()),
+            &key,
+        )];
+    }
+
+    let shown = |setting: &Setting| masked(setting, &edit.key, edit.name.unwrap_or_default(), mask);
+    let [old, new] = [edit.old, edit.new].map(|it| it.map(shown));
+    if let (Some(Value::Array(old)), Some(Value::Array(new)), None) = (&old, &new, edit.name) {
+        let [old, new] = [old, new].map(|it| it.iter().map(flow).collect::<Vec<_>>());
+        let [old, new] = [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
+        return Slot { key: &key, prefix: "" }.command(&old, &new);
+    }
+
+    let Some(name) = edit.name.map(|it| mask.text(it)) else {
+        let [old, new] = [old, new].map(|it| it.as_ref().map(flow));
+        return Slot { key: &key, prefix: "" }.edit(old.as_deref(), new.as_deref());
+    };
+
+    let is_attachment = matches!(edit.key.as_str(), "networks" | "depends_on");
+    let prefix = format!("{name}{}", if is_attachment { " " } else { "=" });
+    // A name without a value stands alone, as in `- DEBUG`.
+    if [&old, &new].into_iter().flatten().any(Value::is_null) {
+        let entry =
+            |it: Value| if it.is_null() { name.clone() } else { prefix.clone() + &flow(&it) };
+        let [old, new] = [old, new].map(|it| it.map(entry));
+        return Slot { key: &key, prefix: "" }.edit(old.as_deref(), new.as_deref());
+    }
+    let [old, new] = [old, new].map(|it| it.as_ref().map(flow));
+    Slot { key: &key, prefix: &prefix }.edit(old.as_deref(), new.as_deref())
+}
+
+/// Removes the labels that only move between `labels` and `deploy.labels`, and returns a line for each direction.
+pub(super) fn take_moved_labels(edits: &mut Vec<SettingEdit>) -> Vec<EditLine> {
+    let mut lines = Vec::new();
+    for [from, to] in [LABEL_KEYS, [LABEL_KEYS[1], LABEL_KEYS[0]]] {
+        let is_moved = |removed: &SettingEdit, added: &SettingEdit| {
+            (removed.key == from && removed.new.is_none())
+                && (added.key == to && added.old.is_none())
+                && (removed.name, removed.old) == (added.name, added.new)
+        };
+        let moved = edits.iter().filter(|it| edits.iter().any(|added| is_moved(it, added)));
+        let names: Vec<_> = moved.map(|it| it.name).collect();
+
+        if !names.is_empty() {
+            edits.retain(|it| !(LABEL_KEYS.contains(&it.key.as_str()) && names.contains(&it.name)));
+            let text = format!("{} moved to {to}", count(names.len(), "label"));
+            lines.push(EditLine::new(Mark::Changed, from, &text));
+        }
+    }
+    lines
+}
+
+/// Returns the lines that describe a new service.
+pub(super) fn of_new_service(service: &Setting, mask: &Mask) -> Vec<EditLine> {
+    let edits =
+        KEYS_OF_NEW_SERVICE.iter().flat_map(|key| settings::edits(key, None, service.at(key)));
+    edits.flat_map(|it| lines(&it, mask)).collect()
+}
+
+/// Returns the lines for an edit that was only compared as text. `keys` lead from its object to the lines.
+pub(super) fn of_text(edit: &WrittenEdit, keys: &[String], mask: &Mask) -> Vec<EditLine> {
+    // A merge key changes the mapping that it is in.
+    let keys: Vec<_> = keys.iter().map(String::as_str).filter(|it| *it != "<<").collect();
+    let key = if keys.is_empty() { "a line".to_owned() } else { mask.text(&keys.join(".")) };
+    let values = |lines: &[WrittenLine]| -> Option<Vec<String>> {
+        lines.iter().map(|it| Some(mask.values(it.value.as_ref()?))).collect()
+    };
+
+    let slot = Slot { key: &key, prefix: "" };
+    match (values(&edit.removed).as_deref(), values(&edit.added).as_deref()) {
+        (Some([old]), Some([new])) => slot.edit(Some(old), Some(new)),
+        (Some(removed), Some(added)) => {
+            let removed = removed.iter().map(|it| slot.line(Mark::Removed, it));
+            removed.chain(added.iter().map(|it| slot.line(Mark::Added, it))).collect()
+        }
+        _ => vec![EditLine::without_value(Mark::Changed, &key)],
+    }
+}
+
+fn engine_path(key: &str) -> Option<&'static str> {
+    let is_under =
+        |it: &str| key.strip_prefix(it).is_some_and(|it| it.is_empty() || it.starts_with('.'));
+    MASKED_KEYS.iter().find(|(it, _)| is_under(it)).map(|(_, path)| *path)
+}
+
+/// Returns the setting at `key` with its secrets masked. `name` is that of its variable, label or option.
+fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
+    let path = engine_path(key).unwrap_or_default();
+    match &setting.value {
+        SettingValue::Empty => Value::Null,
+        SettingValue::Text(text) if settings::is_command(key) => {
+            let words: Vec<_> = text.split(' ').collect();
+            let starred = masked_words(&words, path, mask).join(" ");
+            with_variables(text, &starred, name, mask).into()
+        }
+        SettingValue::Text(text) => {
+            let name =
+                if name.is_empty() && key.contains(".options.") { last_key(key) } else { name };
+            let starred = mask.value(path, name, &text.as_str().into());
+            with_variables(text, starred.as_str().unwrap_or_default(), name, mask).into()
+        }
+        SettingValue::List(items) if settings::is_command(key) => {
+            let words: Vec<_> = items.iter().map(|it| it.texts().concat()).collect();
+            let words: Vec<_> = words.iter().map(String::as_str).collect();
+            let starred = masked_words(&words, path, mask);
+            words
+                .iter()
+                .zip(starred)
+                .map(|(word, it)| with_variables(word, &it, "", mask))
+                .collect()
+        }
+        SettingValue::List(items) => items.iter().map(|it| masked(it, key, name, mask)).collect(),
+        SettingValue::Map(entries) => entries
+            .iter()
+            .map(|(name, it)| (mask.text(name), masked(it, &format!("{key}.{name}"), name, mask)))
+            .collect(),
+    }
+}
+
+fn last_key(key: &str) -> &str {
+    key.rsplit('.').next().unwrap_or(key)
+}
+
+/// Masks the words of a command. A secret can be one word, or span several.
+fn masked_words(words: &[&str], path: &str, mask: &Mask) -> Vec<String> {
+    let one_by_one = mask.value(path, "", &words.into());
+    let together = mask.value(path, "", &vec![words.join(" ")].into());
+
+    let mut together = together[0].as_str().unwrap_or_default().chars();
+    let mut masked = Vec::new();
+    for word in one_by_one.as_array().into_iter().flatten().filter_map(Value::as_str) {
+        let hide = |own: char| if together.next() == Some('*') { '*' } else { own };
+        masked.push(word.chars().map(hide).collect());
+        together.next();
+    }
+    masked
+}
+
+/// Shows the variables of a `text` again in its `starred` form, since `${DB_PASSWORD}` is no secret. A default can be one,
+/// judging by the name of the variable or by the `name` of the setting.
+fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String {
+    let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let is_bare_variable = text.strip_prefix('$').is_some_and(|it| {
+        it.starts_with(|it: char| it.is_ascii_uppercase())
+            && it.chars().all(|it| is_of_name(it) && !it.is_ascii_lowercase())
+    });
+    if is_bare_variable {
+        return text.to_owned();
+    }
+
+    let mut shown: Vec<char> = starred.chars().collect();
+    if shown.len() != text.chars().count() {
+        return starred.to_owned();
+    }
+
+    let mut counted = (0, 0);
+    for (start, _) in text.match_indices("${").filter(|(at, _)| !text[..*at].ends_with('$')) {
+        let Some((inside, _)) = text[start + 2..].split_once('}') else { break };
+        let (variable, rest) =
+            inside.split_at(inside.find(|it| !is_of_name(it)).unwrap_or(inside.len()));
+        let default = rest.trim_start_matches(':').trim_start_matches(['-', '?', '+']);
+        let operator = &rest[..rest.len() - default.len()];
+
+        let hide = |text: Value, name| mask.value("Env[", name, &text);
+        let default = hide(hide(default.into(), variable), name);
+        let default = default.as_str().unwrap_or_default();
+
+        let (bytes, characters) = counted;
+        let at = characters + text[bytes..start].chars().count();
+        counted = (start, at);
+        let opening = format!("${{{variable}{operator}");
+        let default_at = at + opening.len();
+        shown.iter_mut().skip(at).zip(opening.chars()).for_each(|(old, new)| *old = new);
+        for (old, new) in shown.iter_mut().skip(default_at).zip(default.chars().chain(['}'])) {
+            if matches!(new, '*' | '}') {
+                *old = new;
+            }
+        }
+    }
+    shown.into_iter().collect()
+}
+
+/// Formats a value in YAML's flow style, without quotes.
+fn flow(value: &Value) -> String {
+    match value {
+        Value::String(text) if text.is_empty() => "\"\"".to_owned(),
+        Value::String(text) => text.clone(),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", "))
+        }
+        Value::Object(entries) => {
+            let entries: Vec<_> =
+                entries.iter().map(|(key, it)| format!("{key}: {}", flow(it))).collect();
+            format!("{{{}}}", entries.join(", "))
+        }
+        other => other.to_string(),
+    }
+}

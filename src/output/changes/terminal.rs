@@ -1,0 +1,166 @@
+//! Prints the report of `diff` in a terminal.
+
+use std::io;
+
+use termcolor::WriteColor;
+
+use crate::output::changes::View;
+use crate::output::changes::report::{
+    ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow,
+};
+use crate::output::plan::TerminalPage;
+use crate::output::status_symbols::Sign;
+use crate::output::style::Style;
+use crate::output::text::wrap_to;
+use crate::output::{escaped, not_checked};
+
+/// The indentation of a row, of its further lines, of its edits, and of their further lines.
+const ROW: usize = 2;
+const ROW_TEXT: usize = 4;
+const EDIT: usize = 6;
+const EDIT_TEXT: usize = 10;
+
+/// Writes paragraphs with an empty line between them.
+pub(super) struct Printer<'a> {
+    out: &'a mut dyn WriteColor,
+    width: usize,
+    is_empty: bool,
+}
+
+impl DiffReport<'_> {
+    pub(super) fn write_text(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+        let mut printer = Printer::new(view, out);
+        printer.body(self)?;
+        printer.ending(self)
+    }
+}
+
+impl<'a> Printer<'a> {
+    pub(super) fn new(view: View, out: &'a mut dyn WriteColor) -> Self {
+        Self { out, width: view.room(), is_empty: true }
+    }
+
+    /// Starts a paragraph, and returns the output for it.
+    pub(super) fn paragraph(&mut self) -> io::Result<&mut dyn WriteColor> {
+        if !std::mem::take(&mut self.is_empty) {
+            writeln!(self.out)?;
+        }
+        Ok(self.out)
+    }
+
+    /// Writes the changed stacks, the findings, and the details that the user has asked for.
+    pub(super) fn body(&mut self, report: &DiffReport) -> io::Result<()> {
+        self.sentences(&report.base_notes)?;
+        report.sections.iter().try_for_each(|it| self.section(it))?;
+        for finding in &report.findings {
+            self.paragraph()?;
+            finding.write(self.width, self.out)?;
+        }
+        report.stacks.iter().try_for_each(|it| self.details(it, report.stacks.len() > 1))
+    }
+
+    /// Writes what the deploy needs, what was not checked, and the verdict.
+    pub(super) fn ending(&mut self, report: &DiffReport) -> io::Result<()> {
+        self.sentences(&report.closing)?;
+        if report.all_gaps.iter().next().is_some() {
+            not_checked::human_with_all_topics(&report.all_gaps, self.width, self.out)?;
+            self.is_empty = false;
+        }
+
+        let sign = Sign::from(report.verdict.status());
+        sign.write(self.paragraph()?)?;
+        write!(self.out, " ")?;
+        Style::Strong.write_line(&self.wrap(&report.verdict_text, 2, 2), self.out)
+    }
+
+    fn sentences(&mut self, sentences: &[impl AsRef<str>]) -> io::Result<()> {
+        if !sentences.is_empty() {
+            self.paragraph()?;
+        }
+        sentences
+            .iter()
+            .try_for_each(|it| Style::Prose.write_line(&self.wrap(it.as_ref(), 0, 2), self.out))
+    }
+
+    fn section(&mut self, section: &Section) -> io::Result<()> {
+        self.paragraph()?;
+        for heading in &section.headings {
+            Style::Strong.write_line(&self.wrap(heading, 0, EDIT), self.out)?;
+        }
+        section.rows.iter().try_for_each(|it| self.row(it))?;
+        section.omitted.iter().try_for_each(|it| self.indented(it, ROW, Style::Dim))
+    }
+
+    fn row(&mut self, row: &ShownRow) -> io::Result<()> {
+        write!(self.out, "{:ROW$}", "")?;
+        row.sign.write(self.out)?;
+        write!(self.out, " ")?;
+
+        let text = self.wrap(&format!("{} {}", row.subject, row.predicate), ROW_TEXT, ROW_TEXT);
+        let subject = self.wrap(&row.subject, ROW_TEXT, ROW_TEXT);
+        let predicate = text.strip_prefix(&subject).unwrap_or(&text);
+        Style::Strong.write(&text[..text.len() - predicate.len()], self.out)?;
+        Style::Prose.write_line(predicate, self.out)?;
+
+        row.edits.iter().try_for_each(|it| self.edit(it))?;
+        row.notes.iter().try_for_each(|it| self.indented(it, EDIT, Style::Prose))
+    }
+
+    fn edit(&mut self, edit: &EditLine) -> io::Result<()> {
+        let style = match edit.mark {
+            Mark::Added => Style::New,
+            Mark::Removed => Style::Old,
+            Mark::Changed => Style::Plain,
+        };
+        let text = self.wrap(&format!("{} {}", edit.mark.symbol(), edit.text()), EDIT, EDIT_TEXT);
+        write!(self.out, "{:EDIT$}", "")?;
+        match text.split_once(" → ") {
+            Some((old, new)) if edit.mark == Mark::Changed => {
+                write!(self.out, "{old} → ")?;
+                Style::New.write(new, self.out)?;
+            }
+            _ => style.write(&text, self.out)?,
+        }
+
+        let remark = edit.remark();
+        let last = text.lines().next_back().unwrap_or_default().chars().count();
+        let column = if text.contains('\n') { last } else { EDIT + last };
+        if remark.is_empty() {
+            writeln!(self.out)
+        } else if column + 2 + remark.chars().count() <= self.width {
+            Style::Dim.write_line(&format!("  {}", escaped(&remark)), self.out)
+        } else {
+            writeln!(self.out)?;
+            self.indented(&remark, EDIT_TEXT, Style::Dim)
+        }
+    }
+
+    fn details(&mut self, stack: &ComparedStack, is_one_of_several: bool) -> io::Result<()> {
+        let details = &stack.details;
+        if let Some(chart) = &details.timeline {
+            chart.write(self.width, self.out)?;
+            self.is_empty = false;
+        }
+
+        for listing in &details.listings {
+            self.sentences(&[&listing.text])?;
+            listing.lines.iter().try_for_each(|it| writeln!(self.out, "  {}", escaped(it)))?;
+        }
+        if let Some(table) = &details.placement {
+            let of = if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
+            self.sentences(&[format!("After the deploy{of}:")])?;
+            TerminalPage { out: self.out, width: self.width }.table(table)?;
+        }
+        Ok(())
+    }
+
+    fn indented(&mut self, text: &str, indent: usize, style: Style) -> io::Result<()> {
+        write!(self.out, "{:indent$}", "")?;
+        style.write_line(&self.wrap(text, indent, indent), self.out)
+    }
+
+    /// Escapes text, and wraps it between words. The first line begins at `column`, and the others after `indent` spaces.
+    fn wrap(&self, text: &str, column: usize, indent: usize) -> String {
+        wrap_to(&escaped(text), column, indent, self.width)
+    }
+}
