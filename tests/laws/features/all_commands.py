@@ -9,6 +9,18 @@ from support.trial import HOOK, Broken, Trial, rules_in
 from support.variations import DISPLAYS, EVERYWHERE, FIXABLE, NAMES, other_names
 from support.world import Files
 
+TEMPLATE = """services:
+  jobs:
+    image: example/jobs:1.0
+    deploy: {replicas: 1}
+    environment:
+{%% if local %%}
+      - LEVEL=debug
+{%% else %%}
+      - DB_PASSWORD=%s
+{%% endif %%}
+"""
+
 
 def secret_stays_hidden(trial: Trial) -> None:
     world, rng = trial.start(), trial.rng
@@ -16,16 +28,27 @@ def secret_stays_hidden(trial: Trial) -> None:
               for _ in range(2)]
     password = "k7" + "".join(rng.choice(["$", "$$", *"-!%()*+<>|~^"]) + it for it in pieces)
     path = trial.add_service(world, {})
+    trial.write({"jobs/stack.yml.j2": TEMPLATE % "earlier"})
     if rng.random() < 0.7:
         trial.commit_files()  # `diff` prints the values of an edited service, but not those of a new one.
-    trial.add_service(world, rng.choice([
+    keys = rng.choice([
         {"environment": {"DB_PASSWORD": password}},
+        {"environment": {"DB_PASSWORD": f"${{DB_PASSWORD:-k7{pieces[0]}-{pieces[1]}}}"}},
+        {"command": f"serve --password {password}"},
+        {"healthcheck": {"test": ["CMD", "mysqladmin", "ping", f"--password={password}"]}},
+        {"logging": {"driver": "splunk", "options": {"splunk-token": password}}},
+        {"x-login": {"password": password}},
         {"environment": [f"DATABASE_URL=postgres://shop:{password}@db.example.org/shop"]},
         {"command": ["serve", f"--password={password}"]},
         {"deploy": {"labels": [f"traefik.http.middlewares.login.basicauth.users=admin:$apr1${pieces[0][:8]}${pieces[1]}"]}},
-    ]), path)
-    for line in ("check", "check --format markdown", "check --format sarif", "diff --git HEAD",
-                 "diff --git HEAD --format markdown", "diff --git HEAD --format json"):
+    ])
+    # `diff` also shows the edits as they are written if Docker rejects the file, or never loads the line.
+    if rng.random() < 0.3:
+        keys["deploy"] = keys.get("deploy", {}) | {"replcas": 2}
+    trial.add_service(world, keys, path)
+    trial.write({"jobs/stack.yml.j2": TEMPLATE % password})
+    for line in ("check", "check --format markdown", "check --format sarif", "diff HEAD", "diff HEAD -v",
+                 "diff HEAD --format markdown", "diff HEAD --format html", "diff HEAD --format json"):
         done = trial.run(trial.program, *line.split(), variables={"SWARM_PLAN_LOG": "debug"})
         if any(it in done.stdout + done.stderr for it in pieces):
             raise Broken(f"`{line}` prints a part of the password in {path}")

@@ -8,7 +8,7 @@ from typing import Any
 from support.harmless_edits import COMPANY, HIDINGS
 from support.scenes import bare, fault_added, site_edited, stage_scene, start_site
 from support.traefik_site import GATE, HARMS, ROUTINES, site
-from support.trial import Broken, Redraw, Trial, diffs, rules_in
+from support.trial import Broken, Redraw, Trial, diffs, rules_in, verdict_line
 from support.variations import EMPTY_OVERLAY, SAME_CONTENT, SELECTIONS, Selection
 from support.world import ENV_FILES, commands
 
@@ -50,8 +50,8 @@ def changed_input_is_seen(trial: Trial) -> None:
     trial.expect(0, "diff --git HEAD --exit-code")
     trial.write({"production.env": "TAG=1.5.0\n"})
     report = trial.expect(0, "diff --git HEAD")
-    if "1.5.0" not in report and (report.startswith("✓") or "production.env" not in report):
-        raise Broken(f"after an edit of production.env, `diff --git HEAD` says: {report.splitlines()[0]}")
+    if "1.5.0" not in report and (verdict_line(report).startswith("✓") or "production.env" not in report):
+        raise Broken(f"after an edit of production.env, `diff --git HEAD` says: {verdict_line(report)}")
 
 
 def harm_is_a_finding(trial: Trial) -> None:
@@ -64,14 +64,16 @@ def harm_is_a_finding(trial: Trial) -> None:
         raise Broken("`check --new` fails without a finding")
 
 
-def first_line_names_it(trial: Trial) -> None:
-    """The first line names the worst effect of a change. If there is no harm, that is the edited service, with a ✓."""
+def verdict_follows_harm(trial: Trial) -> None:
+    """The verdict has a ✓ exactly if a change does no harm. The report names the harm, or else the edited service."""
     harm = HARMS.get(edit_site(trial, is_harmful=trial.rng.random() < 0.7))
     for form in ("human", "markdown"):
         report = trial.run(trial.program, "diff", "HEAD", "--format", form).stdout
-        line = " ".join(re.split(r"\n(?! )", re.sub("<!--.*?-->", "", report).strip())[0].replace("\\", "").split())
-        if bool(re.search("[✓✅]", line)) == bool(harm) or not re.search(harm.subject if harm else "resizer", line, re.IGNORECASE):
-            raise Broken(f"the first line of `diff --format {form}` is: {line}")
+        if bool(re.search("[✓✅]", verdict_line(report))) == bool(harm):
+            raise Broken(f"the verdict of `diff --format {form}` is: {verdict_line(report)}")
+        text = " ".join(report.replace("\\", "").split())
+        if not re.search(harm.subject if harm else "resizer", text, re.IGNORECASE):
+            raise Broken(f"`diff --format {form}` does not name the effect: {verdict_line(report)}")
 
 
 def company_hides_nothing(trial: Trial) -> None:
@@ -185,7 +187,7 @@ LAWS = [
     edit_is_seen,
     changed_input_is_seen,
     harm_is_a_finding,
-    first_line_names_it,
+    verdict_follows_harm,
     company_hides_nothing,
     unknown_is_no_harm,
     sides_are_alike,

@@ -2,7 +2,7 @@
 from __future__ import annotations
 
 from support.faults import FAULTS
-from support.trial import Broken, Redraw, Trial
+from support.trial import Broken, Redraw, Trial, verdict_line
 from support.unknown_steps import draw_unread
 from support.world import LOOKALIKES, NODES, World
 
@@ -27,13 +27,13 @@ def unread_step_is_unknown(trial: Trial) -> None:
     for line in ("check", "diff HEAD --exit-code"):
         trial.expect(0, line)
     trial.write({path: text.replace("spring", "autumn") for path, text in files.items()})
-    if not (report := trial.expect(0, "diff HEAD --changed")).startswith("✓"):
-        raise Broken(f"after an unrelated edit, `diff` says: {report.splitlines()[0]}")
+    if not (line := verdict_line(trial.expect(0, "diff HEAD --changed"))).startswith("✓"):
+        raise Broken(f"after an unrelated edit, `diff` says: {line}")
     source = next(path for path, text in files.items() if "1.4.2" in text)
     trial.write({source: files[source].replace("1.4.2", "1.5.0")})
     report = trial.expect(0, "diff HEAD")
-    if "1.5.0" not in report and (report.startswith("✓") or source not in report):
-        raise Broken(f"after an edit of {source}, `diff` says: {report.splitlines()[0]}")
+    if "1.5.0" not in report and (verdict_line(report).startswith("✓") or source not in report):
+        raise Broken(f"after an edit of {source}, `diff` says: {verdict_line(report)}")
     if "stack.yml" in files:
         trial.write(files | {"stack.yml": files["stack.yml"].replace("replicas", "replcas")})
         if "replcas" not in trial.expect(1, "check --new --fail-on warning"):

@@ -10,7 +10,7 @@ import shutil
 from support.deploy_scripts import DOCKER, draw_script
 from support.faults import EXTRA, FAULTS, TRAPS
 from support.scenes import bare
-from support.trial import HOOK, Broken, Redraw, Trial
+from support.trial import HOOK, Broken, Redraw, Trial, verdict_line
 from support.variations import BESIDE_VARIABLE, DEFAULTS
 from support.world import SHOWN, World, commands, hide, merged
 
@@ -90,8 +90,8 @@ def shell_is_the_reference(trial: Trial) -> None:
         raise Broken(f"Docker gets {real}, but `config` has {ours or 'nothing'}, and `check` does not name the variable")
     trial.write({"live.env": files["live.env"].replace("41", "52")})
     changes, answer = deployed() != real, trial.run(trial.program, "diff", "HEAD", "--exit-code")
-    if answer.stdout.startswith("✓") and changes != bool(answer.returncode):
-        raise Broken(f"the deploy {'changes' if changes else 'stays the same'}, but `diff` says: {answer.stdout.splitlines()[0]}")
+    if verdict_line(answer.stdout).startswith("✓") and changes != bool(answer.returncode):
+        raise Broken(f"the deploy {'changes' if changes else 'stays the same'}, but `diff` says: {verdict_line(answer.stdout)}")
 
 
 def default_is_no_excuse(trial: Trial) -> None:

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -70,8 +71,8 @@ class Trial:
     def expect(self, code: int, line: str) -> str:
         done = self.run(self.program, *line.split())
         if done.returncode != code:
-            first = (done.stdout or done.stderr).partition("\n")[0]
-            raise Broken(f"`{line}` exits with {done.returncode}, not {code}: {first}")
+            reason = verdict_line(done.stdout) or done.stderr.partition("\n")[0]
+            raise Broken(f"`{line}` exits with {done.returncode}, not {code}: {reason}")
         return done.stdout
 
     def hook(self, code: int) -> str:
@@ -116,6 +117,13 @@ class Trial:
         world.documents[path]["services"]["extra"] = merged(EXTRA, keys)
         self.show(world)
         return path
+
+
+def verdict_line(report: str) -> str:
+    """The verdict, which is the heading of a report in Markdown, and its last line with a symbol in a terminal."""
+    headings = re.findall(r"^#+ (.*)", report, re.MULTILINE)
+    lines = re.findall(r"^[✓?!✗] .*(?:\n .*)*", report, re.MULTILINE)
+    return " ".join(next(iter([*headings, *reversed(lines)]), "").split())
 
 
 def diffs(report: Tree) -> list[Tree]:
