@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::stack::{Fact, Object, Problem, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{Data, Specs};
 
@@ -75,4 +76,19 @@ impl Files for Remembered<'_> {
     fn size(&self, path: &Path) -> io::Result<u64> {
         self.disk.size(path).or(Ok(LOST.len() as u64))
     }
+}
+
+/// Records the size of each config that has no problem yet. The conversion leaves a config that it has read to the
+/// manager, which says nothing about a size that only older versions reject.
+pub(super) fn add_sizes_of_configs(stack: &mut Stack, disk: &dyn Files) {
+    let known: BTreeSet<_> = stack.problems.iter().map(|it| it.span).collect();
+    let files = stack.configs.iter().filter_map(|it| it.value.file.as_ref());
+    let files = files.filter(|it| !known.contains(&it.span()) && !stack.is_unknown(it.span()));
+
+    let sizes = files.filter_map(|file| {
+        let size = disk.size(Path::new(&file.value)).ok().filter(|it| *it > 0)?;
+        Some(Problem::new(Fact::FileSize { object: Object::Config, size }, file.place))
+    });
+    let sizes: Vec<_> = sizes.collect();
+    stack.problems.extend(sizes);
 }

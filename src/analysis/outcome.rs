@@ -305,7 +305,11 @@ impl DeployStatus {
 
 /// Returns the sign that a finding gives a deploy in which its service has this `fate`.
 fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
-    if rules::is_doubt(finding.rule, finding.severity) {
+    // Whether a restart can move a task depends on the nodes, and not on this change.
+    let is_of_any_restart = finding.origin == FindingOrigin::Restart;
+    if rules::is_unchecked_input(finding.rule, finding.severity)
+        || rules::is_doubt(finding.rule, finding.severity) && !is_of_any_restart
+    {
         return DeployStatus::Unknown;
     }
     if finding.severity < Severity::Warning {

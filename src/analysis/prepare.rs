@@ -214,6 +214,7 @@ fn convert(
     let refused =
         if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
+    super::contents::add_sizes_of_configs(stack, request.disk);
 
     let verdict = certain_verdict(stack, &specs, facts, sources, context);
     drop_consequences(&mut stack.problems);

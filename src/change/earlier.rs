@@ -13,7 +13,8 @@ use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{
-    Deployment, Inventories, Project, SettingsCache, Tree, name_of, path,
+    DeployEvidence, Deployment, Inventories, Project, SettingsCache, Tree, deployed_by, name_of,
+    path,
 };
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
@@ -33,6 +34,8 @@ pub(crate) struct EarlierProject {
 struct Identity {
     name: String,
     is_guess: bool,
+    /// Whether the name only comes from an example in a document.
+    is_example: bool,
     /// The paths from the root of the repository.
     files: Vec<String>,
     label: String,
@@ -79,7 +82,8 @@ impl Likeness {
             Self::LabelAndFiles | Self::NameAndFiles => true,
             Self::Inputs => old.env_files == new.env_files,
             Self::KnownName => !old.is_guess && !new.is_guess,
-            Self::Files | Self::Name => old.is_guess || new.is_guess,
+            Self::Files => old.is_guess || new.is_guess || old.is_example || new.is_example,
+            Self::Name => old.is_guess || new.is_guess,
         }
     }
 }
@@ -277,6 +281,7 @@ impl EarlierProject {
         Identity {
             name: deploy.stack_name(),
             is_guess: deploy.name.is_none(),
+            is_example: deploy.evidence == DeployEvidence::Described,
             files: self.old_paths(deploy),
             label: deploy.label(),
             env_files: env_files.map(|it| self.project.relative(&it)).collect(),
@@ -289,6 +294,8 @@ impl EarlierProject {
         Identity {
             name: name_of(&self.project.root, stack).unwrap_or_default(),
             is_guess: stack.name.is_none(),
+            is_example: matches!(stack.from, Origin::Deployed { .. })
+                && deployed_by(&stack.from).is_none(),
             files: stack.files.clone(),
             label: self.project.label(index),
             env_files: stack.env_files.clone(),

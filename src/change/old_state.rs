@@ -295,6 +295,11 @@ impl OldState {
             let mut running = self.running.clone();
             if let Some(old) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
                 old.rename_earlier_versions(&mut running, inputs);
+                if let Some(name) =
+                    self.impact.as_ref().and_then(|it| it.facts.earlier_name.as_ref())
+                {
+                    inputs.return_edited_objects(&mut running, name);
+                }
             }
             for service in
                 inputs.deploy.change_context().departed.iter().flat_map(|it| it.services())

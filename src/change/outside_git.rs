@@ -12,6 +12,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::convert::id_of;
 use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
 use swarm_plan_core::value::interpolation::substitute;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::change::read;
 use crate::deploy::outside_values::text_at;
@@ -121,6 +122,31 @@ impl DeployInputs {
         }
     }
 
+    /// Avoids the same error if the stack seems to have had the `earlier_name`. Both sides are compared under today's
+    /// name, but a config or secret with new content cannot conflict with one of the earlier stack.
+    pub(super) fn return_edited_objects(&self, running: &mut Running, earlier_name: &str) {
+        let stack = self.clone().load();
+        for (is_secret, objects, declarations) in [
+            (false, &mut running.configs, &stack.configs),
+            (true, &mut running.secrets, &stack.secrets),
+        ] {
+            for declaration in declarations {
+                let key = &declaration.name.value;
+                let name = Namespace(&self.name).name_of(key);
+                let is_edited = objects.get(&name).is_some_and(|old| {
+                    self.read_content(declaration).is_some_and(|new| new != old.content)
+                });
+                if is_edited && let Some(object) = objects.remove(&name) {
+                    let earlier = Namespace(earlier_name).name_of(key);
+                    for service in running.services.values_mut() {
+                        rename_references(&mut service.spec, is_secret, &name, &earlier);
+                    }
+                    objects.insert(earlier, object);
+                }
+            }
+        }
+    }
+
     /// Whether the stack files are read from a commit, unlike `old.yml` in `diff old.yml new.yml`.
     fn is_from_commit(&self) -> bool {
         self.deploy.files.iter().any(|file| !self.tree().committed(&full_path(file)).is_empty())
@@ -156,7 +182,10 @@ impl DeployInputs {
 
     /// Reads the file of the config or secret with this `name`.
     fn content_of(&self, objects: &[Named<FileObject>], name: &str) -> Option<Content> {
-        let object = objects.iter().find(|it| text(it.value.name.as_ref()) == name)?;
+        self.read_content(objects.iter().find(|it| text(it.value.name.as_ref()) == name)?)
+    }
+
+    fn read_content(&self, object: &Named<FileObject>) -> Option<Content> {
         let bytes = read::bytes(self.tree(), &self.working_dir.join(&object.file.as_ref()?.value))?;
         Some(Content::of(&Data::new(&bytes)))
     }

@@ -186,6 +186,15 @@ fn merge_entry<K: std::hash::Hash + Eq>(
 
 /// Splits a list item such as `LEVEL=debug`.
 fn named_item(node: &Node) -> Option<(String, Setting)> {
+    // Docker rejects `- LEVEL: debug`, but it is an edit all the same.
+    if let Some(entry) = node.as_map().and_then(|it| it.entries.first()) {
+        let value = entry
+            .node
+            .as_text()
+            .map_or(SettingValue::Empty, |it| SettingValue::Text(it.to_owned()));
+        return Some((entry.key.text.clone(), Setting { value, span: node.span() }));
+    }
+
     let text = node.as_text()?;
     let (name, value) = match text.split_once('=') {
         Some((name, value)) => (name, SettingValue::Text(value.to_owned())),
@@ -213,7 +222,8 @@ pub(crate) fn is_harmless(key: &str) -> bool {
     const HARMLESS: &str = "image ports expose restart container_name hostname depends_on user \
         working_dir env_file secrets configs cap_add cap_drop privileged read_only init tty \
         stdin_open network_mode mem_limit cpus shm_size ulimits stop_signal stop_grace_period \
-        platform pull_policy profiles dns tmpfs file name external driver attachable internal \
+        platform pull_policy profiles dns dns_search domainname links devices pid ipc isolation \
+        oom_score_adj enable_ipv6 ipam ipv4_address tmpfs file name external driver attachable internal \
         deploy.replicas deploy.mode deploy.placement deploy.resources deploy.update_config \
         deploy.rollback_config deploy.restart_policy deploy.endpoint_mode healthcheck.interval \
         healthcheck.timeout healthcheck.retries healthcheck.start_period logging.driver";

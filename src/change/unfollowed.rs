@@ -208,14 +208,23 @@ impl DeployInputs {
 
     /// Returns the files of the configs and secrets that the deploy creates. The report already shows their effect.
     fn files_of_new_objects(&self, stack: &Stack, diff: &Diff) -> BTreeSet<String> {
-        let created = diff
+        let created: Vec<_> = diff
             .changes()
-            .filter(|it| it.object != Object::Service && it.outcome == Outcome::Create);
-        let created: BTreeSet<_> = created.filter_map(|it| it.span).collect();
+            .filter(|it| it.object != Object::Service && it.outcome == Outcome::Create)
+            .collect();
+        let created = created.iter();
+        let spans: BTreeSet<_> = created.clone().filter_map(|it| it.span).collect();
+        // An object whose name the deploy computes anew, as in `site_${new HASH}`, has no location.
+        let names: BTreeSet<_> = created.map(|it| it.name.replace("${new ", "${")).collect();
+
         let objects = stack.configs.iter().chain(&stack.secrets);
         objects
-            .filter_map(|it| it.value.file.as_ref())
-            .filter(|file| created.contains(&file.span()))
+            .filter_map(|it| {
+                let file = it.value.file.as_ref()?;
+                let is_created =
+                    spans.contains(&file.span()) || names.contains(text(it.value.name.as_ref()));
+                is_created.then_some(file)
+            })
             .map(|file| self.shown_path(clean(&self.working_dir.join(&file.value))))
             .collect()
     }

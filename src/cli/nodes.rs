@@ -7,6 +7,7 @@ use swarm_plan_core::hidden::{self, Hidden};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::settings::Levels;
+use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::cli::args::{FindingsFormat, Global, PresetArg, SeverityArg};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
@@ -179,12 +180,13 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         all.push(inventory);
     }
 
-    let fails = all.iter().flat_map(|it| &it.found).any(|it| it.severity >= fail_on);
+    let entries: Vec<_> = all.iter().flat_map(|it| &it.found).map(Entry::of_inventory).collect();
+    let verdict = Verdict::of_command(&entries, Policy::of_check(fail_on));
     let format = CheckFormat::from(args.format);
-    if !global.quiet || fails || format.is_document() {
+    if !global.quiet || verdict.fails() || format.is_document() {
         write_all(&all, format, &folder, global, terminal)?;
     }
-    Ok(Outcome::clean_if(!fails))
+    Ok(Outcome::of(&verdict))
 }
 
 impl CheckedInventory {

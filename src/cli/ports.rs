@@ -10,6 +10,7 @@ use swarm_plan_core::swarm::spec::Specs;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::verdict::{PortFacts, PortsOutcome};
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
@@ -322,7 +323,8 @@ fn list(
     let objections = PortFindings([&exposed[..], running].concat());
     objections.join_ranges(&mut matrix);
 
-    let succeeds = matrix.is_open() && swarm.problem().is_none();
+    let facts = PortFacts { has_problem: swarm.problem().is_some(), ..PortFacts::default() };
+    let succeeds = !PortsOutcome::of(&matrix, facts).fails();
     let format = output::PortsFormat::from(args.format);
     if global.quiet
         && matrix.is_open()

@@ -101,7 +101,7 @@ impl<'a> CheckView<'a> {
         let entries = findings.map(|it| Entry {
             stack: String::new(),
             rule: Some(it.rule),
-            weight: Weight::of_listed(it, None),
+            weight: Weight::of_supplied(it),
         });
         Verdict::of(&entries.collect::<Vec<_>>(), Policy::of_check(Severity::Error))
     }

@@ -10,7 +10,7 @@ use crate::output::CheckExtras;
 use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::is_doubt;
+use crate::rules::is_unchecked_input;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
 pub(super) fn write(
@@ -19,7 +19,7 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     for it in ranked(report, extras) {
-        if is_doubt(it.finding.rule, it.finding.severity) {
+        if is_unchecked_input(it.finding.rule, it.finding.severity) {
             continue;
         }
 

@@ -49,7 +49,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     let mut issues = Vec::new();
     for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
         for (it, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
-            if !rules::is_doubt(it.rule, it.severity) {
+            if !rules::is_unchecked_input(it.rule, it.severity) {
                 issues.push(issue(report, stack, it, print));
             }
         }

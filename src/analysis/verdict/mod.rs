@@ -3,14 +3,16 @@
 //! Each command lists its problems as [`Entry`] values, and passes them to [`Verdict::of`] with the user's options. A
 //! report only puts the verdict into words, and the exit code follows from it.
 
+mod ports;
 mod weight;
 
+pub(crate) use ports::{PortFacts, PortsOutcome, severity_of_blocked_port};
 pub(crate) use weight::{Blame, Effect, Weight};
 
 use indexmap::IndexSet;
 
 use crate::analysis::outcome::DeployStatus;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// One problem that a verdict takes into account.
 #[derive(Clone, Debug)]
@@ -93,6 +95,12 @@ impl Entry {
     pub(crate) fn of_trouble(name: &str) -> Self {
         let weight = Weight::without_finding(Effect::Risk, Blame::Deploy);
         Self { stack: name.to_owned(), rule: None, weight }
+    }
+
+    /// Returns the entry for a finding in a list of nodes.
+    pub(crate) fn of_inventory(finding: &Diagnostic) -> Self {
+        let weight = Weight::of_supplied(finding);
+        Self { stack: "the inventory".to_owned(), rule: Some(finding.rule), weight }
     }
 
     /// Returns the entry for a stack that Docker rejects.
@@ -224,8 +232,17 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
     let rank = |entry: &Entry| (entry.weight.blame(), entry.weight.effect());
     let (blame, effect) = entries.iter().map(|it| rank(it)).max()?;
 
-    let alike = entries.iter().filter(|it| rank(it) == (blame, effect));
+    // A report shows no finding of an unchanged stack, so the verdict has to name each one that fails.
+    let is_unchanged = blame < Blame::Past;
+    let is_alike =
+        |it: &&&Entry| rank(it) == (blame, effect) || is_unchanged && it.weight.blame() == blame;
+    let alike = entries.iter().filter(is_alike);
+
     let stacks: IndexSet<_> = alike.map(|it| it.stack.clone()).collect();
+    let has_effect = |stack: &String| {
+        entries.iter().any(|it| it.stack == *stack && it.weight.effect() == effect)
+    };
+    let effect = if stacks.iter().all(has_effect) { effect } else { Effect::Breaks };
     Some(DeployFailure { effect, blame, stacks: stacks.into_iter().collect() })
 }
 

@@ -90,6 +90,12 @@ impl Weight {
         Self { severity, effect, blame: Blame::Change }
     }
 
+    /// Weighs a finding that a caller lists without options. Even one at the level info takes the tick from its report.
+    pub(crate) fn of_supplied(finding: &Diagnostic) -> Self {
+        let weight = Self::of_listed(finding, None);
+        if weight.is_notable() { weight } else { weight.with_effect(Effect::Risk) }
+    }
+
     /// Weighs a problem that no rule reports.
     pub(crate) fn without_finding(effect: Effect, blame: Blame) -> Self {
         let severity = match effect {

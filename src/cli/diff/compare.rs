@@ -106,14 +106,10 @@ impl<'a> Comparer<'a> {
     /// Compares a file that no known command deploys, as if one did. Its findings are not reported.
     pub(super) fn hypothetical(&mut self, pair: StackPair) -> Option<ComparedStack> {
         let compared = self.compare(pair, false, &mut |_, _| {});
-        let ComparedStack { about, label, rows, .. } = compared
+        compared
             .inspect_err(|it| log::debug!("the edits of a skipped file are not shown: {it}"))
-            .ok()?;
-        Some(ComparedStack {
-            rows,
-            is_hypothetical: true,
-            ..ComparedStack::new(about, label, StackState::Unchanged)
-        })
+            .map(ComparedStack::into_hypothetical)
+            .ok()
     }
 
     fn compare_sides(

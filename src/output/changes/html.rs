@@ -32,7 +32,7 @@ const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\
     <link rel=\"icon\" href=\"data:,\">\n";
 
 /// The tiles below the verdict: the effects that each counts, its words after "services", and its class.
-const TILES: [(&[EffectKind], &str, &str); 8] = [
+const TILES: [(&[EffectKind], &str, &str); 9] = [
     (&[EffectKind::Fails, EffectKind::Stalls], "will not finish updating", "bad"),
     (
         &[EffectKind::Downtime, EffectKind::FailedRequests],
@@ -40,6 +40,7 @@ const TILES: [(&[EffectKind], &str, &str); 8] = [
         "doubtful",
     ),
     (&[EffectKind::Restarts, EffectKind::RunsAgain], "will restart", ""),
+    (&[EffectKind::MightStall], "might not finish updating", "doubtful"),
     (&[EffectKind::MightRestart], "might restart", ""),
     (&[EffectKind::Removed, EffectKind::Stops], "will stop", "doubtful"),
     (&[EffectKind::Updated], "will be updated without a restart", ""),
@@ -144,7 +145,7 @@ impl DiffReport<'_> {
         writeln!(page, "<h1><span class=\"said\">{}</span></h1>", prose(&self.verdict_text))?;
 
         let compared = (!old_side.is_empty()).then(|| format!("Compared with {old_side}."));
-        let notes = compared.iter().map(String::as_str).chain(self.base_notes.iter().copied());
+        let notes = compared.iter().chain(&self.base_notes).map(String::as_str);
         writeln!(
             page,
             "<p class=\"soft\">{}</p></div></header>",
@@ -228,7 +229,10 @@ fn edit(edit: &EditLine) -> String {
     let text = match (edit.mark, text.split_once(" → ")) {
         (Mark::Added, _) => format!("<ins>{text}</ins>"),
         (Mark::Removed, _) => format!("<del>{text}</del>"),
-        (Mark::Changed, Some((old, new))) => format!("{old} → <ins>{new}</ins>"),
+        (Mark::Changed, Some((old, new))) => {
+            let (key, old) = old.split_at(old.find(": ").map_or(0, |at| at + 2));
+            format!("{key}<del>{old}</del> → <ins>{new}</ins>")
+        }
         (Mark::Changed, None) => text,
     };
     format!(

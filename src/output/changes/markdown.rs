@@ -48,6 +48,10 @@ fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
     let mut lines: Vec<_> = section.rows.iter().flat_map(row_lines).collect();
     lines.extend(section.omitted.iter().map(|it| format!("  {it}")));
 
+    if lines.is_empty() {
+        return comment.add(&format!("\n{headings}\n"));
+    }
+
     let mut shown = lines.len();
     while shown > 0
         && !comment

@@ -112,11 +112,15 @@ impl<'a> Printer<'a> {
             Mark::Removed => Style::Old,
             Mark::Changed => Style::Plain,
         };
-        let text = self.wrap(&format!("{} {}", edit.mark.symbol(), edit.text()), EDIT, EDIT_TEXT);
+        let text = format!("{} {}", edit.mark.symbol(), edit.text());
+        let text = with_long_words_broken(&self.wrap(&text, EDIT, EDIT_TEXT), self.width);
         write!(self.out, "{:EDIT$}", "")?;
         match text.split_once(" → ") {
             Some((old, new)) if edit.mark == Mark::Changed => {
-                write!(self.out, "{old} → ")?;
+                let (key, old) = old.split_at(old.find(": ").map_or(0, |at| at + 2));
+                write!(self.out, "{key}")?;
+                Style::Old.write(old, self.out)?;
+                write!(self.out, " → ")?;
                 Style::New.write(new, self.out)?;
             }
             _ => style.write(&text, self.out)?,
@@ -163,4 +167,20 @@ impl<'a> Printer<'a> {
     fn wrap(&self, text: &str, column: usize, indent: usize) -> String {
         wrap_to(&escaped(text), column, indent, self.width)
     }
+}
+
+/// Breaks the further lines of an edit that are still wider than `width`, because they have no spaces.
+fn with_long_words_broken(text: &str, width: usize) -> String {
+    let room = width.saturating_sub(EDIT_TEXT).max(EDIT_TEXT);
+    let mut lines = text.lines();
+    let mut broken = lines.next().unwrap_or_default().to_owned();
+    for line in lines {
+        let characters: Vec<_> = line.trim_start().chars().collect();
+        for part in characters.chunks(room) {
+            broken.push('\n');
+            broken.push_str(&" ".repeat(EDIT_TEXT));
+            broken.extend(part);
+        }
+    }
+    broken
 }

@@ -34,7 +34,9 @@ impl FoldKey {
             block.help.iter().map(|it| it.text.clone() + &it.commands.concat()).collect();
         // The reader cannot derive a spelling suggestion from the first finding, so it must be the same.
         let help = TextPattern::of(&help.join("\n")).keeping(|code| is_guess.then_some(code));
-        let message = TextPattern::of(&block.message).keeping(|_| None);
+        // Without a help, only the message can tell whether the remedy is the same.
+        let message = if block.help.is_empty() { block.message.as_str() } else { "" };
+        let message = TextPattern::of(message).keeping(|_| None);
         Self { rule: block.rule, severity: block.severity, message, help: Some(help) }
     }
 

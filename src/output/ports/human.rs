@@ -6,6 +6,7 @@ use std::io;
 use swarm_plan_core::ports::Matrix;
 use termcolor::WriteColor;
 
+use crate::analysis::verdict::{PortFacts, PortsOutcome};
 use crate::output::plan::TerminalPage;
 use crate::output::ports::words::{self, ClosedPorts};
 use crate::output::ports::{PortsExtras, PortsView};
@@ -25,12 +26,21 @@ pub(super) fn write(
     let groups = words::groups(matrix);
     let mut table = words::table(matrix, &groups, extras);
 
+    let risks = risks(matrix, extras);
+    let facts = PortFacts {
+        has_problem: extras.problem.is_some() || !extras.errors.is_empty(),
+        has_risks: !risks.is_empty(),
+        has_gaps: extras.gaps.iter().next().is_some() || !extras.on_host_network.is_empty(),
+    };
+    let outcome = PortsOutcome::of(matrix, facts);
+    let sign = Sign::from(outcome.status());
+
     let title = extras.title(matrix);
     if let Some((first, others)) = extras.errors.split_first() {
-        first.write_as_verdict(Sign::Fails, title, view.width, page.out)?;
+        first.write_as_verdict(sign, title, view.width, page.out)?;
         page.findings(others)?;
     } else {
-        let (sign, text) = verdict(matrix, view, extras);
+        let text = verdict_text(outcome, &risks, view, extras);
         let prefix = title.map(|it| format!("{it}: ")).unwrap_or_default();
         page.verdict(sign, &format!("{prefix}{text}"))?;
     }
@@ -74,15 +84,8 @@ fn footer(view: &PortsView, extras: &PortsExtras, page: &mut TerminalPage) -> io
     lines.iter().try_for_each(|it| page.line(0, it))
 }
 
-/// Returns the sign and the text of the first line. Only what fails the command gets a cross.
-fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, String) {
-    if !matrix.is_open() {
-        return (Sign::Fails, "a firewall blocks a required port".to_owned());
-    }
-    if let Some(problem) = extras.problem {
-        return (Sign::Fails, problem.to_owned());
-    }
-
+/// Describes the ports that are open to too many, or closed on some nodes.
+fn risks(matrix: &Matrix, extras: &PortsExtras) -> Vec<String> {
     let mut risks = Vec::new();
     risks.extend(ClosedPorts::of(matrix).map(|it| it.clause));
     risks.extend(first_open_port(matrix.cluster).map(|it| format!("{it} is open to everyone")));
@@ -100,25 +103,29 @@ fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, St
             "published ports {ports} are a security risk (run `swarm-plan check` to see why)"
         )),
     }
-    if !risks.is_empty() {
-        return (Sign::Risk, risks.join("; "));
-    }
+    risks
+}
 
-    let needs_no_port = matrix.cluster.nodes.len() == 1
-        && matrix.unforeseen.is_empty()
-        && matrix.rows.iter().all(|it| it.purpose.is_inner());
-    let is_complete = extras.gaps.iter().next().is_none() && extras.on_host_network.is_empty();
+/// Puts the outcome into the words of the first line.
+fn verdict_text(
+    outcome: PortsOutcome,
+    risks: &[String],
+    view: &PortsView,
+    extras: &PortsExtras,
+) -> String {
     let inventory = &view.inventory;
-
-    if needs_no_port && is_complete {
-        (Sign::Works, "no port is published".to_owned())
-    } else if needs_no_port {
-        (Sign::Risk, "no published port is known".to_owned())
-    } else if matrix.cluster.nodes.iter().any(|it| it.firewall.is_some()) {
-        (Sign::Works, format!("no firewall in {inventory} blocks a required port"))
-    } else if extras.assumed.is_some() {
-        (Sign::Risk, "make sure that your firewall allows the ports below".to_owned())
-    } else {
-        (Sign::Risk, format!("these ports must be open; {inventory} does not say whether they are"))
+    match outcome {
+        PortsOutcome::Blocked => "a firewall blocks a required port".to_owned(),
+        PortsOutcome::Unreliable => extras.problem.unwrap_or_default().to_owned(),
+        PortsOutcome::AtRisk => risks.join("; "),
+        PortsOutcome::NoPort => "no port is published".to_owned(),
+        PortsOutcome::NoKnownPort => "no published port is known".to_owned(),
+        PortsOutcome::Allowed => format!("no firewall in {inventory} blocks a required port"),
+        PortsOutcome::Unconfirmed if extras.assumed.is_some() => {
+            "make sure that your firewall allows the ports below".to_owned()
+        }
+        PortsOutcome::Unconfirmed => {
+            format!("these ports must be open; {inventory} does not say whether they are")
+        }
     }
 }

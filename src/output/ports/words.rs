@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 
+use crate::analysis::verdict::severity_of_blocked_port;
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::{ColumnTable, TableCell};
 use crate::output::ports::PortsExtras;
@@ -205,10 +206,10 @@ impl Blocked {
     }
 }
 
-/// Returns a finding for each group of blocked ports. It is an error if the swarm itself needs them.
+/// Returns a finding for each group of blocked ports.
 pub(super) fn blocked_findings(matrix: &Matrix, groups: &[Group]) -> Vec<FindingBlock> {
     let findings = groups.iter().filter_map(|group| {
-        let severity = if group.purpose.is_inner() { Severity::Error } else { Severity::Warning };
+        let severity = severity_of_blocked_port(group.purpose);
         Some(blocked(matrix, group)?.finding(severity))
     });
     findings.collect()

@@ -8,6 +8,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparedDeploy};
 use crate::change::compare::{judge_after, judge_rejected, judge_unchanged};
+use crate::change::history::FixedRejection;
 use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
 use crate::change::settings::WrittenStack;
@@ -140,7 +141,8 @@ fn review(
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
         is_old_refused,
-        is_old_guessed: old.stack.as_ref().is_some_and(OldStack::is_guessed),
+        is_old_guessed: old.stack.as_ref().is_some_and(OldStack::is_guessed)
+            || old.fixed_rejection == Some(FixedRejection::WithoutHistory),
         base_note: change.base_note.clone(),
 
         old_gaps: old.impact.as_ref().map(|it| it.old_gaps.clone()),

@@ -62,7 +62,7 @@ use crate::models::files::mention;
 use crate::models::services::services_key;
 use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
-use crate::rules::framework::change::{ChangeDoubt, ScriptError, UncheckedFile};
+use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::id;
@@ -108,14 +108,18 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
     let change = found.change();
 
-    if let [first, ..] = &change.unfollowed[..] {
+    // Another rule reports a file that the deploy has lost.
+    let is_lost = |path: &String| {
+        let mut lost = change.lost.iter();
+        lost.any(|it| matches!(it, LostInput::RequiredFile(file) if file == path))
+    };
+    let unfollowed: Vec<_> =
+        change.unfollowed.iter().filter(|it| !is_lost(&it.path)).cloned().collect();
+    if let [first, ..] = &unfollowed[..] {
         let draft = found.draft().about(FindingSubject::named(&first.path));
         draft
-            .with_doubt(ChangeDoubt::UncheckedFiles(change.unfollowed.clone()))
-            .report_known_part(
-                mention(&first.path, stack).unwrap_or(top),
-                has_changed(&change.unfollowed),
-            )
+            .with_doubt(ChangeDoubt::UncheckedFiles(unfollowed.clone()))
+            .report_known_part(mention(&first.path, stack).unwrap_or(top), has_changed(&unfollowed))
             .help(BY_HAND);
     }
 
@@ -267,7 +271,12 @@ fn has_changed(files: &[UncheckedFile]) -> String {
 pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
     // This rule is only info if nothing shows where the data is, so the data might still be left behind.
     let is_data_risk = rule == id::DATA_LEFT_BEHIND && level == Severity::Info;
-    rule == RULE.id && level < Severity::Warning || is_data_risk
+    is_unchecked_input(rule, level) || is_data_risk
+}
+
+/// Whether a finding only says that an input was not checked, so that no line of a file is at fault.
+pub(crate) fn is_unchecked_input(rule: &str, level: Severity) -> bool {
+    rule == RULE.id && level < Severity::Warning
 }
 
 /// Joins such findings, each with its message, into one sentence. Returns `None` if there are none.

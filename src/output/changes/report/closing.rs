@@ -4,11 +4,13 @@ use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::output::changes::report::effect::EffectKind;
 use crate::output::changes::report::problems::Problem;
-use crate::output::changes::report::stack::ComparedStack;
+use crate::output::changes::report::stack::{ComparedStack, StackState};
 use crate::output::plan::capitalized;
 use crate::output::text::{few, listed, shortened};
 use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::id;
 
 /// The most names of one kind in a sentence.
 const MAX_NAMES: usize = 8;
@@ -18,7 +20,27 @@ const MAX_DOUBTS: usize = 4;
 
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
-    let needs: NotChecked = stacks.iter().map(|it| &it.needs).collect();
+    let all: NotChecked = stacks.iter().map(|it| &it.needs).collect();
+    // Stacks share their networks, so one that another stack has already used exists.
+    let is_in_use = |kind, gap| {
+        kind == GapKind::ExternalNetworks
+            && stacks.iter().any(|it| {
+                it.all_gaps.has(kind, gap)
+                    && !it.needs.has(kind, gap)
+                    && it.state != StackState::New
+            })
+    };
+    let is_in_object_name = |variable: &str| {
+        let used = format!("${{{variable}}}");
+        all.each().any(|(kind, it)| kind != GapKind::Variables && it.name.contains(&used))
+    };
+
+    let mut needs = NotChecked::default();
+    for (kind, gap) in all.each() {
+        if !is_in_use(kind, gap) && !is_in_object_name(&gap.name) {
+            needs.add(kind, [gap.clone()]);
+        }
+    }
     let phrases = needs.iter().map(|(kind, names)| {
         let noun = match kind {
             GapKind::ExternalSecrets => "secret",
@@ -41,19 +63,28 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
 pub(super) struct Doubts {
     /// The changed files, each with the reason.
     files: IndexMap<String, String>,
+    /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
+    skipped: Vec<String>,
+    /// The sentences about services that might start without their data.
+    data_risks: IndexSet<String>,
     /// The sentences about other inputs.
     others: IndexSet<String>,
 }
 
 impl Doubts {
-    /// Collects the `doubts`, except those whose reason a row of the `stacks` already gives.
+    /// Collects the `doubts`, except those whose reason a row of the `stacks` already gives. `gaps` are those of
+    /// the whole change.
     pub(super) fn of<'a>(
         doubts: impl Iterator<Item = &'a Problem>,
         stacks: &[ComparedStack],
+        gaps: &NotChecked,
     ) -> Self {
         let has_rows = |path: &String| {
-            stacks.iter().any(|it| !it.rows.is_empty() && it.about.files.contains(path))
+            let mut owners = stacks.iter().filter(|it| it.about.files.contains(path));
+            owners.any(|it| it.service_effects().next().is_some())
         };
+        let mut effects = stacks.iter().flat_map(ComparedStack::service_effects);
+        let has_doubtful_row = effects.any(|it| it == EffectKind::MightRestart);
 
         let mut all = Self::default();
         for problem in doubts {
@@ -63,10 +94,25 @@ impl Doubts {
                         all.files.entry(file.path.clone()).or_insert_with(|| file.reason.clone());
                     }
                 }
-                Some(ChangeDoubt::ShownInRows) => {}
+                Some(ChangeDoubt::ShownInRows) if has_doubtful_row => {}
+                _ if problem.block.rule == Some(id::DATA_LEFT_BEHIND) => {
+                    let help = problem.block.help.iter().take(1).map(|it| sentence(&it.text));
+                    let sentences: Vec<_> =
+                        [sentence(&problem.block.message)].into_iter().chain(help).collect();
+                    all.data_risks.insert(sentences.join(" "));
+                }
                 _ => _ = all.others.insert(sentence(&problem.block.message)),
             }
         }
+
+        let skipped = gaps.each().filter(|(kind, it)| {
+            *kind == GapKind::SkippedFiles
+                && !all.files.contains_key(&it.name)
+                && !has_rows(&it.name)
+        });
+        let skipped =
+            skipped.filter_map(|(_, it)| Some(format!("{} ({})", it.name, it.cause.as_ref()?)));
+        all.skipped = skipped.collect();
         all
     }
 
@@ -89,15 +135,18 @@ impl Doubts {
             (omitted > 0).then(|| format!("and {} (-v lists them)", count(omitted, "more file"))),
         );
 
+        files.extend((!self.skipped.is_empty()).then(|| shortened(&self.skipped, most, "and")));
+
         let files =
             (!files.is_empty()).then(|| format!("Changed, but not checked: {}.", files.join("; ")));
-        files.into_iter().chain(self.others.iter().take(most).cloned()).collect()
+        let others = self.data_risks.iter().take(most).chain(self.others.iter().take(most));
+        files.into_iter().chain(others.cloned()).collect()
     }
 
     /// Returns the part of the verdict that counts them.
     pub(super) fn count(&self) -> Option<String> {
         let verb = |number| if number == 1 { "was" } else { "were" };
-        match (self.files.len(), self.others.len()) {
+        let unknown = match (self.files.len(), self.others.len()) {
             (0, 0) => None,
             (files, 0) => {
                 Some(format!("{} {} not checked", count(files, "changed file"), verb(files)))
@@ -105,7 +154,14 @@ impl Doubts {
             (files, others) => {
                 Some(format!("the effect of {} is not known", count(files + others, "change")))
             }
-        }
+        };
+
+        let data = match self.data_risks.len() {
+            0 => None,
+            1 => Some("1 service might start without its data".to_owned()),
+            many => Some(format!("{many} services might start without their data")),
+        };
+        data.into_iter().chain(unknown).reduce(|all, it| format!("{all}; {it}"))
     }
 }
 

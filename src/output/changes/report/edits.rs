@@ -61,7 +61,13 @@ impl<'a> EditWriter<'a> {
             _ => (None, None),
         };
         if change.fields.is_empty() && change.outcome != Outcome::Restart {
-            return new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect();
+            return match &change.key {
+                // The specs lack an edit that Docker rejects, such as an undeclared network.
+                Some(key) if old.is_some() && change.outcome == Outcome::Fails => {
+                    self.as_written("services", key)
+                }
+                _ => new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect(),
+            };
         }
 
         let mut edits = if old.is_some() { settings::edits("", old, new) } else { Vec::new() };

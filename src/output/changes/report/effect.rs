@@ -19,8 +19,9 @@ use crate::rules::framework::rule::Stops;
 pub(crate) enum EffectKind {
     /// The new tasks will not work.
     Fails,
-    /// The update will wait forever, or might.
+    /// The update will wait forever.
     Stalls,
+    MightStall,
     Downtime,
     FailedRequests,
     Restarts,
@@ -52,6 +53,7 @@ impl EffectKind {
         match self {
             Self::Fails
             | Self::Stalls
+            | Self::MightStall
             | Self::Downtime
             | Self::FailedRequests
             | Self::Restarts
@@ -130,6 +132,10 @@ impl ReviewedComparison<'_> {
             _ if matches!(words::scaling(change), Some((1.., 0))) => {
                 Effect::new(EffectKind::Stops, "{will} stop")
             }
+            Outcome::Restart | Outcome::InPlace if self.changes_absent_tasks(change) => {
+                let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
+                Effect::new(EffectKind::Updated, text)
+            }
             Outcome::Restart => self.restart_effect(change),
             Outcome::Unknown if words::may_restart(change) => possible_restart(change),
             Outcome::InPlace | Outcome::Scale | Outcome::Unknown => {
@@ -152,6 +158,14 @@ impl ReviewedComparison<'_> {
             Object::Secret => running.secrets.contains_key(&change.name),
             Object::Config => running.configs.contains_key(&change.name),
         }
+    }
+
+    /// Whether a change would replace the tasks of a service, if that had any.
+    fn changes_absent_tasks(&self, change: &Change) -> bool {
+        let has_no_replicas = |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
+        change.tasks.unwrap_or_default() == 0
+            && self.spec(change).is_some_and(has_no_replicas)
+            && change.fields.iter().any(|it| it.path.starts_with("TaskTemplate"))
     }
 
     /// Adds that the tasks which a change starts will not run.
@@ -179,12 +193,6 @@ impl ReviewedComparison<'_> {
             let text = "{will} restart with downtime, because the deploy removes the stack first";
             return Effect::new(EffectKind::Downtime, text);
         }
-        if change.tasks == Some(0)
-            && matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))
-        {
-            let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
-            return Effect::new(EffectKind::Updated, text);
-        }
 
         let impact = self.restart(change);
         if !matches!(impact, RestartImpact::Fails | RestartImpact::Stuck)
@@ -196,7 +204,7 @@ impl ReviewedComparison<'_> {
             RestartImpact::Fails => {
                 return Effect::new(EffectKind::Fails, "{will} restart and fail");
             }
-            RestartImpact::Stuck => return stalled_update("cannot"),
+            RestartImpact::Stuck => return stalled_update(true),
             RestartImpact::Loses(downtime) => self.lost_requests(spec, downtime),
             RestartImpact::AlreadyDown => restarts(", and {is} not running now"),
             RestartImpact::Seamless => restarts(" without downtime"),
@@ -217,9 +225,7 @@ impl ReviewedComparison<'_> {
         if !finding.is_of_placement() {
             return Some(Effect::new(EffectKind::Restarts, "{will} restart, and might fail"));
         }
-        self.plan
-            .is_none()
-            .then(|| stalled_update(if finding.breaks { "cannot" } else { "might not" }))
+        self.plan.is_none().then(|| stalled_update(finding.breaks))
     }
 
     fn lost_requests(&self, spec: &ServiceSpec, downtime: Downtime) -> Effect {
@@ -263,8 +269,12 @@ impl ReviewedComparison<'_> {
     }
 }
 
-fn stalled_update(certainty: &str) -> Effect {
-    Effect::new(EffectKind::Stalls, format!("{{will}} start an update that {certainty} finish"))
+fn stalled_update(is_certain: bool) -> Effect {
+    if is_certain {
+        Effect::new(EffectKind::Stalls, "{will} start an update that cannot finish")
+    } else {
+        Effect::new(EffectKind::MightStall, "{will} start an update that might not finish")
+    }
 }
 
 /// Returns the words for the number of tasks that restart together.
@@ -272,7 +282,9 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
     let noun = if change.tasks.is_none() { "node" } else { "task" };
     match (parallelism(spec), change.replaced().zip(change.tasks)) {
         _ if spec.mode.is_job() || change.replaced() == Some(0) => String::new(),
-        (_, Some((some, all))) if some < all => format!(" {some} of {}", count(all, "task")),
+        (_, Some((some, all))) if some < all && words::scaling(change).is_none() => {
+            format!(" {some} of {}", count(all, "task"))
+        }
         (0, _) => String::new(),
         (1, _) => format!(" one {noun} at a time"),
         (several, _) => format!(" {} at a time", count(several, noun)),

@@ -2,12 +2,16 @@
 
 use std::ops::Range;
 
+use rustc_hash::FxHashSet;
 use similar::{DiffOp, DiffTag};
 
 use crate::rules::framework::edit::lines::steps;
 
 /// An old and a new value with up to this many characters together share a line.
 const SHORT: usize = 72;
+
+/// A value with up to this many characters is shown whole.
+const WHOLE: usize = 90;
 
 /// The number of unchanged words around a changed part of a longer value.
 const CONTEXT: usize = 2;
@@ -34,6 +38,8 @@ pub(crate) struct EditLine {
     pub key: String,
     /// `None` if the value might be secret.
     pub value: Option<String>,
+    /// The value with the parts that stay the same, if `value` leaves some out.
+    whole_value: Option<String>,
     /// Follows in parentheses, such as `from shop.env`.
     pub remarks: Vec<String>,
 }
@@ -65,7 +71,16 @@ impl EditLine {
     }
 
     pub(super) fn without_value(mark: Mark, key: &str) -> Self {
-        Self { mark, key: key.to_owned(), value: None, remarks: Vec::new() }
+        Self { mark, key: key.to_owned(), value: None, whole_value: None, remarks: Vec::new() }
+    }
+
+    /// Returns the line with nothing left out, or `None` if an earlier line then has its part of the value.
+    pub(super) fn in_full(&self) -> Option<Self> {
+        match &self.whole_value {
+            None => Some(self.clone()),
+            Some(whole) if whole.is_empty() => None,
+            Some(whole) => Some(Self { value: Some(whole.clone()), ..self.clone() }),
+        }
     }
 
     /// Returns the line without its mark and its remarks.
@@ -129,6 +144,8 @@ impl Slot<'_> {
             vec![self.line(Mark::Changed, &format!("{old} → {tag}"))]
         } else if is_short(&old, &new) {
             vec![self.line(Mark::Changed, &format!("{old} → {new}"))]
+        } else if old.chars().count().max(new.chars().count()) <= WHOLE {
+            vec![self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
         } else {
             self.words(&old, &new)
         }
@@ -137,10 +154,19 @@ impl Slot<'_> {
     /// Describes a command whose words are replaced.
     pub(super) fn command(self, old: &[&str], new: &[&str]) -> Vec<EditLine> {
         let [before, after] = [old, new].map(|it| format!("[{}]", it.join(", ")));
-        if is_short(&before, &after) || old == new {
-            self.replaced(&before, &after)
+        // A flag makes sense on a line of its own, but a single word such as `-c` does not.
+        let is_whole_flag = |word: &str| word.starts_with("--") && !word.contains(' ');
+        let steps = operations(old, new);
+        let changes_only_flags = steps.iter().filter(|it| it.tag() != DiffTag::Equal).all(|step| {
+            let (removed, added) = (&old[step.old_range()], &new[step.new_range()]);
+            let replaces_word = removed.len() == 1 && added.len() == 1;
+            replaces_word || removed.iter().chain(added).all(|it| is_whole_flag(it))
+        });
+
+        if changes_only_flags && !is_short(&before, &after) && old != new {
+            without_moves(self.items(old, new), self)
         } else {
-            self.items(old, new)
+            self.replaced(&before, &after)
         }
     }
 
@@ -161,17 +187,48 @@ impl Slot<'_> {
 
     /// Returns an old and a new line for each run of changed words, with some words around it.
     fn words(self, old: &str, new: &str) -> Vec<EditLine> {
-        let [old, new] =
-            [old, new].map(|it| it.split_inclusive([' ', ',', '&', ';']).collect::<Vec<_>>());
+        let wholes = [self.line(Mark::Removed, old), self.line(Mark::Added, new)];
+        let [old, new] = [old, new].map(split_words);
         let hunks = similar::group_diff_ops(operations(&old, &new), CONTEXT);
         let ends = hunks.iter().filter_map(|it| it.first().zip(it.last()));
-        ends.flat_map(|(first, last)| {
+        let excerpts = ends.flat_map(|(first, last)| {
             let old = excerpt(&old, first.old_range().start..last.old_range().end);
             let new = excerpt(&new, first.new_range().start..last.new_range().end);
             [self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
-        })
-        .collect()
+        });
+
+        // The first pair stands for the whole values, and the others for nothing more.
+        let mut lines: Vec<_> = excerpts.collect();
+        let mut wholes = wholes.into_iter().map(|it| it.value);
+        for line in &mut lines {
+            line.whole_value = wholes.next().flatten().or_else(|| Some(String::new()));
+        }
+        lines
     }
+}
+
+/// Splits a value after its separators. Only a word that is too long to be shown whole is split like a path.
+fn split_words(value: &str) -> Vec<&str> {
+    let words = value.split_inclusive([' ', ',', '&', ';']);
+    let split_if_long = |word| {
+        let is_long = str::len(word) > WHOLE;
+        str::split_inclusive(word, move |it| is_long && "/:|".contains(it))
+    };
+    words.flat_map(split_if_long).collect()
+}
+
+/// Leaves out the flags that only change their position.
+fn without_moves(lines: Vec<EditLine>, slot: Slot) -> Vec<EditLine> {
+    let values = |mark| -> FxHashSet<_> {
+        lines.iter().filter(|it| it.mark == mark).map(|it| it.value.clone()).collect()
+    };
+    let moved = &values(Mark::Removed) & &values(Mark::Added);
+
+    let mut kept: Vec<_> = lines.into_iter().filter(|it| !moved.contains(&it.value)).collect();
+    if !moved.is_empty() {
+        kept.push(slot.line(Mark::Changed, "the order of the arguments has changed"));
+    }
+    kept
 }
 
 fn is_short(old: &str, new: &str) -> bool {

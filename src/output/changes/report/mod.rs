@@ -69,7 +69,7 @@ pub(crate) struct ComparedChange {
 /// A report, in the order of its parts in a terminal. Its texts are masked, but not escaped.
 pub(crate) struct DiffReport<'a> {
     /// Sentences that name the compared commit.
-    pub(super) base_notes: Vec<&'a str>,
+    pub(super) base_notes: Vec<String>,
     pub(super) sections: Vec<Section>,
     pub(super) findings: Vec<FindingBlock>,
     /// The stacks, for the details that the user has asked for.
@@ -139,7 +139,7 @@ impl<'a> DiffReport<'a> {
             it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
         });
         let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
-        let doubts = Doubts::of(doubts, stacks);
+        let doubts = Doubts::of(doubts, stacks, &change.gaps);
         let shown = shown_problems(others, change, options);
 
         let mut findings = counted_findings(&shown, policy);
@@ -161,11 +161,9 @@ impl<'a> DiffReport<'a> {
                 .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
         }
 
-        let base_notes: IndexSet<_> =
-            stacks.iter().filter_map(|it| it.base_note.as_deref()).collect();
         let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
         Self {
-            base_notes: Vec::from_iter(base_notes),
+            base_notes: base_notes(stacks),
             sections: sections::of(stacks, view),
             findings: blocks(&shown, stacks, options),
             stacks,
@@ -190,6 +188,17 @@ impl<'a> DiffReport<'a> {
             .filter(|it| kinds.contains(it))
             .count()
     }
+}
+
+/// Returns the sentences that name the compared commits. Each names its stack, unless it applies to all changed ones.
+fn base_notes(stacks: &[ComparedStack]) -> Vec<String> {
+    let notes = stacks.iter().filter_map(|stack| {
+        let note = stack.base_note.as_ref()?;
+        let is_general =
+            stacks.iter().all(|it| it.rows.is_empty() || it.base_note == stack.base_note);
+        Some(if is_general { note.clone() } else { format!("{}: {note}", stack.about.name) })
+    });
+    Vec::from_iter(notes.collect::<IndexSet<_>>())
 }
 
 /// Returns the problems that the report shows, the most serious first. Each has the label of its stack.

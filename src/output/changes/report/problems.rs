@@ -49,7 +49,7 @@ impl Problem {
 }
 
 /// The help for a failure that no finding explains.
-pub(super) const SEE_CHECK: &str = "run `swarm-plan check --select all` to find the line";
+pub(super) const SEE_CHECK: &str = "run `swarm-plan check` to find the line";
 
 /// Returns the problems of a deploy. The comparison and the plan add what they know to the findings.
 pub(super) fn of_comparison(

@@ -35,8 +35,9 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     }
     if let Some((_, rest)) = new.as_ref().and_then(|it| it.split_once(RENEWED)) {
         let variable = rest.split('}').next().unwrap_or_default();
-        let subject = item.map(|it| format!("{it} gets ")).unwrap_or_default();
-        return vec![bare.line(Mark::Changed, &format!("{subject}a new value of {variable}"))];
+        let subject = item.map(|it| format!("{it} has ")).unwrap_or_default();
+        let text = format!("{subject}new content, under a new value of {variable}");
+        return vec![bare.line(Mark::Changed, &text)];
     }
 
     let is_assignment = has_named_entries(key) && key != "networks" || key.ends_with(".options");

@@ -23,6 +23,20 @@ use crate::rules::framework::change::WrittenEdit;
 /// The noun of the objects that need none in a row.
 pub(super) const SERVICE: &str = "service";
 
+/// The keys of a service that need not replace its tasks.
+const KEYS_WITHOUT_RESTART: [&str; 6] = [
+    "deploy.labels",
+    "deploy.replicas",
+    "deploy.update_config",
+    "deploy.rollback_config",
+    "deploy.placement",
+    "deploy.endpoint_mode",
+];
+
+/// The common keys that only Compose uses.
+const IGNORED_KEYS: [&str; 6] =
+    ["build", "container_name", "depends_on", "profiles", "restart", "x-"];
+
 /// What happens to one or more objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Row {
@@ -42,6 +56,24 @@ impl Row {
     pub(super) fn new(noun: &'static str, name: String, effect: Effect) -> Self {
         let (affected, edits, notes) = Default::default();
         Self { noun, names: vec![name], effect, affected, edits, notes }
+    }
+
+    /// Claims the usual effect of the edits for a file that Docker rejects on its own, such as one that a script merges
+    /// with others.
+    pub(super) fn assume_accepted(&mut self) {
+        let has_key =
+            |keys: &[&str], edit: &EditLine| keys.iter().any(|it| edit.key.starts_with(it));
+        let mut effective = self.edits.iter().filter(|it| !has_key(&IGNORED_KEYS, it)).peekable();
+        self.effect = match self.effect.kind {
+            _ if self.noun != SERVICE => return,
+            EffectKind::New => Effect::new(EffectKind::Created, "{will} be created"),
+            EffectKind::Changed if effective.peek().is_none() => return,
+            EffectKind::Changed if effective.all(|it| has_key(&KEYS_WITHOUT_RESTART, it)) => {
+                Effect::new(EffectKind::Updated, "{will} be updated")
+            }
+            EffectKind::Changed => Effect::new(EffectKind::Restarts, "{will} restart"),
+            _ => return,
+        };
     }
 
     /// Whether it is about the service with this key.
@@ -157,10 +189,19 @@ impl RowBuilder<'_> {
 
         let mut row =
             Row::new(change.object.word(), self.name_of(change), self.reviewed.effect(change));
-        row.notes = shown.told.iter().cloned().chain(edits::notes(change, shown)).collect();
-        if !matches!(change.outcome, Outcome::None | Outcome::Delete) {
-            row.edits = self.writer.of_change(change, shown);
+        row.notes.clone_from(&shown.told);
+        if self.reviewed.diff.succeeds() {
+            row.notes.extend(edits::notes(change, shown));
         }
+        row.edits = match (&change.key, change.outcome) {
+            (_, Outcome::None | Outcome::Delete) => Vec::new(),
+            (Some(key), _)
+                if self.reviewed.review.is_old_guessed && change.object == Object::Service =>
+            {
+                self.writer.as_written("services", key)
+            }
+            _ => self.writer.of_change(change, shown),
+        };
 
         if let Some(spec) = self.reviewed.spec(change) {
             let image = &spec.task_template.container_spec.image;
@@ -228,13 +269,13 @@ impl RowBuilder<'_> {
         }
         let affected = self.dependents.of(&change.name);
         let callers = affected.callers.iter().map(|it| self.namespace().strip(it).to_owned());
-        affected
-            .routes
-            .iter()
-            .cloned()
-            .chain(callers)
-            .map(|it| self.writer.mask.text(&it))
-            .collect()
+        // A route to a path adds nothing if its whole host is named.
+        let is_below_other = |route: &String| {
+            let host = route.split_once('/').map(|(host, _)| host);
+            host.is_some_and(|host| affected.routes.iter().any(|it| it == host))
+        };
+        let routes = affected.routes.iter().filter(|it| !is_below_other(it));
+        routes.cloned().chain(callers).map(|it| self.writer.mask.text(&it)).collect()
     }
 
     /// Returns a row for each service that will keep running, unless a finding says so.
@@ -261,15 +302,7 @@ impl RowBuilder<'_> {
                     let names = unshown.variables.iter().map(|it| format!("`{}`", mask.text(it)));
                     variables.entry(service).or_default().extend(names);
                 }
-                _ => {
-                    let text = "might restart, depending on how the deploy processes the file";
-                    add_text_edit(
-                        rows,
-                        &unshown.edit,
-                        Effect::new(EffectKind::MightRestart, text),
-                        mask,
-                    );
-                }
+                _ => self.add_unevaluated_edit(rows, &unshown.edit),
             }
         }
 
@@ -280,6 +313,32 @@ impl RowBuilder<'_> {
                 rows.push(Row { edits, ..Row::new(SERVICE, mask.text(service), effect) });
             }
         }
+    }
+
+    /// Adds an edit of a line that only a step before Docker makes sense of, such as a line of a template.
+    fn add_unevaluated_edit(&self, rows: &mut Vec<Row>, edit: &WrittenEdit) {
+        let text = "might restart, depending on how the deploy processes the file";
+        let effect = Effect::new(EffectKind::MightRestart, text);
+
+        // The parsed entry is easier to read than its lines, if it has the edit.
+        if let [section, service, key, ..] = &edit.keys[..]
+            && section == "services"
+        {
+            let mut written = self.writer.as_written("services", service);
+            written.retain(|it| it.key == *key);
+            let name = self.writer.mask.text(service);
+            if !written.is_empty() {
+                if !rows.iter().any(|it| it.is_of_service(&name)) {
+                    rows.push(Row::new(SERVICE, name.clone(), effect));
+                }
+                for row in rows.iter_mut().filter(|it| it.is_of_service(&name)) {
+                    row.edits.retain(|it| it.key != *key);
+                    row.edits.extend_from_slice(&written);
+                }
+                return;
+            }
+        }
+        add_text_edit(rows, edit, effect, self.writer.mask);
     }
 
     /// Lists the routes that appear or move below the service that causes it. A finding reports a lost route.

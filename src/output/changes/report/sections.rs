@@ -16,6 +16,10 @@ const MAX_ROWS: usize = 12;
 const MAX_EDITS: usize = 15;
 const MAX_NAMES: usize = 12;
 
+/// A report with more sections than the first number shows only the second.
+const MAX_SECTIONS: usize = 20;
+const SECTIONS_OF_LONG_REPORT: usize = 8;
+
 /// The most routes and callers that a row names.
 const MAX_AFFECTED: usize = 2;
 
@@ -44,10 +48,23 @@ pub(crate) struct ShownRow {
 }
 
 /// Returns a section for each stack that has rows.
-pub(super) fn of(stacks: &[ComparedStack], view: View) -> Vec<Section> {
+pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
     let mut alike: IndexMap<_, Vec<&ComparedStack>> = IndexMap::new();
-    for stack in stacks.iter().filter(|it| !it.rows.is_empty()) {
+    for stack in all.iter().filter(|it| !it.rows.is_empty()) {
         alike.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
+    }
+
+    // A stack with a problem is always shown.
+    let mut others = Vec::new();
+    if !view.shows_all() && alike.len() > MAX_SECTIONS {
+        let mut room = SECTIONS_OF_LONG_REPORT;
+        alike.retain(|_, stacks| {
+            let is_kept = room > 0
+                || stacks.iter().flat_map(|it| &it.problems).any(|it| it.weight.is_notable());
+            room = room.saturating_sub(1);
+            others.extend(stacks.iter().copied().filter(|_| !is_kept));
+            is_kept
+        });
     }
 
     let mut folder = RowFolder { shows_all: view.shows_all(), printed: FxHashMap::default() };
@@ -57,7 +74,7 @@ pub(super) fn of(stacks: &[ComparedStack], view: View) -> Vec<Section> {
         let (rows, omitted) = rows.split_at(shown);
         let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
         Section {
-            headings: headings(stacks, folder.shows_all),
+            headings: headings(stacks, all, folder.shows_all),
             rows: rows
                 .iter()
                 .map(|it| folder.show(it, &stacks[0].label, *is_hypothetical))
@@ -66,7 +83,22 @@ pub(super) fn of(stacks: &[ComparedStack], view: View) -> Vec<Section> {
                 .then(|| format!("and {} (-v lists them)", count(omitted, "more change"))),
         }
     });
-    sections.collect()
+    sections.chain(omitted_stacks(&others)).collect()
+}
+
+/// Returns a section that only counts some stacks, and says what was edited in them.
+fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
+    let edits = stacks.iter().flat_map(|it| &it.rows).flat_map(|it| &it.edits);
+    let keys = Vec::from_iter(edits.map(|it| &it.key).collect::<IndexSet<_>>());
+    let edited =
+        if keys.is_empty() { String::new() } else { format!(", with edits of {}", few(&keys)) };
+
+    let heading = format!("and {}{edited} (-v lists them)", count(stacks.len(), "more stack"));
+    (!stacks.is_empty()).then(|| Section {
+        headings: vec![heading],
+        rows: Vec::new(),
+        omitted: None,
+    })
 }
 
 /// Joins the objects with the same effect and the same edits, and puts the most noticeable rows first.
@@ -89,9 +121,32 @@ fn merged(rows: &[Row]) -> Vec<Row> {
     merged
 }
 
-fn headings(stacks: &[&ComparedStack], shows_all: bool) -> Vec<String> {
-    let headings: IndexSet<_> = stacks.iter().map(|it| heading(it)).collect();
-    let mut headings = Vec::from_iter(headings);
+/// Names the stacks that share their rows, and their files. `all` has the other stacks too.
+fn headings(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> Vec<String> {
+    let first = &stacks[0].about;
+    let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
+    let common =
+        first.files.iter().find(|file| stacks.iter().all(|it| it.about.files.contains(file)));
+    if let Some(file) = common.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
+    {
+        return vec![format!("{} ({} deploys of {file})", first.name, stacks.len())];
+    }
+
+    let mut by_files: IndexMap<_, IndexSet<_>> = IndexMap::new();
+    for stack in stacks {
+        let name = if stack.about.files.is_empty() { &stack.label } else { &stack.about.name };
+        by_files.entry(files_of(stack, stacks, all)).or_default().insert(name);
+    }
+    let headings = by_files.into_iter().map(|(files, names)| {
+        let names = listed(&Vec::from_iter(names));
+        match files {
+            _ if stacks[0].is_hypothetical => format!("{files} (if you deploy this file)"),
+            _ if files.is_empty() => names,
+            _ => format!("{names} ({files})"),
+        }
+    });
+
+    let mut headings: Vec<_> = headings.collect();
     if !shows_all && headings.len() > MAX_HEADINGS + 1 {
         let others = headings.split_off(MAX_HEADINGS).len();
         headings.push(format!("and {} with the same changes", count(others, "more stack")));
@@ -99,23 +154,26 @@ fn headings(stacks: &[&ComparedStack], shows_all: bool) -> Vec<String> {
     headings
 }
 
-/// Names a stack and its files, as in `shop (production: stack.yml)`.
-fn heading(stack: &ComparedStack) -> String {
+/// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
+/// one of `all` stacks that is not among the `alike` ones.
+fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStack]) -> String {
     let files = few(&stack.about.files);
-    if stack.is_hypothetical {
-        return format!("{files} (if you deploy this file)");
-    }
-    if stack.about.files.is_empty() {
-        return stack.label.clone();
-    }
+    let is_twin = |other: &ComparedStack| {
+        other.about.name == stack.about.name && other.about.files == stack.about.files
+    };
+    let twins = all.iter().filter(|it| is_twin(it)).count();
 
-    let name = &stack.about.name;
-    let qualifier = stack.label.strip_prefix(name.as_str()).unwrap_or_default();
+    let qualifier = stack.label.strip_prefix(stack.about.name.as_str()).unwrap_or_default();
     let qualifier = qualifier.trim_matches([' ', '(', ')']);
-    // A qualifier is only a number, or a part of a path, if no environment tells the stack from its namesakes.
-    let is_in_files =
-        qualifier.split(", ").all(|it| files.contains(it) || it.parse::<u32>().is_ok());
-    if is_in_files { format!("{name} ({files})") } else { format!("{name} ({qualifier}: {files})") }
+    if twins == 1 || qualifier.is_empty() {
+        files
+    } else if qualifier.parse::<u32>().is_ok() {
+        // No environment tells the twins apart, but their commands do.
+        let are_all_alike = alike.iter().filter(|it| is_twin(it)).count() == twins;
+        if are_all_alike { files } else { format!("{files}, {}", stack.about.from) }
+    } else {
+        format!("{qualifier}: {files}")
+    }
 }
 
 struct RowFolder<'a> {
@@ -164,7 +222,7 @@ impl<'a> RowFolder<'a> {
     /// Returns the edits to print, and a line that stands for the others.
     fn edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
         if self.shows_all {
-            return (row.edits.clone(), None);
+            return (row.edits.iter().filter_map(EditLine::in_full).collect(), None);
         }
 
         if let Some((service, other)) = self.printed.get(&row.edits[..]) {

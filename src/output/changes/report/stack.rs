@@ -18,7 +18,7 @@ use crate::output::changes::report::effect::{Effect, EffectKind};
 use crate::output::changes::report::problems::{self, Problem};
 use crate::output::changes::report::rows::{self, Row, SERVICE};
 use crate::output::changes::report::{ReportOptions, verdict};
-use crate::output::changes::{RejectedComparison, ReviewedComparison, left, words};
+use crate::output::changes::{RejectedComparison, ReviewedComparison, View, left, words};
 use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::views::order::CaptionedLines;
 use crate::output::{About, PlanFormat};
@@ -130,7 +130,7 @@ impl ComparedStack {
             ..Self::new(about, label, StackState::Unchanged)
         };
         stack.add_gaps(reviewed);
-        stack.add_notes(reviewed, &mask);
+        stack.add_notes(reviewed, &mask, options.view);
         if options.format == PlanFormat::Html {
             stack.details.plan = PlanData::of(reviewed, &stack)?;
         }
@@ -176,6 +176,13 @@ impl ComparedStack {
             stack.document = document.into_bytes()?;
         }
         Ok(stack)
+    }
+
+    /// Returns what would happen if a command deployed the file. Its findings are not reported.
+    pub(crate) fn into_hypothetical(self) -> Self {
+        let Self { about, label, mut rows, .. } = self;
+        rows.iter_mut().for_each(Row::assume_accepted);
+        Self { rows, is_hypothetical: true, ..Self::new(about, label, StackState::Unchanged) }
     }
 
     /// Returns its problems, for a verdict.
@@ -228,7 +235,7 @@ impl ComparedStack {
             self.hiding_gaps.add(kind, [gap.clone()]);
         }
 
-        let cause = "cannot compare the content, which Docker does not allow to change";
+        let cause = "its content cannot be compared, and Docker rejects a change to it";
         let unread = reviewed.diff.changes().filter(|it| it.is_unread() && it.fields.len() == 1);
         let unread: Vec<_> = unread.map(|it| Gap::new(it.name.clone(), cause, None)).collect();
         // A commit cannot edit a file that Git does not have.
@@ -238,7 +245,7 @@ impl ComparedStack {
         self.all_gaps.add(GapKind::UnreadParts, unread);
     }
 
-    fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask) {
+    fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask, view: View) {
         let diff = reviewed.diff;
         // Docker does not undo the part of a deploy that it has applied.
         let halt = diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
@@ -252,7 +259,11 @@ impl ComparedStack {
             .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
         self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
         self.notes.extend(reviewed.review.asides.iter().map(|it| mask.text(it)));
-        self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
+
+        // The reviewer of a commit would read this each time.
+        if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {
+            self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
+        }
     }
 }
 
@@ -275,14 +286,10 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
     needs
 }
 
-/// Says what a deploy without changes still restarts. The reviewer of a commit would read this each time.
+/// Says what a deploy without changes still restarts.
 fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str> {
     let diff = reviewed.diff;
-    if !diff.is_empty()
-        || !diff.succeeds()
-        || reviewed.review.old_gaps.is_some()
-        || reviewed.review.is_untouched
-    {
+    if !diff.is_empty() || !diff.succeeds() {
         return None;
     }
     if diff.specs.services.values().any(|it| it.mode.is_job()) {

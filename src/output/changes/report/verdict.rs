@@ -33,9 +33,11 @@ pub(super) struct Counts<'a> {
 pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
     let mut parts = problems(verdict, counts);
 
-    let fixed: Vec<_> = counts.stacks.iter().filter(|it| it.is_fixed).map(|it| &it.label).collect();
+    // A repair is no news if the same stack fails for another reason.
+    let fixed = counts.stacks.iter().filter(|it| it.is_fixed && it.state != StackState::Fails);
+    let fixed: Vec<_> = fixed.map(|it| &it.label).collect();
     if !fixed.is_empty() {
-        parts.push(format!("Docker no longer rejects {}", stack_names(&fixed)));
+        parts.push(format!("Docker no longer rejects {}", counts.stack_names(&fixed)));
     }
 
     if counts.troubles > 0 {
@@ -43,7 +45,14 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
     }
 
     let stacks: Vec<_> = counts.stacks.iter().collect();
-    let has_effects = stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone);
+    let has_effects = stacks.iter().any(|it| {
+        let is_deployed =
+            !it.is_hypothetical && !matches!(it.state, StackState::Fails | StackState::Refused);
+        let has_rows = it.rows.iter().any(|it| it.effect.kind != EffectKind::Noted);
+        it.service_effects().any(|it| it != EffectKind::Noted)
+            || is_deployed && has_rows
+            || it.state == StackState::Gone
+    });
     if has_effects || parts.is_empty() && counts.doubts.is_none() {
         parts.push(effects(&stacks));
     }
@@ -87,7 +96,11 @@ fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
 
     if let Some(failure) = failure {
         let is_cause = |it: &Weight| (it.effect(), it.blame()) == (failure.effect, failure.blame);
-        parts.push(failed_deploy(failure, findings.iter().filter(|it| is_cause(it)).count()));
+        parts.push(failed_deploy(
+            failure,
+            counts,
+            findings.iter().filter(|it| is_cause(it)).count(),
+        ));
         findings.retain(|it| !is_cause(it) && it.is_of_change());
     }
 
@@ -107,8 +120,13 @@ fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
             parts.extend((new.len() > errors).then(warnings));
         }
         _ => {
-            let more = if failure.is_some() && errors > 0 { "also " } else { "" };
-            parts.push(format!("{more}{}", finding_counts(new.iter().map(|it| it.severity()))));
+            let counted = finding_counts(new.iter().map(|it| it.severity()));
+            let follows_errors = failure.is_some_and(|it| it.blame >= Blame::Past);
+            parts.push(if follows_errors {
+                counted.replacen(" error", " other error", 1)
+            } else {
+                counted
+            });
         }
     }
     if !existing.is_empty() {
@@ -122,8 +140,8 @@ fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
 }
 
 /// Says which deploys fail. `causes` is the number of findings in the report that make them fail.
-fn failed_deploy(failure: &DeployFailure, causes: usize) -> String {
-    let stacks = stack_names(&failure.stacks);
+fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> String {
+    let stacks = counts.stack_names(&failure.stacks);
     let errors = count(causes.max(1), "error");
     match (failure.blame, failure.effect) {
         (Blame::UnchangedStack | Blame::UnchangedGuess, effect) => {
@@ -144,9 +162,18 @@ fn failed_deploy(failure: &DeployFailure, causes: usize) -> String {
     }
 }
 
-fn stack_names(labels: &[impl AsRef<str>]) -> String {
-    let names: Vec<_> = labels.iter().map(AsRef::as_ref).collect();
-    shortened(&names, MAX_STACKS, "and")
+impl Counts<'_> {
+    /// Names the stacks with these labels. One that has a section needs only its name, unless another section has that too.
+    fn stack_names(&self, labels: &[impl AsRef<str>]) -> String {
+        let shown = || self.stacks.iter().filter(|it| !it.rows.is_empty());
+        let name_of = |label: &str| {
+            let name = &shown().find(|it| it.label == label)?.about.name;
+            (shown().filter(|it| it.about.name == *name).count() == 1).then_some(name.as_str())
+        };
+        let names: Vec<_> =
+            labels.iter().map(AsRef::as_ref).map(|it| name_of(it).unwrap_or(it)).collect();
+        shortened(&names, MAX_STACKS, "and")
+    }
 }
 
 /// Counts the services of some stacks by their effect, or says that nothing changes.
@@ -221,6 +248,7 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
     let future = |kind: Kind, verb: &str| (number(&[kind]), format!("{will} {verb}"));
     let clauses = [
         future(Kind::Stalls, "not finish updating"),
+        counted(Kind::MightStall, "might not finish updating", "might not finish updating"),
         (restarts, format!("{will} restart{noticed}")),
         future(Kind::Removed, "be removed"),
         future(Kind::Stops, "stop"),

@@ -94,7 +94,14 @@ pub(super) fn take_moved_labels(edits: &mut Vec<SettingEdit>) -> Vec<EditLine> {
 pub(super) fn of_new_service(service: &Setting, mask: &Mask) -> Vec<EditLine> {
     let edits =
         KEYS_OF_NEW_SERVICE.iter().flat_map(|key| settings::edits(key, None, service.at(key)));
-    edits.flat_map(|it| lines(&it, mask)).collect()
+    let is_default = |edit: &SettingEdit| {
+        let text = edit.new.map(Setting::texts).unwrap_or_default();
+        matches!(
+            (edit.key.as_str(), &text[..]),
+            ("deploy.mode", ["replicated"]) | ("deploy.replicas", ["1"])
+        )
+    };
+    edits.filter(|it| !is_default(it)).flat_map(|it| lines(&it, mask)).collect()
 }
 
 /// Returns the lines for an edit that was only compared as text. `keys` lead from its object to the lines.

@@ -65,7 +65,9 @@ impl Entrances {
             RequestPath::HostPort if update.course.min_running > 0 => {
                 return Some(Downtime::OnEachNode(format!("for {lasts}")));
             }
-            _ if is_only_unready => "until the new task is ready".to_owned(),
+            _ if is_only_unready => {
+                "until the new task is ready, because there is no health check".to_owned()
+            }
             RequestPath::Traefik { .. } => {
                 format!("for up to {lasts} while Traefik switches tasks")
             }
