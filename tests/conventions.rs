@@ -239,6 +239,23 @@ fn only_the_analysis_builds_a_status() {
     assert_eq!(found, [""; 0]);
 }
 
+/// A report or a command takes its verdict from `analysis::verdict`, and a finding its severity from its weight.
+#[test]
+fn reports_and_commands_decide_no_verdict() {
+    let sign = r"(verdict|headline)\( *Sign::(Works|Unknown|Risk|Fails)";
+    let weight = r"Weight::(without_finding|in_deploy)\(";
+    let severity = r"\{ Severity::Error \} else \{ Severity::Warning \}";
+    let examples = ["Weight::without_finding(", "{ Severity::Error } else { Severity::Warning }"];
+    let mut found = files_with(&format!("{sign}|{weight}|{severity}"), &examples);
+    found.retain(|it| it.starts_with("output/") || it.starts_with("cli/"));
+    assert_eq!(found, [""; 0]);
+
+    // The results of these commands don't follow from a list of findings.
+    let mut found = files_with(r"clean_if\(", &["Outcome::clean_if("]);
+    found.sort();
+    assert_eq!(found, ["cli/convert/mod.rs", "cli/outcome.rs", "cli/ports.rs", "cli/watch/mod.rs"]);
+}
+
 #[test]
 fn every_source_file_has_a_module_comment() {
     for file in files("src").iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {

@@ -158,7 +158,8 @@ const tests = {
     write("1.29", 17);
     for (const [stacks, drawn] of [[["shop"], ["shop_web"]], [[], ["shop_web", "blog_web"]]]) {
       const { page, done } = await open("change", spawnSync(program, ["diff", "HEAD", ...stacks, "--format", "html"], { cwd, encoding: "utf8" }).stdout);
-      assert.match(await page.locator(".verdict").innerText(), /PostgreSQL 17[^]*dump the data/);
+      assert.match(await page.locator(".verdict").innerText(), /1 error will break shop/);
+      assert.match(await page.locator(".problem").first().innerText(), /PostgreSQL 17[^]*dump the data/);
       assert.deepEqual(await page.locator(".change", { hasText: "postgres:16" }).locator("del, ins").allInnerTexts(), ["postgres:16", "17"]);
       assert.deepEqual(await page.locator("[data-update]:visible").evaluateAll((them) => them.map((it) => it.dataset.update)), drawn);
       assert.doesNotMatch(await page.locator("main").innerText(), /`/);

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::engine::{Server, engine, swarm};
 use crate::support::git;
-use crate::support::{read, root};
+use crate::support::{read, root, verdict};
 
 fn run(folder: &Path, args: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
@@ -50,13 +50,10 @@ fn compares_the_whole_swarm_with_the_repository() {
         printed
     };
     let printed = live(&web);
-    assert!(printed.starts_with("! 3 of 3 stacks differ from the files\n"), "{printed}");
-    assert!(printed.contains("\nshop_web  image: runs revision "), "{printed}");
-    assert!(printed.contains("\nblog      is not deployed (blog.yml)\n"), "{printed}");
-    assert!(
-        printed.contains("\nold       is running, but has no stack file (old_db)\n"),
-        "{printed}"
-    );
+    assert!(verdict(&printed).starts_with("! the swarm needs attention in 2 places"), "{printed}");
+    assert!(printed.contains("~ image: shop:1 → 2\n      It runs revision "), "{printed}");
+    assert!(printed.contains("! blog is not deployed (blog.yml)\n"), "{printed}");
+    assert!(printed.contains("! old is running, but has no stack file (old_db)\n"), "{printed}");
     let mut swarm = swarm();
     let mut standalone = web.clone();
     (standalone["Name"], standalone["Labels"]) = (json!("debug"), json!({}));
@@ -73,5 +70,5 @@ fn compares_the_whole_swarm_with_the_repository() {
     let mut by_hand = web.clone();
     by_hand["Mode"]["Replicated"]["Replicas"] = json!(5);
     let printed = live(&by_hand);
-    assert!(printed.contains("changed by hand (no commit has the running value)"), "{printed}");
+    assert!(printed.contains("changed by hand: no commit has the running value"), "{printed}");
 }

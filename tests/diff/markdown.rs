@@ -39,14 +39,14 @@ fn the_reason_for_a_pending_task_is_not_collapsed() {
     let folder = stacks(2);
     folder.write("s0.yml", WEB.replace("2}", "2, resources: {reservations: {memory: 9G}}}"));
     let (text, shown) = comment(&folder, "");
-    assert!(shown.starts_with("### ❌") && shown.contains("pending"), "{text}");
+    assert!(shown.starts_with("### ❌") && shown.contains("9 GiB"), "{text}");
 }
 
 #[test]
-fn the_whole_plan_is_added_on_request() {
+fn the_timeline_is_added_on_request() {
     let folder = stacks(1);
     folder.write("s0.yml", WEB.replace("1.4", "1.5"));
-    assert!(comment(&folder, " --show placement").0.contains("```mermaid"));
+    assert!(comment(&folder, " --show updates").0.contains("```mermaid"));
 }
 
 #[test]
@@ -55,13 +55,14 @@ fn many_fields_and_many_stacks_show_each_edit_once() {
     let variables: String = (0..20).map(|it| format!("      NAME_{it}: x\n")).collect();
     folder.write("s0.yml", format!("{WEB}    environment:\n{variables}"));
     let (text, shown) = comment(&folder, "");
-    assert_eq!(shown.matches("`added: x`").count(), 20, "{text}");
+    assert!(shown.matches("=x").count() == 15 && shown.contains("5 more edits"), "{text}");
     for index in 1..5 {
         folder.write(&format!("s{index}.yml"), WEB.replace("1.4", "1.5"));
     }
     let (text, shown) = comment(&folder, "");
     assert!(
-        shown.contains("s1_web, s2_web, s3_web, s4_web") && shown.matches("1.4 → 1.5").count() == 1,
+        shown.contains("**s1 (s1.yml)**<br>**s2 (s2.yml)**")
+            && shown.matches("1.4 → 1.5").count() == 1,
         "{text}"
     );
 }

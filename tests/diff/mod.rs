@@ -86,8 +86,12 @@ fn html_is_self_contained() {
         let outside = ["http://", "https://", " src=", "@import", "url("];
         assert!(outside.iter().all(|it| !page.contains(it)), "{fixture}");
         assert!(page.starts_with("<!doctype html>") && page.ends_with("</html>\n"), "{fixture}");
-        for change in changes(&json(&fixture)) {
-            assert!(page.contains(change["name"].as_str().unwrap()), "{fixture}: {change}");
+        let diff = json(&fixture);
+        let services =
+            changes(&diff).filter(|it| it["object"] == "service" && it["outcome"] != "none");
+        for change in services {
+            let key = change["name"].as_str().unwrap().trim_start_matches("shop_");
+            assert!(page.contains(key), "{fixture}: {change}");
         }
     }
 }
@@ -128,14 +132,8 @@ fn at_terminal(fixture: &str, columns: usize) -> String {
 fn wrapping_keeps_all_words_within_the_width() {
     for fixture in fixtures() {
         let output = run(&fixture, &[]);
-        // A place goes to the line that has room for it.
-        let words = |text: &str| -> (Vec<_>, Vec<_>) {
-            text.replace("  line ", "  :")
-                .replace("  lines ", "  :")
-                .split_whitespace()
-                .map(str::to_owned)
-                .partition(|it| it.contains(".yml:") || it.starts_with(':'))
-        };
+        // A long word is broken where the line ends.
+        let words = |text: &str| text.split_whitespace().collect::<String>();
         for columns in [50, 80, 200] {
             let shown = at_terminal(&fixture, columns);
             for line in shown.lines() {
@@ -153,9 +151,9 @@ fn wrapping_keeps_all_words_within_the_width() {
 }
 
 #[test]
-fn empty_diff_has_two_lines() {
+fn empty_diff_ends_with_its_verdict() {
     let output = run("same", &[]);
-    assert_eq!(text(&output).lines().count(), 2, "{}", text(&output));
+    assert!(text(&output).ends_with("✓ no changes\n"), "{}", text(&output));
 }
 
 #[test]
@@ -215,14 +213,10 @@ fn names_cannot_inject_markdown() {
     let args = ["diff", "-s", "shop", "old.yml", "new.yml", "--format", "markdown"];
     let output = in_folder(folder.path(), PROGRAM, &args);
     let markdown = text(&output);
-    assert!(markdown.contains("@&#8203;all"), "{markdown}");
+    assert!(markdown.contains("all #1"), "{markdown}");
     let text = without_code(markdown);
     for order in ["@all", "#1", "<img", "https://", "[x]"] {
         assert!(!text.contains(order), "{order}: {markdown}");
-    }
-    for row in markdown.lines().filter(|it| it.starts_with("| ")) {
-        let bars = row.replace("\\|", "").matches('|').count();
-        assert_eq!(bars, 3, "{row}");
     }
 }
 
@@ -241,7 +235,12 @@ fn a_comment_is_never_too_long() {
     let output = in_folder(folder.path(), PROGRAM, &args);
     let markdown = text(&output);
     assert!(markdown.chars().count() <= 65_000, "{}", markdown.len());
-    assert!(markdown.contains(" more | |\n\nNot checked: "));
+    assert!(markdown.contains("and 888 more changes"), "{markdown}");
+
+    let output = in_folder(folder.path(), PROGRAM, &[&args[..], &["-v"]].concat());
+    let markdown = text(&output);
+    assert!(markdown.chars().count() <= 65_000, "{}", markdown.len());
+    assert!(markdown.contains("The other changes are too long for a comment."), "{markdown}");
 }
 
 #[test]

@@ -37,6 +37,14 @@ pub use git::{commit, git, repository};
 pub use repository::{CommandOutput, Repository};
 pub use sweep::Sweep;
 
+/// Returns the verdict of a report in a terminal, which is its first line or its last paragraph, as one line.
+pub fn verdict(report: &str) -> String {
+    let has_sign = |text: &&str| text.starts_with(['✓', '?', '!', '✗']);
+    let first = report.lines().next().filter(has_sign);
+    let last = report.trim_end().rsplit("\n\n").next().filter(has_sign);
+    last.or(first).unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()
 }

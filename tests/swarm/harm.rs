@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
-use crate::support::Repository;
+use crate::support::{Repository, verdict};
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::registry::Registry;
 
@@ -75,12 +75,12 @@ fn an_update_moves_a_database_away_from_its_volume() {
             &folder,
             &format!("{command} --live --resolve-image never -c stack.yml shop"),
         );
-        assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
+        assert!(code == 0 && verdict(&out).starts_with('!') && out.contains(&constraint), "{out}");
     }
     swarm.deploy("shop", &file).unwrap();
     let (code, out) = run(&swarm, &folder, "watch -q -c stack.yml shop");
     assert_ne!(nodes_with_tasks(&swarm), before);
-    assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
+    assert!(code == 0 && verdict(&out).starts_with('!') && out.contains(&constraint), "{out}");
 }
 
 /// Returns a stack whose service has a local volume, and one constraint.
@@ -113,7 +113,7 @@ fn a_renamed_service_starts_away_from_its_volume() {
     for command in ["diff", "plan"] {
         let words = format!("{command} --live --prune --resolve-image never -c stack.yml shop");
         let (code, out) = run(&swarm, &folder, &words);
-        assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
+        assert!(code == 0 && verdict(&out).starts_with('!') && out.contains(&constraint), "{out}");
     }
     swarm.deploy_with("shop", &file, &["--prune"]).unwrap();
     wait_until(
@@ -187,15 +187,18 @@ fn a_deploy_during_an_outage_of_the_registry_takes_the_service_down() {
     };
     deploy();
     wait_until("the task did not start", || nodes_with_tasks(&swarm).len() == 1);
-    assert!(run(&swarm, &folder, "diff --live -c stack.yml shop").1.starts_with('✓'));
+    assert!(verdict(&run(&swarm, &folder, "diff --live -c stack.yml shop").1).starts_with('✓'));
 
     is_down.store(true, Ordering::SeqCst);
     wait_until("the registry still answers", || TcpStream::connect(&address).is_err());
     let (_, out) = run(&swarm, &folder, "diff --live -c stack.yml shop");
-    assert!(out.starts_with('!') && out.contains("will no longer be pinned to a digest"), "{out}");
+    assert!(
+        verdict(&out).starts_with('!') && out.contains("will no longer be pinned to a digest"),
+        "{out}"
+    );
     assert!(out.contains("`--resolve-image changed`"), "{out}");
     let (_, out) = run(&swarm, &folder, "diff --live --resolve-image changed -c stack.yml shop");
-    assert!(out.starts_with("✓ shop: no changes"), "{out}");
+    assert!(verdict(&out) == "✓ no changes", "{out}");
 
     deploy();
     wait_until("the service stayed up", || {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use std::{fs, thread};
 
+use crate::support::verdict;
 use crate::swarm::docker::Swarm;
 use crate::swarm::pipeline::printed_undo;
 use crate::swarm::user::{User, eventually};
@@ -33,10 +34,8 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
     };
     let predicts = |sign: char, words: &str| {
         let report = user.ask_live("diff");
-        assert!(
-            report.starts_with(sign) && report.lines().next().unwrap().contains(words),
-            "{report}"
-        );
+        let text = report.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(verdict(&report).starts_with(sign) && text.contains(words), "{report}");
         assert_eq!(run_printed(&user, &report), 0);
     };
 

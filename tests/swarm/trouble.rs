@@ -111,7 +111,11 @@ fn a_task_on_a_dead_node_is_not_counted() {
     let result = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
         project.expect("swarm-plan watch dead --timeout 2m", 0, &["1/1 tasks run"]);
         project.write_service(&format!("{IMAGE}, environment: {{A: b}}, deploy: {{{workers}}}"));
-        project.expect("swarm-plan diff --live -s dead -c stack.yml", 0, &["1 task, down for"]);
+        project.expect(
+            "swarm-plan diff --live -s dead -c stack.yml",
+            0,
+            &["will restart and be down for"],
+        );
         project.write_service(&format!(
             "{IMAGE}, deploy: {{resources: {{reservations: {{cpus: \"999\"}}}}}}"
         ));
@@ -203,9 +207,9 @@ fn repository_diff_reports_drift_and_outages() {
         &["as specified in the stack files"],
     );
     let diff = "swarm-plan diff --live --exit-code";
-    project.expect(diff, 0, &["the swarm matches the stack files"]);
+    project.expect(diff, 0, &["✓ no changes"]);
     project.folder.write("site.conf", "two");
-    project.expect(diff, 1, &["repo_site content"]);
+    project.expect(diff, 1, &["config site has changed"]);
     project.folder.write("site.conf", "one");
     swarm.set_all("drain");
     swarm.settled();
@@ -220,6 +224,6 @@ fn repository_diff_reports_drift_and_outages() {
         0,
         &[],
     );
-    project.expect(diff, 1, &["stray was created by hand", "repo_web image"]);
+    project.expect(diff, 1, &["stray was created by hand", "~ image: lab/crash:1"]);
     swarm.reset();
 }

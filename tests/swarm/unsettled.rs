@@ -129,7 +129,7 @@ fn diff_predicts_deploys_over_paused_and_failing_services() {
     assert!(plan.status.success() && reported.contains("all settings of lost_a"), "{reported}");
     let diff = run(&["diff", "--live", "-H", &host, "-s", "lost", "-c", lost]);
     let reported = String::from_utf8(diff.stdout).unwrap();
-    assert!(diff.status.success() && reported.contains("↻ restart"), "{reported}");
+    assert!(diff.status.success() && reported.contains("will restart"), "{reported}");
     swarm.reset();
 }
 

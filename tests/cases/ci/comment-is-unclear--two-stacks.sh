@@ -10,7 +10,7 @@ for pair in gitlab:-/blob github:blob; do
     run check --images=false --gate="$HOME/reports" --gate-base="$(git rev-parse HEAD~1)"
     # shellcheck disable=SC2034  # The assertions read it.
     out=$(cat "$HOME/reports/comment.md")
-    says 'wiki: The deploy will stop before it changes anything in this stack'; lacks '\(:[0-9]'
+    says 'Docker will reject wiki because'; lacks '\(:[0-9]'
     once "[stack.yml:8]($CI_PROJECT_URL/${pair#*:}/$(git rev-parse HEAD)/stack.yml#L8)"
     says 'error: .*stack.yml#L30\) .config-content-changed'; says 'Other findings.*nodes.yml#L'
 done

@@ -19,5 +19,6 @@ says 'database-port-published at stack.yml:4 is not new, because the base has it
 says 'database-without-password at stack.yml:7 is new, because the base does not have it'
 says 'database-without-password at stack.yml:7 gives the status !'
 says 'Service cache has the outcome Restart'
-says 'the first line reports database-without-password'
+says 'database-without-password in shop is a risk, counts as new, and lets the command pass'
+says 'the verdict is !'
 out=$(cat "$HOME/stderr"); lacks turquoise

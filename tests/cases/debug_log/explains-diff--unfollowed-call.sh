@@ -9,4 +9,4 @@ echo 'if true; then' >> release.sh
 SWARM_PLAN_LOG=debug run diff HEAD
 says 'does not follow the call of deploy.sh in deploy.sh, because it is recursive'
 says 'cannot follow release.sh:1: this line deploys a stack file that was not found'
-says 'the effect of the change to release.sh is unknown, because a shell can no longer run it'
+says 'the effect of the change to release.sh is unknown'

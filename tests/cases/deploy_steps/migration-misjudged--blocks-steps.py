@@ -24,4 +24,4 @@ for command in (STEPS, "watch shop", "diff --live --images=false"):
     run(command).says("service update --force --detach shop_schema").lacks("--only")
 
 engine.add_task("shop_schema", "complete", "shutdown")
-run(STEPS).exits(0).says("^✓.*--only web")
+run(STEPS).exits(0).says("--only web.*✓")

@@ -4,4 +4,4 @@ shop
 commit
 python3 -c 'print("#" * (64 << 20))' >> stack.yml
 git add stack.yml
-GIT_INDEX_FILE=.git/index hook; exits 2; says '64 MiB'
+GIT_INDEX_FILE=.git/index attempt check --new --changed; exits 2; says '64 MiB'

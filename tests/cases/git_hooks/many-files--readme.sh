@@ -6,8 +6,8 @@ echo Shop | tee README.md > help.md
 mkdir src; touch src/{1..1500}.c
 commit
 echo 'It sells things.' >> README.md
-GIT_TRACE=$HOME/trace hook README.md; exits 0; lacks '[a-z]'
-if git --attr-source=HEAD version; then GIT_TRACE=$HOME/trace hook; exits 0; lacks '[a-z]'; fi
+GIT_TRACE=$HOME/trace hook README.md; exits 0; silent
+if git --attr-source=HEAD version; then GIT_TRACE=$HOME/trace hook; exits 0; silent; fi
 ! grep ls-tree "$HOME/trace" || fail 'the base is listed'
 echo More >> help.md
 hook; says 'content of config'

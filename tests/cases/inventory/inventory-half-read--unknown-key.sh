@@ -12,7 +12,7 @@ for inventory in 'nodes: {a: {role: manager, tags: [db]}}' '{nodes: {a: manager}
     echo "$inventory" > nodes.yml
     run check --format short; exits 1; lacks 'stack.yml:[0-9:]+ error'
     run check; says 'looks like this: nodes: node-1'
-    run plan; lacks ✓
+    attempt plan; lacks ✓
 done
 exits 2
 tail -4 <<< "$out" > nodes.yml

@@ -10,4 +10,4 @@ check_with 'services: {shop_web: {labels: {a: b}}}'; says 'use one of'; lacks 'p
 
 echo 'services: {web: {image: "nginx:1.28"}}' > stack.yml
 check_with '    lables: {disk: ssd}'
-run plan; says 'did you mean .labels.'
+attempt plan; says 'did you mean .labels.'

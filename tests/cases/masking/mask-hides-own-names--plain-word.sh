@@ -24,7 +24,7 @@ for command in 'check --show all' 'diff HEAD -v' plan; do
 done
 
 echo 'services: {api: {image: "example/api:1.0", command: "serve ${DB_PASSWORD} now"}}' > stack.yml
-DB_PASSWORD=estimates run diff HEAD -v; says 'serve, \*+, now'
+DB_PASSWORD=estimates run diff HEAD -v; says 'serve \$\{DB_PASSWORD\} now'; lacks 'serve.? estimates'
 
 put stack.yml <<'END'
 services:

@@ -273,7 +273,7 @@ const tests = {
     await page.locator(".editor-instance .view-lines").first().click();
     await command("Swarm Plan: Show diff");
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "The last commit" }).click();
-    const { frame } = await shown(/^shop: web will restart/);
+    const { frame } = await shown(/^1 service will restart/);
     await frame.getByText("nginx:1.27 → 1.28").waitFor();
     await picture("diff");
   },

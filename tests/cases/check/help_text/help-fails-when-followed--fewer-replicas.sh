@@ -10,4 +10,4 @@ services:
 END
 commit
 sed -i s/256M/9G/ stack.yml
-run diff HEAD; exits 1; says '1 task cannot run'; lacks '0 bytes|run 1 replica'
+run diff HEAD; exits 1; says 'update that cannot finish'; lacks '0 bytes|run 1 replica'

@@ -5,4 +5,4 @@ commit
 for name in a b c; do
     echo "  $name: {image: 'example/$name:1', ports: ['80'], deploy: {restart_policy: {max_attempts: 3}}}" >> stack.yml
 done
-run diff HEAD; once restart-max-attempts; says 'task of .a. again'; says 'stack.yml:3:[0-9]+, .*4:[0-9]+, .*5:[0-9]+ \(same problem in services b and c\)'
+run diff HEAD; once restart-max-attempts; says 'task of .a. again'; says 'stack.yml:3:.*also: stack.yml:4 \(b\) stack.yml:5 \(c\)'

@@ -11,4 +11,4 @@ commit
 echo '# A comment.' >> stack.yml
 git add -A
 hook stack.yml; exits 0; lacks cluster-restarts-together
-run diff HEAD; says stack-removed-before-deploy
+run diff HEAD; says 'because the deploy removes the stack first'; lacks cluster-restarts-together

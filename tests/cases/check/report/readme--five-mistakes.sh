@@ -46,7 +46,7 @@ mistake 's/^      labels:/    labels:/' stack.yml
 run check --fail-on warning; exits 1; says 'deploy\.labels'; says 404
 
 mistake s/shop/store/ site.ini
-run diff main; exits 1; says 'the deploy will fail: the content of config `shop_site` changed'
+run diff main; exits 1; says 'the content of config `shop_site` changed.*Docker will reject shop'
 
 mistake s/postgres:16/postgres:17/ stack.yml
 run diff main; exits 1; says 'PostgreSQL 17 will not start with data from PostgreSQL 16'

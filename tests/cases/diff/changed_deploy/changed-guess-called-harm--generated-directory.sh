@@ -22,4 +22,4 @@ for file in stacks/*.yml; do
 done
 END
 git add -A
-hook; exits 0; lacks deploy-input-missing
+hook; exits 0; silent

@@ -13,13 +13,13 @@ END
 printf 'export SITE=shop.org\ndocker -H ssh://one.example.org stack deploy -c stack.yml shop\n' > deploy.sh
 commit
 sed -i "s/one.example.org/\$MANAGER/" deploy.sh
-run diff HEAD; says '^\?'
+run diff HEAD; verdict '?'
 git checkout -q .
 sed -i "s/shop.org/\$(choose site)/" deploy.sh
-run diff HEAD; says '^\?'
+run diff HEAD; verdict '?'
 
 # The service may have had no tasks before either.
 echo "      replicas: \${COUNT}" >> stack.yml
 commit
 sed -i 's/replicas: .*/replicas: 0/' stack.yml
-run diff HEAD; says '^\?'
+run diff HEAD; verdict '?'

@@ -15,7 +15,7 @@ printf 'set -ea\n. ./prod.env\ndocker stack deploy -c stack.yml shop\n' > deploy
 commit
 rm prod.env
 run check --new; exits 1
-run diff HEAD; exits 1; says '^✗'
+run diff HEAD; exits 1; verdict ✗
 sed -i '2i ./fetch-settings' deploy.sh
 run check --new; exits 0
 git checkout -q deploy.sh
@@ -24,6 +24,6 @@ run check --new; exits 0
 
 git checkout -q .
 git mv stack.yml shop-stack.yml
-run diff HEAD; exits 1; says '^✗'
+run diff HEAD; exits 1; verdict ✗
 sed -i '2i python3 build.py' deploy.sh
 run check --new; exits 0

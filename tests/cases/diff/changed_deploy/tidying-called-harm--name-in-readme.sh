@@ -4,4 +4,4 @@
 rm deploy.sh; printf '```sh\ndocker stack deploy -c stack.yml mystack\n```\n' > README.md; commit
 sed -i s/mystack/store/ README.md; git add -A
 run check --new --fail-on warning; exits 0
-run diff HEAD; says '^\?.*inferred name'
+run diff HEAD; verdict '?'; says 'inferred name'

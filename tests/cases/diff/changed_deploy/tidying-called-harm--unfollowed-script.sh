@@ -3,4 +3,4 @@
 . "$LIB/shop_script.sh"
 commit
 echo 'docker stack deploy -c "$(pick-file)" shop' > deploy.sh; git add -A
-run diff HEAD --fail-on warning; exits 0; says '^\?'
+run diff HEAD --fail-on warning; exits 0; verdict '?'

@@ -14,6 +14,6 @@ echo 'old.example.org' | put proxy/Caddyfile
 echo 'SITE=old' | put proxy/site.env
 commit
 sed -i s/old/new/ metrics/targets.yml proxy/Caddyfile
-run diff HEAD; says '^✓'
+run diff HEAD; verdict ✓
 sed -i s/old/new/ metrics/rules.yml charts/alerting/alerts.json proxy/site.env
-run diff HEAD; says 'rules.yml` has changed, but'; says 'alerts.json` has changed, but'; says 'site.env` has changed, but'
+run diff HEAD; says 'rules.yml` has changed, but'; says 'also:.*alerts.json'; says 'also:.*site.env'

@@ -12,18 +12,18 @@ END
 echo '{"web": "1.4"}' > releases.json
 commit
 echo '{"web": "2.0"}' > releases.json
-run check --new --fail-on warning; exits 0; says '^\? shop: .releases.json. has changed, but was not checked: swarm-plan cannot tell how the deploy uses it $'
-run check --new --format github; lacks '::'
-run diff HEAD --fail-on warning; exits 0; says '^\? shop: .releases'; lacks help
-run diff HEAD --format markdown; says '^### ❔ shop'
+run check --new --fail-on warning; exits 0; says '^\? shop: .releases.json., which deploy.sh uses when it sets .TAG., has changed, but was not checked $'
+run check --new --format github; silent
+run diff HEAD --fail-on warning; exits 0; verdict '?'; says '^Changed, but not checked: releases'; lacks help
+run diff HEAD --format markdown; says '^### ❔ 1 changed file'
 run diff HEAD --format html; says 'aria-hidden="true">\?<'
 run diff HEAD --format json; says '"doubtful"'; says changed-files
 mkdir "$HOME/reports"
-run check --images=false --gate="$HOME/reports" --gate-base=HEAD --gate-only-new=true; exits 0; says '^\?'
+run check --images=false --gate="$HOME/reports" --gate-base=HEAD --gate-only-new=true; exits 0; verdict '?'
 if grep -q releases.json "$HOME/reports/annotations.txt"; then fail 'it has an annotation'; fi
 
 echo '    volumes: [/data]' >> stack.yml
-run diff HEAD; says '^!.* \? .releases'
+run diff HEAD; verdict '!'; says 'not checked: releases'
 
 printf '[rules]\nchange-effect-unknown = "error"\n' > swarm-plan.toml
 run check --new; exits 1

@@ -7,5 +7,5 @@ touch site/{0..2000}.txt
 commit
 echo new > site/7.txt
 run diff --git HEAD
-says '^\?.*site/7.txt'
-git add -A; hook site/7.txt; says '^\?.*site/7.txt'
+verdict '?'; says 'site/7.txt'
+git add -A; hook site/7.txt; verdict '?'; says 'site/7.txt'

@@ -6,4 +6,4 @@ sed -i /deploy/d blog.yml
 run diff HEAD; says team; lacks 'was not checked|skipped'
 commit
 sed -i s/1.4/1.5/ blog.yml
-run diff HEAD; says '^\? `blog.yml`'
+run diff HEAD; verdict '?'; says '^blog.yml \(if you deploy this file\)'

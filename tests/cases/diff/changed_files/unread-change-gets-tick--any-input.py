@@ -67,6 +67,6 @@ for files in (
     | {"size.any": "COUNT"},
 ):
     report, edited = after_edit(files), next(path for path, text in files.items() if "COUNT" in text)
-    if not report.startswith("?") or edited not in report:
+    if "\n? " not in report or edited not in report:
         missed.append(f"{files}\n{report}")
 assert not missed, "\n".join(missed)

@@ -6,9 +6,9 @@ echo 1 > size.any
 commit
 run check; exits 0
 echo 2 > size.any
-run diff HEAD; says '^\?.*size.any'
+run diff HEAD; verdict '?'; says 'size.any'
 printf 'mold size.any > web.env\ndocker stack deploy -c stack.yml shop\n' > deploy.sh
 echo SIZE=2 > web.env
 commit
 echo 3 > size.any
-run diff HEAD; says '^\?.*size.any'
+run diff HEAD; verdict '?'; says 'size.any'

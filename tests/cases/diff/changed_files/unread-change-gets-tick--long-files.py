@@ -8,4 +8,4 @@ for files in (
     {"deploy.sh": DEPLOY, "live.env": "REPLICAS=COUNT\n" + "OPEN=$(\n" * 10000},
 ):
     report = after_edit(files)
-    assert report.startswith("?"), report
+    assert report.splitlines()[-1].startswith("?"), report

@@ -14,4 +14,4 @@ sed s/17.1/17.2/ old.yml > new.yml
 run diff -s shop old.yml new.yml -n nodes.yml
 exits 1
 lacks 'no downtime'
-says '1 task, will fail'
+says 'db will restart and fail'

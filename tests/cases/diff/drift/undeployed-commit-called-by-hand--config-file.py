@@ -7,4 +7,4 @@ for tag, mode in (("1.3", "slow"), ("1.4", "slow"), ("1.4", "fast"), ("1.5", "fa
     put("deploy.sh", f"export TAG={tag}\ndocker stack deploy --resolve-image never -c stack.yml shop\n")
     put("api.env", f"MODE={mode}\n")
     commit()
-run("diff --live").says("shop_api.*runs revision").lacks("by hand")
+run("diff --live").says("api will restart.*runs revision").lacks("by hand")

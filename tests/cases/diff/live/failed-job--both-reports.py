@@ -13,6 +13,6 @@ engine = Engine()
 engine.deploy(STACK)
 task = engine.add_task("shop_migrate", "failed", "complete", slot=0)
 for command in ("diff", "diff --live"):
-    run(f"{command} --images=false").says("shop_migrate.*non-zero exit")
+    run(f"{command} --images=false").says("migrate.*non-zero exit")
 engine.set_state(task, "complete", "complete")
 run("diff --images=false").exits(0).lacks("non-zero exit")

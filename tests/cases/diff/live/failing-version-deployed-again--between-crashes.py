@@ -4,7 +4,7 @@ from releases import dated
 
 STACK = "services: {api: {image: 'example/api:1'}}"
 put("stack.yml", STACK)
-for age, sign in ((10, "^!.*keep crashing"), (600, "^✓")):
+for age, sign in ((10, "keep crashing.*! 1 warning"), (600, "✓ no changes")):
     engine = Engine()
     engine.deploy(STACK, running=False)
     dated(engine.add_task("shop_api", "failed", "shutdown"), age + 110, age + 55)

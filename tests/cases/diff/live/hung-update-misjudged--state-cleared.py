@@ -8,7 +8,7 @@ put("stack.yml", STACK)
 engine = Engine()
 engine.deploy(STACK)
 engine.node("cedar")["Status"]["State"] = "down"
-run("diff --live --exit-code --images=false").exits(0).says("cedar +this worker is down").lacks("not finished")
+run("diff --live --exit-code --images=false").exits(0).says("cedar: this worker is down").lacks("not finished")
 engine.service("shop_site")["PreviousSpec"] = engine.service("shop_site")["Spec"]
 for task in engine.tasks:
     task["Spec"] = copy.deepcopy(task["Spec"])

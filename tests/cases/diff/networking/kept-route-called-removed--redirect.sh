@@ -19,7 +19,7 @@ END
 run diff HEAD; lacks route-removed
 git checkout -q .
 sed -i s/SITE/DOMAIN/ stack.yml
-run diff HEAD; says '^\?'
+run diff HEAD; verdict '?'
 git checkout -q .
 sed -i 's/Host(./&www./' stack.yml
 run diff HEAD; says route-removed

@@ -5,4 +5,4 @@ site wiki outer
 commit
 sed -i s/enable=true/enable=false/ shop.yml
 run diff HEAD
-exits 0; says '^!.*wiki\.example\.org'
+exits 0; verdict '!'; says 'wiki\.example\.org'

@@ -20,4 +20,4 @@ printf 'docker stack deploy --prune -c %s.yml %s\n' data data shop shop | put de
 commit
 sed -i '/^  store:/d' data.yml
 sed -i 's|^services:|&\n  store: {image: "example/store:3.1", networks: [shared]}|' shop.yml
-run diff --git main; says 'data_store'; lacks 'still calls'
+run diff --git main; says 'store will be removed'; lacks 'still calls'

@@ -43,7 +43,7 @@ END
 commit
 edit() { git checkout -q .; sed -i "$1" "${2:-shop.yml}"; run diff --git HEAD; }
 edit 's/blog.example/news.example/'
-says 'blog.example.org will no longer be reachable'; says 'added: news.example.org'; lacks '✓'; exits 0
+says 'blog.example.org will no longer be reachable'; says '→ Host..news.example.org'; lacks '✓'; exits 0
 edit '/tls=true/d'
 says 'wiki.example.org will lose TLS'; lacks '✓'
 run diff --git HEAD shop.yml --format json
@@ -54,4 +54,4 @@ edit 's/forwardAuth.*"/compress: {/' proxy/routes.yml
 says 'wiki.example.org will lose its authentication'; lacks '✓'
 edit 's/blog.example.org/${SECRET_TOKEN}.example.org/'
 SECRET_TOKEN=Zq81xKp4Vw77 run diff --git HEAD
-says 'added: '; lacks Zq81xKp4Vw77
+says '\+ deploy.labels: '; lacks Zq81xKp4Vw77

@@ -11,12 +11,12 @@ for mistake in 's/^    secrets/   secrets/' 's/site.txt/stie.txt/' 's/\[default\
     upgrade; sed -i "$mistake" stack.yml; commit
     echo '# still broken' >> stack.yml; commit
     upgrade
-    run diff HEAD; exits 1; says "image-major-jump.*$good"
+    run diff HEAD; exits 1; says "^Compared with commit $good.*image-major-jump"
     git reset -q --hard "$good"
 done
 
 # Docker also stops at a config whose content changes under the same name.
 upgrade; echo two > site.txt; commit
 sed -i 's/{file:/{name: site_v2, file:/' stack.yml
-run diff HEAD; exits 1; says "image-major-jump.*$good"
+run diff HEAD; exits 1; says "^Compared with commit $good.*image-major-jump"
 hook; says "image-major-jump.*$good"

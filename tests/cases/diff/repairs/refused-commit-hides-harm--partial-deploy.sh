@@ -6,8 +6,8 @@ commit
 sed -i 's/15.8/16.4 # swarm-plan: ignore[image-major-jump: 16] migrated/; s/64M/1M/' stack.yml
 commit
 sed -i 's/ #.*//; s/1M/64M/' stack.yml
-run diff HEAD; exits 0; says '^! .*partway.*PostgreSQL 16'
+run diff HEAD; exits 0; verdict '!'; says 'partway.*PostgreSQL 16'
 sed -i s/16.4/15.8/ stack.yml
-run diff HEAD; exits 0; says '^! .*partway.*PostgreSQL 15'
+run diff HEAD; exits 0; verdict '!'; says 'partway.*PostgreSQL 15'
 sed -i s/15.8/17.2/ stack.yml
 run diff HEAD; exits 1; lacks partway

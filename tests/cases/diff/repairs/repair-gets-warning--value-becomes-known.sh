@@ -12,10 +12,10 @@ volumes: {data: {}}
 END
 commit
 sed -i.old 's/${TAG}/1.4/' stack.yml && rm stack.yml.old
-run diff HEAD; says '^✓'; says '1\.4'
+run diff HEAD; verdict ✓; says '1\.4'
 commit
 sed -i.old 's/${VERSION}/17/' stack.yml && rm stack.yml.old
-run diff HEAD; says '\? .*depends on'
+run diff HEAD; verdict '?'; says 'depending on the value'
 commit
 sed -i.old 's/1\.4/${TAG}/' stack.yml && rm stack.yml.old
-run diff HEAD; says '\? .*depends on'
+run diff HEAD; verdict '?'; says 'depending on the value'

@@ -17,7 +17,7 @@ volumes: {data: {}}
 END
 commit
 sed -i s/dploy/deploy/ stack.yml
-run diff HEAD --fail-on warning; exits 0; says '^✓'
+run diff HEAD --fail-on warning; exits 0; verdict ✓
 sed -i s/postgres:16/postgres:17/ stack.yml
-run diff HEAD; exits 0; says '^! shop: warning: PostgreSQL 17'
+run diff HEAD; exits 0; verdict '!'; says 'warning: PostgreSQL 17'
 run check --new --fail-on warning; exits 1

@@ -8,9 +8,9 @@ commit
 
 echo two > site.txt; commit
 echo three > site.txt; run diff HEAD; exits 1
-echo one > site.txt; run diff HEAD; exits 0; says '^! shop: warning: [^=]* config-content-changed'; lacks 'deploy will (stop|fail)'
+echo one > site.txt; run diff HEAD; exits 0; verdict '!'; says 'warning: [^=]* config-content-changed'; lacks 'will reject'
 
 # A revert excuses no other failure.
-sed -i s/replicated/global/ stack.yml; run diff HEAD; exits 1; says '^✗ shop: error: [^=]* service-mode-changed'
+sed -i s/replicated/global/ stack.yml; run diff HEAD; exits 1; verdict ✗; says 'error: [^=]* service-mode-changed'
 commit
-sed -i s/global/replicated/ stack.yml; run diff HEAD; exits 0; says '^! shop: warning: [^=]* service-mode-changed'; lacks 'service rm'
+sed -i s/global/replicated/ stack.yml; run diff HEAD; exits 0; verdict '!'; says 'warning: [^=]* service-mode-changed'; lacks 'service rm'

@@ -8,7 +8,7 @@ version 16.4; commit; refused=$(git rev-parse --short=8 HEAD)
 echo 'print(1)' > app.py; commit
 version 16.5; commit
 version 14.2; run diff HEAD; exits 1
-version 15.8; run diff HEAD; exits 0; says "^! .*reverts $refused.*never ran"
+version 15.8; run diff HEAD; exits 0; verdict '!'; says "reverts $refused.*never ran"
 hook; exits 0; says "reverts $refused"
 commit
 

@@ -13,9 +13,9 @@ echo 'services: {web: {image: example/web:1.0}}' > stack.yml
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 stack 1.0
-run diff HEAD; says 'Not checked: new external network public; new external secret token \(use --show all for details\)'
+run diff HEAD; says 'The deploy now needs the network public and the secret token'
 commit
 stack 1.1
-run diff HEAD; says 'Not checked: the new image; 1 external network; 1 external secret \(use --show all for details\)'; lacks token
+run diff HEAD; says restart; lacks 'token|needs|not checked'
 [ "$(wc -l <<< "$out")" -le 6 ] || fail "the report is too long"
 run diff HEAD --show all; says 'external network public use --live'

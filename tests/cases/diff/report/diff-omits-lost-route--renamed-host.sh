@@ -1,4 +1,4 @@
-# The row of a service lists the route that it loses next to the one that it gains.
+# The report names the route that a service loses, and the one that it gains.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 put stack.yml <<'END'
@@ -13,4 +13,4 @@ services:
 END
 commit
 sed -i 's/api.shop/api2.shop/' stack.yml
-run diff main; says 'route removed: api\.shop\.org added: api2\.shop\.org'
+run diff main; says 'api2\.shop\.org.*api\.shop\.org will no longer be reachable'

@@ -1,4 +1,4 @@
-# The finding has Docker's error and the help, so the rejected config needs no row.
+# The finding explains the rejection once, and `-v` adds Docker's error.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 echo one | put site.conf
@@ -12,5 +12,6 @@ END
 commit
 echo two | put site.conf
 run diff main; exits 1
-says '^✗ shop: error: .*config-content-changed .*= help: '
-once "Docker's error"; lacks '✗ rejected'
+verdict ✗; says 'error: .*config-content-changed .*= help: '
+once 'its name did not'; lacks "Docker's error"
+run diff main -v; says "Docker's error"

@@ -1,4 +1,4 @@
-# The edit that restarts comes first, labels share one heading, and Docker's own defaults are no edits.
+# The edit that restarts comes first, each label has a line, and Docker's own defaults are no edits.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -20,7 +20,6 @@ services:
         - traefik.http.routers.shop.tls.certresolver=acme
 END
 run diff HEAD
-says 'restart .* image example/web:1 → 2 .* deploy.labels: .*traefik.http.routers.shop'
-once deploy.labels
-says 'traefik.http.routers.shop\.entrypoints added: https'; says 'traefik.http.routers.shop\.priority added: 7'; says 'traefik.http.routers.shop\.tls.certresolver added: acme'
-says 'delay added: 10s'; lacks 'failure_action|max_failure_ratio'
+says 'restart .* image: example/web:1 → 2 .* deploy.labels: .*traefik.http.routers.shop'
+says 'traefik.http.routers.shop\.entrypoints=https'; says 'traefik.http.routers.shop\.priority=7'; says 'traefik.http.routers.shop\.tls.certresolver=acme'
+says 'delay: 10s'; lacks 'failure_action|max_failure_ratio'

@@ -4,6 +4,6 @@ sed -i "s/interval: 10s/&, retries: \"\${PG}\"/" stack.yml
 commit
 sed -i '/team=/d; s/10s/20s/' stack.yml
 sed -i 's/wiki/docs/; s/16/17/' prod.env
-run diff HEAD --format markdown
-says 'removed: docs. \(stack.yml:'; says 'routers.wiki.rule[^<]*\(prod.env:1\)'
-says '20s. \(stack.yml:'; says 'retries[^<]*\(prod.env:2\)'
+run diff HEAD -v
+says 'team=docs ~'; says 'routers.wiki.rule[^~]*prod.env:1\)'
+says '20s \(stack.yml:'; says 'retries[^~]*prod.env:2\)'

@@ -1,6 +1,6 @@
-# The repair of an indentation gets a tick, and no raw lines.
+# The repair of an indentation gets a tick, and shows the key where it now is.
 . "$LIB/lib.sh"
 printf 'services:\n  web:\n    image: example/web:1\n      deploy:\n        replicas: 2\n' > stack.yml
 commit
 sed -i '4,5s/^  //' stack.yml
-run diff HEAD; exits 0; says '^✓ shop: Docker no longer rejects'; lacks 'replicas:'
+run diff HEAD; exits 0; verdict '✓ Docker no longer rejects shop'; says '\+ deploy.replicas: 2'

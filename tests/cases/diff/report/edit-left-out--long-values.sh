@@ -15,6 +15,6 @@ stack old
 commit
 stack new
 run diff HEAD; exits 0; lacks 'site10|option-10'
-for part in '--level=new' '--last=new' 'new: new.example.org' end.new.example.org new-leaf; do says "$part"; done
+for part in '--level=new' '--last=new' '=new.example.org' end.new.example.org new-leaf; do says "$part"; done
 "${PYTHON:-python3}" -c 'import sys; sys.exit(max(map(len, sys.stdin.buffer.read().decode().splitlines())) > 100)' <<< "$out" ||
     fail 'a line is too wide'

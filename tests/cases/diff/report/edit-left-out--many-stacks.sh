@@ -1,4 +1,4 @@
-# Each of many stacks shows its edit, and all added findings are listed. The worst stack comes first.
+# Each of many stacks shows its edit, and `-v` lists all added findings. The worst finding comes first.
 . "$LIB/lib.sh"
 for name in a b c d e f; do
     printf 'services:\n  web:\n    image: example/%s:1\n' $name > $name.yml
@@ -10,7 +10,8 @@ echo '    environment:' >> e.yml
 for number in $(seq 12); do echo "      - NAME_$number=\"x\"" >> e.yml; done
 echo '    working_dir: srv' >> f.yml
 for format in human markdown; do
-    run diff HEAD --format $format; exits 1; says '^[^a-z]* f:.*stack e.*f_web.*e_web.*a_web'; lacks '✓|<details'
+    run diff HEAD --format $format; exits 1; says 'working-dir-relative.*quotes-in-value'; lacks '✓|<details'
     for name in a b c d e f; do once "example/$name:1 → 2"; done
+    run diff HEAD --format $format -v
     for number in $(seq 12); do says "value of .NAME_$number[^0-9]"; done
 done

@@ -14,9 +14,9 @@ END
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 sed -i 's/- DB_URL=/DB_URL: /; s/k7Vq9tLm2Xw4/Qe55nBv0Tc3z/' stack.yml
-run diff HEAD; exits 1; says 'will reject the file'; says 'DB_URL added: postgres'; lacks 'k7Vq9t|Yu63sK|Qe55nB'
+run diff HEAD; exits 1; says 'still rejects shop'; says '\+ environment: DB_URL=postgres'; lacks 'k7Vq9t|Yu63sK|Qe55nB'
 sed -i s/prots/ports/ stack.yml
 for format in human markdown html; do
-    run diff HEAD --format $format; exits 0; says 'DB_PASSWORD.* contains a secret'; says 'ports.*added'
+    run diff HEAD --format $format; exits 0; says 'DB_PASSWORD.* contains a secret'; says 'ports'
     lacks 'k7Vq9t|Yu63sK|Qe55nB|shop_jobs|be created'
 done

@@ -1,4 +1,4 @@
-# One line of an env file reaches three services. It is printed once, with all of them.
+# One line of an env file reaches three services. Those with the same effect share a row, which names the file.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -12,6 +12,6 @@ commit
 echo DB_HOST=new.example.org > live.env
 for format in human markdown html; do
     run diff HEAD --format $format; out=$(sed -E 's,</?(del|ins|span)[^>]*>,,g' <<< "$out")
-    once 'old.example.org → new.example.org'; once live.env:1
-    says 'front and relay will restart with downtime; api will restart'; says 'shop_api.*3 tasks.*shop_front, shop_relay.*1 task'
+    says 'old.example.org → new.example.org[^~]*from live.env'
+    says 'front and relay.{0,30}will restart with downtime.*api.{0,30}will restart one task at a time'
 done

@@ -3,4 +3,4 @@
 . "$LIB/shop_script.sh"
 commit
 sed -i s/db_v1/db_v2/ stack.yml
-for format in human markdown html; do run diff HEAD --format $format; says 'new external secret db.?_v2'; done
+for format in human markdown html; do run diff HEAD --format $format; says 'now needs the secret db.?_v2'; done

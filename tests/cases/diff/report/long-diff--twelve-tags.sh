@@ -1,4 +1,4 @@
-# A service without a finding takes one line. With `-v` it has one row too, although all share an edit.
+# Each service has one row with its own edits, and the verdict counts them.
 . "$LIB/lib.sh"
 export COLUMNS=80
 stack() {
@@ -13,11 +13,10 @@ commit
 stack 1.5 | sed '/app21/s/RELEASE/DB_PASSWORD: Xk29fjq0Zr81LmA, &/' > stack.yml
 
 run diff HEAD
-[ "$(wc -l <<< "$out")" -le 30 ] || fail 'the report is long'
-for name in app{10..20}; do says "shop_$name image 1.4 → 1.5[^;]*; with downtime"; done
-says 'DB_PASSWORD added'; says 'Use -v'
+[ "$(wc -l <<< "$out")" -le 50 ] || fail 'the report is long'
+for name in app{10..20}; do says "$name will restart with downtime ~ image: [^ ]*:1.4 → 1.5"; done
+says '\+ environment: DB_PASSWORD'; says '12 services will restart'
 
 run diff HEAD -v
 out=${out%%Swarm updates these*} # The chart names each service again.
-for name in app{10..21}; do once "restart  shop_$name"; once "shop/$name:1.4 → 1.5"; done
-once 'v1.4 → v1.5'
+for name in app{10..21}; do once "↻ $name"; once "shop/$name:1.4 → 1.5"; done

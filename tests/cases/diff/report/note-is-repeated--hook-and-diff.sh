@@ -5,5 +5,5 @@ sed -i 's/DB_HOST: db/&, DB_PASSWORD: Xk29fjq0Zr81LmA/' stack.yml
 hook stack.yml prod.env; says '^error'; once 'This assumes that'
 for command in 'check --new' 'diff HEAD'; do
     run "${command% *}" "${command#* }"
-    once 'image-major-jump: 17'; once 'route-removed: wiki.example.org'
+    once 'image-major-jump: 17'
 done

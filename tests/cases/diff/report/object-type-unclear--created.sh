@@ -8,6 +8,6 @@ cat >> stack.yml <<'END'
 networks: {back: {}, front: {}}
 configs: {site: {file: site.conf}}
 END
-run diff HEAD
-says 'create networks shop_back, shop_front'; says 'create config shop_site'
-says 'create service shop_api 1 task, image example/api:1'
+run diff HEAD -v
+says 'networks back and front will be created'; says 'config site will be created'
+says '\+ api will be created \+ image: example/api:1'

@@ -1,4 +1,4 @@
-# A lost login that opens a dashboard is one finding. So is a misspelled key that hides a password.
+# A lost login that opens a dashboard is one finding. A misspelled key that hides a password is one error.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
@@ -29,4 +29,4 @@ run check --new --format json; holds 'len(errors + warnings) == 1'
 run diff HEAD; once 'warning:'; says 'board.example.org will lose its authentication'
 git checkout -q .
 sed -i s/environment/enviroment/ stack.yml
-run diff HEAD; exits 1; lacks 'without a password'
+run diff HEAD; exits 1; once 'error:'; says unknown-key

@@ -3,4 +3,4 @@
 . "$LIB/shop_script.sh"
 sed -i '3a\    deploy: {restart_policy: {condition: always}}' stack.yml; commit
 sed -i s/always/any/ stack.yml
-run diff HEAD; exits 0; says '^✓.*no longer rejects'
+run diff HEAD; exits 0; verdict ✓; says 'no longer rejects'

@@ -3,4 +3,4 @@
 . "$LIB/shop_script.sh"
 sed -i 's/1.4/${TAG:-1.4}/' stack.yml; commit
 sed -i s/1.4/1.5/ stack.yml
-run diff HEAD; says '^✓.*1.4 → 1.5 \(default of \$TAG\)'
+run diff HEAD; verdict ✓; says 'TAG:-1.4. → ..TAG:-1.5'

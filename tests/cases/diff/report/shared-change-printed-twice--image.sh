@@ -1,4 +1,4 @@
-# A change in a file of two stacks is printed once, with both names. A service with a further edit has its own heading.
+# A finding in a file of two stacks is printed once. A stack with a further edit has its own section.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -17,9 +17,9 @@ commit
 sed -i 's/web:1.4/web:1.5/; s/postgres:16/postgres:17/' stack.yml; sed -i 's/info/debug/' staging.yml
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1
-    once staging_web; once 'postgres:16 → 17'; once 'PostgreSQL 17 will not'
-    says 'prod_db, staging_db'; says '3 tasks'; says '2 tasks'; says 'restart .?staging_web.*info → debug'
+    once 'info → debug'; once 'PostgreSQL 17 will not'
+    says 'prod \(stack.yml and prod.yml\).*staging \(stack.yml and staging.yml\).*info → debug'
     # Docker accepts both deploys.
-    says 'prod and staging: error: PostgreSQL 17 will not start'; lacks 'deploy will (stop|fail)'
+    says '1 error will break prod and staging'; lacks 'will reject'
 done
 run diff --git HEAD --format json; holds 'outcomes["prod_web"] == outcomes["staging_web"] == "restart"'

@@ -1,4 +1,4 @@
-# The first line names a scaled service among several that restart.
+# The row of a service that restarts also shows that it is scaled.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
@@ -8,4 +8,4 @@ services:
 END
 commit
 sed -i 's/1.4/1.5/; s/6/2/' stack.yml
-run diff HEAD; says '^✓[^↻]*web will scale from 6 to 2 tasks'
+run diff HEAD; verdict ✓; says 'web will restart[^↻]*replicas: 6 → 2'

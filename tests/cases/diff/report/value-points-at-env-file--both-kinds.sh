@@ -13,9 +13,9 @@ printf '# Logging\n\nLEVEL=info\n' | put web.env
 echo 'set -a; . ./deploy.env; docker stack deploy -c stack.yml shop' | put deploy.sh
 commit
 printf 'REGION=north\nTAG=1.5\n' | put deploy.env
-run diff --git HEAD; says '1\.4 → 1\.5 deploy\.env:2'
+run diff --git HEAD -v; says '1\.4 → 1\.5 [^~]*deploy\.env:2'
 printf '# Logging\n\nLEVEL=debug\n' | put web.env
-run diff --git HEAD; says 'info → debug web\.env:3'
+run diff --git HEAD -v; says 'info → debug [^~]*web\.env:3'
 git checkout -q .
 put stack.yml <<'END'
 services:
@@ -25,4 +25,4 @@ services:
     environment:
       REGION: ${REGION}-1
 END
-run diff --git HEAD; says 'north → north-1 (line |stack\.yml:)6'
+run diff --git HEAD -v; says 'REGION[^~]*stack\.yml:6'

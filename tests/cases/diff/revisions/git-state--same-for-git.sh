@@ -14,7 +14,7 @@ git init -q -b main
 git -c protocol.file.allow=always submodule -q add "$HOME/blog" blog
 commit 2> /dev/null
 git worktree add -q trees/next
-run diff HEAD; exits 0; says '^✓ no changes in 2 stacks'
+run diff HEAD; exits 0; verdict '✓ no changes'
 echo 'services: {blog: {imaeg: "example/blog:1.0"}}' > blog/stack.yml
 (cd blog && commit)
 git add blog

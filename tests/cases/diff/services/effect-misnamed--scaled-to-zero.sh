@@ -3,6 +3,6 @@
 echo 'services: {web: {image: "example/web:1", deploy: {replicas: 3}}}' | put stack.yml
 commit
 sed -i 's/replicas: 3/replicas: 2/' stack.yml
-run diff HEAD; says '^✓ shop: web will scale from 3 to 2 tasks'; lacks stop
+run diff HEAD; verdict ✓; says 'without a restart.*3 → 2'; lacks stop
 sed -i 's/replicas: 2/replicas: 0/; s/web:1/web:2/' stack.yml
-run diff HEAD; says 'shop: web will stop'; says 'all 3 tasks will stop'
+run diff HEAD; says 'web will stop.*3 → 0'

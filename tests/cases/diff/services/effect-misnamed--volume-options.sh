@@ -6,4 +6,4 @@ volumes: {data: {driver_opts: {type: none, o: bind, device: /mnt/old}}}
 END
 commit
 sed -i s,/mnt/old,/mnt/new, stack.yml
-run diff HEAD; says '^! shop: warning: nodes .* keep its old options --> stack.yml'; says '/mnt/old → /mnt/new'; says volume-options-frozen; lacks 'without its data'
+run diff HEAD; verdict '!'; says 'warning: nodes .* keep its old options --> stack.yml'; says '/mnt/old → /mnt/new'; says volume-options-frozen; lacks 'without its data'

@@ -6,8 +6,8 @@ configs: {local: {file: local.conf}, site: {file: site.conf}}
 YAML
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
-run diff --git HEAD; exits 1; says 'is unchanged'
+run diff --git HEAD; exits 1; says 'unchanged stack'
 echo one > local.conf
 git add -A
-run diff --git HEAD; exits 1; says 'site.conf. does not exist'; lacks 'is unchanged'
-run diff --git HEAD --changed; exits 1; lacks 'is unchanged'
+run diff --git HEAD; exits 1; says 'site.conf. does not exist'; lacks 'unchanged stack'
+run diff --git HEAD --changed; exits 1; lacks 'unchanged stack'

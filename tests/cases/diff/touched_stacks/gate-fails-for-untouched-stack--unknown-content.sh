@@ -9,4 +9,4 @@ echo 'services: {blog: {image: "example/blog:1.0"}}' > blog.yml
 printf 'docker stack deploy -c stack.yml shop\ndocker stack deploy -c blog.yml blog\n' > deploy.sh
 commit
 sed -i s/1.0/1.1/ blog.yml
-run diff --git HEAD; exits 1; says '^✓ blog: blog will restart.*✗ shop is unchanged, but cannot be deployed'
+run diff --git HEAD; exits 1; says 'blog will restart'; verdict '✗ Docker rejects the unchanged stack shop'

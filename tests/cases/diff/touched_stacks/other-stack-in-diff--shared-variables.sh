@@ -8,4 +8,4 @@ echo 'docker stack deploy -c blog/stack.yml blog' >> deploy.sh; commit
 sed -i s/1.4/1.5/ deploy.sh; sed -i s/info/debug/ live.env; git add -A
 run diff HEAD --changed; exits 0; says '1.5.*debug'; lacks blog
 hook deploy.sh live.env; exits 0; lacks blog
-run diff HEAD --format markdown; exits 1; says '^### ❌ shop: web will restart'
+run diff HEAD --format markdown; exits 1; says '^### ❌ Docker rejects the unchanged stack blog.*web will restart'

@@ -7,11 +7,11 @@ commit
 sed -i s/1.27/1.28/ a.yml
 run diff --git HEAD
 exits 1
-says '✗ b is unchanged, but cannot be deployed.*--changed'
+verdict '✗ Docker rejects the unchanged stack b (--changed'
 [ "$out" = "$stdout" ] || fail "the error is also printed outside the report"
 run diff --git HEAD --changed
 exits 0
 # Without a change, there is room for the reason.
 commit
 run diff --git HEAD
-says 'b is unchanged.*b.yml:1.*Docker will reject the file: unknown key `port`.*--changed'
+says 'unknown key `port`.*b.yml:1.*unchanged stack b.*--changed'

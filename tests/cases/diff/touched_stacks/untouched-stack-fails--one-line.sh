@@ -11,12 +11,12 @@ for format in human markdown; do
     run diff --git HEAD --format $format; exits 1; says 'web:1.4 → 1.5'; lacks "$PWD"
     for name in gpu vault; do
         [ "$(grep -c $name <<< "$out")" = 1 ] || fail "$name does not take one line"
-        says "$name[^.]* unchanged, but cannot be deployed.*--changed"
+        says "unchanged stacks [^.]*$name[^.]* cannot be deployed.*--changed"
     done
 done
 run diff --git HEAD --changed; exits 0
-run diff --git HEAD --show all; says '1 task of gpu_web cannot run'
-run diff --git HEAD gpu; exits 1; says '1 task of gpu_web cannot run'; says '--changed'
+run diff --git HEAD --show all; says constraint-unsatisfiable
+run diff --git HEAD gpu; exits 1; says constraint-unsatisfiable; says '--changed'
 run diff --git HEAD blog; exits 0; lacks 'gpu'
 commit
 for format in human markdown; do run diff --git HEAD --format $format; exits 1; says 'gpu=yes'; says 'key.txt'; done

@@ -7,4 +7,4 @@ for name in gpu vault; do echo "docker stack deploy -c $name.yml $name"; done > 
 printf 'nodes:\n  m1: {role: manager, labels: {gpu: nvidia}}\n' > nodes.yml
 commit
 rm key.txt; sed -i 's/nvidia/amd/' gpu.yml
-run diff --git HEAD; exits 1; lacks 'unchanged, but|--changed'; says '1 task cannot run.*stack gpu'; says 'vault: error: the deploy will fail: secret file'
+run diff --git HEAD; exits 1; lacks 'unchanged|--changed'; says 'update that cannot finish'; says 'error: secret file'

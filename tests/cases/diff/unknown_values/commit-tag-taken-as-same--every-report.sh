@@ -1,4 +1,4 @@
-# The first line names the value, or else "Not checked" does. The hook says nothing about code.
+# "No changes" names the value, and `-v` does in any case. The hook says nothing about code.
 . "$LIB/hooks.sh"
 shop
 sed -i 's/1.4/${TAG}/' stack.yml
@@ -6,16 +6,16 @@ printf 'services:\n  wiki:\n    image: example/wiki:2.0\n' > wiki.yml
 printf 'export TAG=$(git rev-parse HEAD)\ndocker stack deploy -c stack.yml shop\ndocker stack deploy -c wiki.yml wiki\n' > deploy.sh
 commit
 echo 'print(1)' > app.py; git add app.py
-try_commit; exits 0; lacks '[a-z]'
-run diff HEAD~ --exit-code; exits 0; says '^✓ no changes in 2 stacks, if `TAG` is the same $'
-run diff HEAD~ shop; says '^✓ shop: no changes, if `TAG` is the same $'
+try_commit; exits 0; silent
+run diff HEAD~ --exit-code; exits 0; says '^✓ no changes, unless TAG has changed $'
+run diff HEAD~ shop; says '^✓ no changes, unless TAG has changed $'
 run diff HEAD~ wiki; lacks TAG
 
 mkdir "$HOME/reports"
-run check --gate="$HOME/reports" --gate-base=HEAD~; exits 0; says '`TAG` is the same'
+run check --gate="$HOME/reports" --gate-base=HEAD~; exits 0; says 'unless TAG has changed'
 [ ! -e "$HOME/reports/touched" ] || fail 'a commit of code would get a comment'
 
 sed -i s/2.0/2.1/ wiki.yml
-run diff HEAD; says '^✓ wiki: wiki will restart'; lacks TAG
+run diff HEAD; says 'wiki will restart'; lacks TAG
 sed -i 's/:${TAG}/-next&/' stack.yml
-run diff HEAD; says 'Not checked.*TAG'
+run diff HEAD -v; says 'Not checked.*TAG'

@@ -5,6 +5,7 @@ sed -i 's/1.4/${TAG:-1.4}/' stack.yml
 echo '    environment: [LEVEL]' >> stack.yml
 commit
 printf 'TAG=2.0\nUNUSED=1\n' > local.env
-LEVEL=debug run diff HEAD --env-file local.env; says 'if `LEVEL` and `TAG` are the same'; lacks UNUSED
+LEVEL=debug run diff HEAD --env-file local.env; says 'unless TAG has changed'
+LEVEL=debug run diff HEAD --env-file local.env -v; says 'LEVEL and TAG'; lacks UNUSED
 cp stack.yml ../old.yml
-TAG=2.0 run diff ../old.yml stack.yml; says 'if `TAG` is the same'
+TAG=2.0 run diff ../old.yml stack.yml; says 'unless TAG has changed'

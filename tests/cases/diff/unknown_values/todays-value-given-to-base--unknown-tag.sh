@@ -6,6 +6,6 @@ for kind in configs secrets; do
     echo one > ca.crt
     commit
     echo two > ca.crt
-    run diff main --fail-on warning; exits 0; says '^✓ .*web will restart'
+    run diff main --fail-on warning; exits 0; verdict ✓; says 'web will restart'
     hook ca.crt; says '✓'
 done

@@ -26,6 +26,6 @@ services:
       replicas: 4
 END
 commit
-run check --format short
+attempt check --format short
 lacks ": error: "
 [ "$code" != 1 ] || fail "a project that only Compose runs fails the check"

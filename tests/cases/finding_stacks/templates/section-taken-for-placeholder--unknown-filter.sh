@@ -4,4 +4,4 @@ printf 'services:\n  web:\n    image: example/web:__TAG__\n    environment: [APP
 echo 'cat stack.yml | render | docker stack deploy -c - shop' > deploy.sh
 commit
 sed -i s/=a/=b/ stack.yml
-run diff HEAD; says 'APP__DATABASE__HOST a → b'
+run diff HEAD; says 'APP__DATABASE__HOST=a → b'

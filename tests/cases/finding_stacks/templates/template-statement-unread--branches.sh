@@ -39,8 +39,8 @@ edit s/init:/innit:/; run check; exits 1; says innit
 edit s/api:1.4/api:1.5/; run diff --git HEAD; says 1.5; lacks 'has changed'
 for change in 's/replicas: 2/replicas: 3/' 's/if debug/if verbose/'; do
     edit "$change"
-    run diff --git HEAD; exits 0; says '^\?'
-    hook stack.yml; says '^\?'
+    run diff --git HEAD; exits 0; verdict '?'
+    hook stack.yml; verdict '?'
 done
 
 # A branch that isn't read can contain a password, so no report quotes it.

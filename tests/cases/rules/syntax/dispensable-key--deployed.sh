@@ -8,7 +8,7 @@ run check --format json; holds 'not warnings'
 mkdir ../other; cp stack.yml ../other
 run check -c ../other/stack.yml; says 'warning.*security_opt'
 run check --changed stack.yml; says 'warning.*security_opt'
-run diff --git main; says '^!'; says security_opt
+run diff --git main; verdict '!'; says security_opt
 commit
 sed -i s/1.27/1.28/ stack.yml
 run check --changed stack.yml; lacks security_opt

@@ -22,7 +22,7 @@ run check --new --format json; holds 'len(errors + warnings) == 1'
 gates 1; says API_URL; says 'api.example.org will no longer be reachable'
 line=$(grep -oPm 1 'stack.yml:\K\d+' <<< "$out")
 sed -i "${line}i $(grep -o '# swarm-plan: ignore[^`]*' <<< "$out")" stack.yml
-gates 0; says '^✓ shop: api will be removed'
+gates 0; verdict ✓; says 'api will be removed'
 
 git checkout -q .
 sed -i s/api.example/data.example/ stack.yml

@@ -6,7 +6,7 @@ uncomment() {
     sed -i -E '/^# (discover|stacks) =/,/^$/s/^# //' "${1:-.}/swarm-plan.toml"
 }
 git init -q
-uncomment; run check; lacks 'there is no file'
+uncomment; attempt check; lacks 'there is no file'
 
 rm swarm-plan.toml
 printf 'services:\n  web: {image: "example/web:1.4", networks: [edge], deploy: {mode: global}}\n' | put ops/web-stack.yml

@@ -12,6 +12,6 @@ run diff --git HEAD
 says '1.27 → .*1.28'
 
 echo 'strict = 7' > swarm-plan.toml
-run check
+attempt check
 says 'swarm-plan.toml:1'
 lacks '/swarm-plan.toml'

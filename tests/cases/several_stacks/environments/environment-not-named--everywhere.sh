@@ -35,7 +35,7 @@ run plan production --maintenance --format json; holds 'report["labels"] == ["sh
 run diff production --git HEAD --format json; holds 'report["label"] == "shop (production)"'
 
 sed -e 's/web:1/web:2/; s/postgres:15/postgres:15.9/' stack.yml > edited && mv edited stack.yml
-run diff --git HEAD; says '3 tasks, 1 at a time[^(]* \(in production\)'; lacks 'shop_db, shop_db'
+run diff --git HEAD; says 'production.yml\)[^(]*web will restart one task at a time'; lacks 'db and db'
 
 # A finding in a shared file names the stack that has it.
 put staging.yml <<'END'

@@ -13,5 +13,5 @@ run config staging; says 'web:1\.5'
 run config 'shop (production)'; says 'web:1\.4'
 attempt config shop; exits 2; says 'shop \(staging\)'
 run check staging --format json; holds 'len(report["stacks"]) == 1'
-run diff --git main staging; says 'shop \(staging\): no changes'
+run diff --git main staging; verdict '✓ no changes'
 attempt plan qa; exits 2

@@ -11,4 +11,4 @@ run check --format json
 holds 'len(report["stacks"]) == 2 and sum("BUCKET" in it["message"] for it in errors + warnings) == 1'
 run config production; says 'web:1\.4'; lacks test-files
 echo TAG=1.6 >> staging.env
-run diff --git main; says 'shop \(staging\)'; says '1\.6'
+run diff --git main; says 'shop \(staging: '; says '1\.6'

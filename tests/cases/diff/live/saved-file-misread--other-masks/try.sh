@@ -3,7 +3,7 @@
 check_after() {
     cp "$(dirname "$0")"/*.{json,yml} .
     sed -i "$1" "$2"
-    run diff -s shop old.yml stack.yml --check changes.json; lacks flurb
+    attempt diff -s shop old.yml stack.yml --check changes.json; lacks flurb
 }
 check_after '1i # A comment moves every line.' stack.yml; exits 0
 check_after 's/"environment /"variable /; s/"note": null/"note": "other words", "added": 1/' changes.json; exits 0
