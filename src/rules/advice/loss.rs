@@ -84,7 +84,48 @@ pub(crate) enum ActionCost {
     Swarm,
 }
 
+/// Where a cost goes in the help of a rule, in the order in which they are added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum CostRole {
+    /// It says what the action leads to, on the same line.
+    Consequence,
+    /// It is a further action, on a line of its own.
+    Step,
+    /// It prevents a loss of data, in a note.
+    DataCaveat,
+}
+
 impl ActionCost {
+    /// Returns where it goes in the help of a rule.
+    pub(super) fn role(&self) -> CostRole {
+        match self {
+            Self::DataOnNode(_)
+            | Self::DataOfUnpinned(_)
+            | Self::DataOfReplicas
+            | Self::DataInTask(_)
+            | Self::DataOnDrained { .. }
+            | Self::DataOfVersion(_)
+            | Self::FilesOfTask
+            | Self::FilesOfMount
+            | Self::FilesOfOldVolume => CostRole::DataCaveat,
+            Self::AnonymousClients
+            | Self::DefaultNetwork
+            | Self::Needs(_)
+            | Self::NeedsRestart
+            | Self::SharedAnchor(_) => CostRole::Step,
+            _ => CostRole::Consequence,
+        }
+    }
+
+    /// Returns `advice`, followed by the cost as a clause.
+    pub(super) fn appended_to(&self, advice: &str) -> String {
+        if advice.ends_with('?') {
+            format!("{advice} ({self})")
+        } else {
+            format!("{advice}; {self}")
+        }
+    }
+
     /// Whether it lasts after a drained node is back. The nodes may share a directory, but not a volume.
     pub(crate) fn outlasts_drain(&self) -> bool {
         match self {
@@ -139,10 +180,10 @@ impl fmt::Display for ActionCost {
             Self::PortUntilDeploy => "the port will be closed until then",
             Self::Tasks(services) => &format!("that will leave no node for {}", names(services)),
             Self::DataOnNode(storage) => {
-                &format!("if that moves the service, copy the data in {} first", path(storage))
+                &format!("if the service moves, copy the data in {} first", path(storage))
             }
             Self::DataOfUnpinned(storage) => &format!(
-                "first pin it to the node that has {}, or it might start without its data",
+                "first pin the service to the node that has {}, or it might start without its data",
                 path(storage)
             ),
             Self::DataOfReplicas => {
@@ -152,9 +193,9 @@ impl fmt::Display for ActionCost {
                 &format!("save the data of {} first, because it is not on a volume", code(service))
             }
             Self::FilesOfTask => {
-                "the volume will start empty, so first copy the data out of a running task"
+                "a new volume will start empty, so first copy the data out of a running task"
             }
-            Self::FilesOfMount => "the new location will start empty, so copy the data first",
+            Self::FilesOfMount => "a new location will start empty, so copy the data first",
             Self::Callers(services) if services.is_empty() => {
                 "without the port, clients outside the swarm will be cut off, and only \
                  services on its networks can connect"
@@ -208,9 +249,9 @@ impl fmt::Display for ActionCost {
                 names(places),
                 if self.outlasts_drain() { "" } else { ", unless the nodes share it" }
             ),
-            Self::DataOfVersion(major) => {
-                &format!("it might not read the files of version {major}, so dump the data first")
-            }
+            Self::DataOfVersion(major) => &format!(
+                "a newer version might not read the files of version {major}, so dump the data first"
+            ),
             Self::FilesOfOldVolume => "copy the data that is in the old volume first",
             Self::Object => "something still needs it",
             Self::Swarm => "a new swarm has none of the services, secrets and configs",

@@ -1,6 +1,6 @@
 //! Advice that removes, restarts or moves something.
 //!
-//! Such advice is a [`SuggestedAction`], and [`SuggestedAction::losses`] says what following it would cost. [`SuggestedAction::advise`] prints it
+//! Such advice is a [`SuggestedAction`], and [`SuggestedAction::losses`] says what following it would cost. [`SuggestedAction::in_help`] prints it
 //! with that cost, and [`SuggestedAction::offer`] withholds it unless it costs nothing. `tests/advice.rs` fails for a help that
 //! goes around them.
 
@@ -37,6 +37,8 @@ use crate::models::calls::broken::lost_names;
 use crate::models::calls::published::PublishedPort;
 use crate::models::calls::{ServiceCall, incoming};
 use crate::models::services::{may_be_global, replicas};
+use crate::rules::advice::loss::CostRole;
+use crate::rules::framework::diagnostic::with_caveat;
 use crate::rules::framework::rule::Findings;
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
@@ -229,10 +231,21 @@ impl SuggestedAction<'_> {
         losses
     }
 
-    /// Returns `advice`, which tells people to take the action, followed by its cost.
+    /// Returns `advice`, which tells people to take the action, and its cost as one sentence. Rules use
+    /// [`Self::in_help`] instead.
     pub(crate) fn advise(&self, advice: impl Into<String>) -> String {
-        self.losses().iter().fold(advice.into(), |text, loss| {
-            if text.ends_with('?') { format!("{text} ({loss})") } else { format!("{text}; {loss}") }
+        self.losses().iter().fold(advice.into(), |text, loss| loss.appended_to(&text))
+    }
+
+    /// Returns the help of a rule that tells people to take the action. A further step gets a line of its own, and a
+    /// risk to data becomes a note.
+    pub(crate) fn in_help(&self, advice: impl Into<String>) -> String {
+        let mut losses = self.losses();
+        losses.sort_by_key(ActionCost::role);
+        losses.iter().fold(advice.into(), |help, loss| match loss.role() {
+            CostRole::Consequence => loss.appended_to(&help),
+            CostRole::Step => format!("{help}\n{loss}"),
+            CostRole::DataCaveat => with_caveat(&help, &loss.sentence()),
         })
     }
 
@@ -338,7 +351,7 @@ fn callers(port: &Port, found: &Findings) -> Vec<String> {
 /// Returns `help`, which changes the address of a call, with the cost of editing the file that has it.
 pub(crate) fn for_call(call: &ServiceCall, stack: &Stack, help: impl Into<String>) -> String {
     match &call.file {
-        Some(file) => SuggestedAction::EditFile(&file.path, stack).advise(help),
+        Some(file) => SuggestedAction::EditFile(&file.path, stack).in_help(help),
         None => help.into(),
     }
 }

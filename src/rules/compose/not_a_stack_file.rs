@@ -1,8 +1,8 @@
-//! File belongs to another application.
+//! Detects a file that was passed as a stack file, but belongs to another program.
 //!
 //! ## Why
 //!
-//! The file has the keys of another program, such as Kubernetes or Ansible. Docker refuses them.
+//! The file has the keys of another program, such as Kubernetes or GitHub Actions. Docker rejects it.
 //!
 //! ## Example
 //!
@@ -26,7 +26,8 @@
 //!
 //! The formats of the programs. Reported in docker/for-mac#2429.
 
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::{File, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -57,18 +58,26 @@ const PROGRAMS: &[(&[&str], &str)] = &[
     (&["provider", "functions"], "OpenFaaS"),
 ];
 
-fn check(stack: &Stack, found: &mut Findings) {
-    for file in &stack.files {
-        let Some(map) = file.document.root.as_map() else { continue };
-        if map.get("services").is_some() {
-            continue;
-        }
+/// The advice for a file of another program.
+pub(crate) const PASS_STACK_FILE: &str =
+    "pass a stack file instead, which has a top-level `services` key";
 
-        let known = PROGRAMS.iter().find(|(keys, _)| keys.iter().all(|it| map.get(it).is_some()));
-        let Some((keys, program)) = known else { continue };
-        let Some(entry) = keys.first().and_then(|it| map.entry(it)) else { continue };
+fn check(stack: &Stack, found: &mut Findings) {
+    for (program, key) in stack.files.iter().filter_map(program_of) {
         found
-            .report(entry.key.span, format!("the file seems to belong to {program}, not to Docker"))
-            .help("pass the stack file\nor exclude this file in the settings");
+            .report(key, format!("the file seems to belong to {program}, not to Docker"))
+            .help(format!("{PASS_STACK_FILE}\nor exclude this file in the settings"));
     }
+}
+
+/// Returns the other program that a file belongs to, and a key that shows it.
+pub(crate) fn program_of(file: &File) -> Option<(&'static str, Span)> {
+    let map = file.document.root.as_map()?;
+    if map.get("services").is_some() {
+        return None;
+    }
+
+    let (keys, program) =
+        PROGRAMS.iter().find(|(keys, _)| keys.iter().all(|it| map.get(it).is_some()))?;
+    Some((program, map.entry(keys.first()?)?.key.span))
 }

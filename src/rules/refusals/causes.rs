@@ -6,14 +6,14 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Fact, Problem, Stack};
 
 use crate::models::words::{nearest, nearest_object};
-use crate::rules::refusals::{is_compose_only, keys, specification};
+use crate::rules::refusals::{is_compose_only, meant_key, specification};
 
 /// Whether a problem is the misspelling of a known key or of a declared name.
 pub(crate) fn is_typo(problem: &Problem) -> bool {
     match &problem.fact {
         Fact::Shape(violation) => match &violation.kind {
             ViolationKind::UnknownKey { key, record, needs: None } => {
-                !is_compose_only(problem) && keys::nearest(key, record).is_some()
+                !is_compose_only(problem) && meant_key::nearest(key, record).is_some()
             }
             _ => false,
         },

@@ -1,22 +1,21 @@
 //! Keys that Docker refuses, and what to write instead.
 
-use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::check::{Segment, Violation};
-use swarm_plan_core::stack::keys::{self, Record, SERVICE};
+use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::deploy_tools::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::models::subject::FindingSubject;
-use crate::models::words::{change_to, code, guess, listed};
+use crate::models::words::{code, guess};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::part::is_part;
+use crate::rules::refusals::meant_key::nearest;
 use crate::rules::refusals::specification::UnsupportedKeyAdvice;
-use crate::rules::refusals::{FindingWording, specification, words};
+use crate::rules::refusals::{FindingWording, words};
 
 /// Describes a key of the Compose Specification that `docker stack deploy` does not support.
 pub(super) fn of_compose(
@@ -83,48 +82,6 @@ fn instead(key: &str) -> Option<&'static str> {
     })
 }
 
-/// Describes a key that Docker does not know.
-pub(super) fn unknown(
-    span: Span,
-    key: &str,
-    record: &Record,
-    violation: &Violation,
-    found: &Findings,
-) -> FindingWording {
-    let place = match violation.path.as_slice() {
-        [Segment::Key(top), Segment::Key(name)] if top == "services" => {
-            format!(" in service {}", code(name))
-        }
-        path => {
-            specification::last_key(path).map_or(String::new(), |it| format!(" in {}", code(it)))
-        }
-    };
-
-    let meant = nearest(key, record);
-    // The version of another format, such as `apiVersion`, is no version of a stack file.
-    let site =
-        found.site(span).filter(|it| meant != Some("version") || it.as_written().contains('3'));
-    let patch = meant.and_then(|meant| site?.rename(meant));
-
-    words(format!("unknown key {}{place}", code(key)), help(key, record, violation))
-        .spelling_fix(Patch::risky(patch, change_to(meant)))
-}
-
-/// Returns the valid key of this mapping that was most likely meant.
-pub(super) fn nearest(key: &str, record: &Record) -> Option<&'static str> {
-    let here = || record.known(keys::NEWEST).map(|it| it.name);
-    let lower = key.to_ascii_lowercase().replace('-', "_");
-    let long = SHORT_KEYS.iter().find(|(short, _)| *short == lower).map(|(_, long)| *long);
-    here()
-        .find(|it| Some(*it) == long)
-        .or_else(|| near(key, here()))
-        .or_else(|| here().find(|it| *it == lower))
-}
-
-/// Keys that `docker run --mount` accepts, and their names in a stack file.
-const SHORT_KEYS: [(&str, &str); 4] =
-    [("src", "source"), ("dst", "target"), ("destination", "target"), ("ro", "read_only")];
-
 /// Whether the mount at `span` has an unknown key that was meant to be `source`. The finding about that key
 /// has the cause.
 pub(super) fn has_misspelled_source(span: Span, found: &Findings) -> bool {
@@ -133,44 +90,6 @@ pub(super) fn has_misspelled_source(span: Span, found: &Findings) -> bool {
         site.node().as_map().is_some_and(|it| it.entries.iter().any(|it| is_meant(&it.key.text)))
     };
     found.seen(span).is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
-}
-
-/// The maximum number of valid keys that the help lists.
-const LISTED: usize = 10;
-
-/// Returns advice for an unknown key: a similar key, the path at which it is valid, or the keys
-/// that are valid here.
-fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
-    if let Some(same) = nearest(key, record) {
-        return guess(same);
-    }
-
-    // Of the paths where the key is valid, suggest the one whose depth is closest to that of the key.
-    let depth = violation.path.len() + 1;
-    let elsewhere = keys::places(key, keys::NEWEST);
-    let closest =
-        elsewhere.iter().min_by_key(|path| (path.split('.').count().abs_diff(depth), *path));
-    if let Some(place) = closest {
-        return format!("move {} to `{}`", code(key), shown(place)).into();
-    }
-
-    let here: Vec<_> = record.known(keys::NEWEST).map(|it| it.name).collect();
-    let is_secret_or_config = here.contains(&"template_driver");
-    if is_secret_or_config && ["data", "inline", "text", "value"].contains(&key) {
-        return format!("write the content into a file, and replace {} with `file`", code(key))
-            .into();
-    }
-    if here.len() > LISTED {
-        return format!("remove {}", code(key)).into();
-    }
-
-    let are = if here.len() == 1 { "is" } else { "are" };
-    format!("remove {}; only {} {are} allowed here", code(key), listed(here)).into()
-}
-
-/// Formats a path from the key table for users, replacing `*` with `NAME` or `[]`.
-fn shown(path: &str) -> String {
-    path.replacen("services.*.", "services.NAME.", 1).replace(".*", "[]")
 }
 
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a

@@ -4,7 +4,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::{
-    NameFault, Refused, TemplateFault, TemplateFaultKind, TemplateMisuse,
+    NameFault, Refused, TemplateFault, TemplateFaultKind, TemplateMisuse, Templated,
 };
 use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::constraint::{self, Reason};
@@ -117,8 +117,8 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                 )
             });
         }
-        Refused::Template { fault, .. } => {
-            reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault));
+        Refused::Template { fault, of } => {
+            reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault, of));
         }
         Refused::CredentialSources(_) | Refused::CredentialConfig { .. } => {
             reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());
@@ -305,7 +305,7 @@ fn meant(text: &str) -> Option<String> {
 
 /// Describes an invalid template without quoting the manager's error, which repeats the value and
 /// may reveal a secret.
-fn template(fault: &TemplateFault) -> FindingWording {
+fn template(fault: &TemplateFault, of: &Templated) -> FindingWording {
     if let Some(misuse) = fault.misuse() {
         let (what, help) = match misuse {
             TemplateMisuse::Comparison => (
@@ -324,20 +324,29 @@ fn template(fault: &TemplateFault) -> FindingWording {
         return words(format!("Swarm rejects a template placeholder that {what}"), help);
     }
 
-    match &fault.kind {
-        TemplateFaultKind::NoValue { expression } => words(
+    let (message, help) = match &fault.kind {
+        TemplateFaultKind::NoValue { expression } => (
             format!("Swarm does not know the template placeholder {}", code(expression)),
             PLACEHOLDERS,
         ),
-        TemplateFaultKind::Syntax => words(UNREADABLE, PLACEHOLDERS),
+        TemplateFaultKind::Syntax => (UNREADABLE.to_owned(), PLACEHOLDERS),
         // Placeholders without a dot, such as `{{ password }}`, belong to other template tools.
-        TemplateFaultKind::UnknownFunction => words(
-            UNREADABLE,
-            "run Ansible, Jinja or Helm first if one of them must replace it, or write `${NAME}`",
-        ),
+        TemplateFaultKind::UnknownFunction => (UNREADABLE.to_owned(), RENDER),
+    };
+
+    // Only a variable can hold a template that the application fills in.
+    let Templated::Env(entry) = of else { return words(message, help) };
+    let names_swarm_field = [".Node.", ".Service.", ".Task."].iter().any(|it| entry.contains(it));
+    match fault.kind {
+        TemplateFaultKind::UnknownFunction => words(message, format!("{ESCAPE}\nor {RENDER}")),
+        _ if names_swarm_field => words(message, help),
+        _ => words(message, ESCAPE),
     }
 }
 
+const ESCAPE: &str = r#"if the application has to get this text, write each `{{` as `{{"{{"}}`, in a value with single quotes"#;
+const RENDER: &str =
+    "if Ansible or another tool has to replace it, run that tool before the deploy";
 const UNREADABLE: &str = "Swarm cannot read a template placeholder";
 const PLACEHOLDERS: &str =
     "use a placeholder such as `{{.Service.Name}}`, `{{.Node.Hostname}}` or `{{.Task.Slot}}`";

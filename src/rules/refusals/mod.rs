@@ -8,12 +8,15 @@ pub(super) mod causes;
 mod client;
 mod created;
 mod durations;
+mod expected;
 mod files;
+mod foreign_file;
 mod images;
 mod indentation;
 mod interpolation;
 mod keys;
 mod manager;
+mod meant_key;
 mod merge_keys;
 mod ports;
 mod schema;
@@ -21,6 +24,7 @@ mod specification;
 mod table;
 mod type_fixes;
 mod types;
+mod unknown_key;
 
 pub(crate) use specification::is_compose_key;
 pub(crate) use table::*;
@@ -38,7 +42,8 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
-use crate::rules::refusals::indentation::UnindentedEntries;
+use crate::rules::refusals::foreign_file::ForeignFile;
+use crate::rules::refusals::indentation::{OverindentedEntries, UnindentedEntries};
 use crate::rules::{self, Entry};
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
@@ -95,9 +100,15 @@ impl ProblemReporter<'_, '_, '_> {
         }
         let Some(words) = words(self.found).into() else { return };
 
-        match UnindentedEntries::causing(self.problem, self.found) {
-            Some(cause) => cause.report(self.problem, self.found),
-            None => self.report(words),
+        // A mistake that causes several problems is reported once, with one of them.
+        if let Some(cause) = ForeignFile::causing(self.problem, self.found) {
+            cause.report(self.problem, self.found);
+        } else if let Some(cause) = UnindentedEntries::causing(self.problem, self.found) {
+            cause.report(self.problem, self.found);
+        } else if let Some(cause) = OverindentedEntries::causing(self.problem, self.found) {
+            cause.report(self.problem, self.found);
+        } else {
+            self.report(words);
         }
     }
 

@@ -13,7 +13,7 @@ use crate::rules::near;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
     FindingWording, ProblemReporter, durations, keys, ports, specification, type_fixes, types,
-    words,
+    unknown_key, words,
 };
 use crate::rules::shared::fixes::drop_version;
 
@@ -37,7 +37,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
             });
             reporter.emit_with(&table::UNKNOWN_KEY, |found| {
                 let is_unknown = advice().is_none();
-                is_unknown.then(|| keys::unknown(span, key, record, violation, found))
+                is_unknown.then(|| unknown_key::describe(span, key, record, violation, found))
             });
         }
         ViolationKind::InvalidName { key, names } => {

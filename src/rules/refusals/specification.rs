@@ -3,6 +3,7 @@
 use swarm_plan_core::stack::check::Segment;
 
 use self::UnsupportedKeyAdvice::{Lose, Remove, Write};
+use crate::deploy_tools::convert::JOBS_AS_SERVICES;
 
 /// The kind of mapping that contains a key.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -41,6 +42,7 @@ const KEYS: &[(KeyContext, &[&str], UnsupportedKeyAdvice)] = &[
         Lose("`docker stack deploy` gets the name of the stack as an argument"),
     ),
     (KeyContext::Top, &["include"], Write("pass each file with `-c`")),
+    (KeyContext::Top, &["jobs"], Write(JOBS_AS_SERVICES)),
     (KeyContext::Top, &["models"], NOTHING),
     (KeyContext::Service, &["annotations", "models", "provider", "use_api_socket"], NOTHING),
     (

@@ -1,4 +1,4 @@
-//! Service still runs, but is not in the file any more.
+//! Detects a service that was removed from the stack file, but will keep running.
 //!
 //! ## Why
 //!
@@ -23,7 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Run `docker service rm`. If you still need the service, add it to the file:
+//! Deploy with `--prune`, which removes every service of the stack that is not in the file, or remove this one with
+//! `docker service rm`. If you still need the service, put it back:
 //!
 //! ```yaml good
 //! services:
@@ -43,7 +44,7 @@ use swarm_plan_core::source::Span;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::{guessed_stack, services_key};
 use crate::models::words::code;
-use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -76,12 +77,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };
 
-        let guessed = guessed_stack(diff, deployment.stack);
-        let help = SuggestedAction::Remove(&service.spec, deployment.all).advise(format!(
-            "run `{}`{}",
-            SuggestedCommand::remove_service(&found.swarm(), &left.name, guessed),
-            stack_placeholder_hint(guessed)
-        ));
+        let help = SuggestedAction::Remove(&service.spec, deployment.all)
+            .in_help(ways_to_remove(&left.name, diff, deployment, found));
         found
             .draft()
             .giving_up([&left.name])
@@ -89,6 +86,29 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .report(span, message)
             .help(help);
     }
+}
+
+/// Returns the choices for removing the service with this full `name`.
+fn ways_to_remove(name: &str, diff: &Diff, deployment: &Deployment, found: &Findings) -> String {
+    let swarm = found.swarm();
+    let by_hand = if guessed_stack(diff, deployment.stack).is_some() {
+        // Another stack could have the inferred name.
+        format!(
+            "run `{}` with the name that `{}` shows",
+            SuggestedCommand::docker(&swarm, "service rm"),
+            SuggestedCommand::docker(&swarm, "service ls")
+        )
+    } else {
+        format!("run `{}`", SuggestedCommand::remove_service(&swarm, name, None))
+    };
+
+    // `--prune` would also remove the services of the other file that is deployed under this name.
+    if deployment.stack.unknown.namesake.is_some() {
+        return by_hand;
+    }
+    format!(
+        "deploy with `--prune`, which removes all services that are not in the file\nor {by_hand}"
+    )
 }
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another

@@ -1,4 +1,4 @@
-//! Device of the node is mounted as a file.
+//! Detects a device of the node that is mounted like a file.
 //!
 //! ## Why
 //!
@@ -16,18 +16,18 @@
 //!
 //! ## Fix
 //!
-//! Run the container outside of the stack with `docker run --device`, and let the stack connect to
-//! it over the network. For a GPU, use the runtime of the node and reserve it:
+//! Share a serial port over TCP with a program such as `ser2net` on its node, and give the application that address:
 //!
 //! ```yaml good
 //! services:
-//!   model:
-//!     image: example/model:1.0
-//!     deploy:
-//!       resources:
-//!         reservations:
-//!           generic_resources: [{discrete_resource_spec: {kind: gpu, value: 1}}]
+//!   hub:
+//!     image: example/hub:1.0
+//!     environment:
+//!       SERIAL_PORT: tcp://192.0.2.10:3333
 //! ```
+//!
+//! If the application has to open the device itself, run it outside the stack with `docker run --device`. An NVIDIA GPU is an
+//! exception: a node can offer it as a generic resource, which a service reserves with `generic_resources`.
 //!
 //! ## Source
 //!
@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{bind_source, holds};
 use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::words::{advice, code};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -66,10 +66,10 @@ const ALLOWED: &[&str] = &[
     "zero",
 ];
 
-/// The advice for services that need a device.
-pub(crate) const INSTEAD: &str = "remove the device if the application works without it\n\
-     or use `generic_resources` for an NVIDIA GPU\n\
-     or use `docker run --device`";
+/// The help for a service that needs an NVIDIA GPU.
+const RESERVE_GPU: &str = "in the node's `daemon.json`, set `default-runtime` to `nvidia`, and list the GPU under \
+     `node-generic-resources`\n\
+     replace the device with `generic_resources` under `deploy.resources.reservations`";
 
 pub(crate) const RULE: Rule = Rule {
     id: "device-as-bind",
@@ -91,9 +91,28 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             found
                 .report(source, message)
                 .note("A mount does not give the permission to use a device.")
-                .help(SuggestedAction::LeaveSwarm.advise(INSTEAD));
+                .help(help(&source.value));
         }
     }
+}
+
+/// Returns the help for a service that needs the device with this `path` on its node.
+pub(crate) fn help(path: &str) -> String {
+    let name = path.strip_prefix("/dev/").unwrap_or(path);
+    if name.starts_with("nvidia") {
+        return RESERVE_GPU.to_owned();
+    }
+
+    let is_serial = ["tty", "serial/"].iter().any(|it| name.starts_with(it));
+    let other_choice = if is_serial {
+        "share the serial port over TCP with `ser2net` on its node, if the application supports that"
+    } else {
+        "remove the device if the application works without it"
+    };
+    SuggestedAction::LeaveSwarm.in_help(format!(
+        "{other_choice}\nor run this container outside the stack, with {}",
+        advice(&format!("docker run --device {path}"))
+    ))
 }
 
 fn is_device(path: &str) -> bool {

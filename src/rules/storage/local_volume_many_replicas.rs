@@ -1,4 +1,4 @@
-//! Replicas on different nodes do not share a local volume.
+//! Detects replicas that use a local volume, although they can run on different nodes.
 //!
 //! ## Why
 //!
@@ -32,6 +32,8 @@
 //!     driver_opts: {type: nfs, o: "addr=10.0.0.9,nfsvers=4.2", device: ":/uploads"}
 //! ```
 //!
+//! Don't share Traefik's `acme.json` in this way, because Traefik does not support that. Run one replica instead.
+//!
 //! ## Source
 //!
 //! Docker's manual, "Volumes". The `local` driver keeps a volume on one node, and Swarm creates an
@@ -42,8 +44,9 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{is_writable, local_volume};
+use crate::models::mounts::{holds, is_writable, local_volume};
 use crate::models::services::{may_have_one_per_node, named, replicas};
+use crate::models::traefik::{is_traefik, options};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
@@ -64,6 +67,9 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
+const ONE_TRAEFIK: &str = "run 1 replica on the node that has the certificates, because Traefik cannot share \
+     `acme.json` between instances";
+
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let one_each = may_have_one_per_node(service);
@@ -74,11 +80,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let written = service.volumes.iter().filter(|it| is_writable(it));
     let kept = written.filter(|it| !is_cache(it));
-    for volume in kept.filter_map(|it| local_volume(it, stack)) {
-        let mounts = stack.services.iter().flat_map(|it| &it.volumes);
-        let uses = mounts.filter(|it| text(it.source.as_ref()) == volume.value).count();
-        let everywhere = if uses > 1 { ", in all mounts of this one" } else { "" };
-        let help = format!("use a volume with a new name that every node can reach{everywhere}");
+    for (mount, volume) in kept.filter_map(|it| Some((it, local_volume(it, stack)?))) {
+        let help = if has_certificates(service, mount, stack) {
+            SuggestedAction::RunOne(service, stack).in_help(ONE_TRAEFIK)
+        } else {
+            share(&volume.value, stack)
+        };
 
         let message = format!(
             "the {count} replicas of {} share the volume {} only if they run on the same \
@@ -86,11 +93,36 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             named(service),
             code(&volume.value)
         );
-        found
-            .given(moves)
-            .report(volume, message)
-            .help(SuggestedAction::ReplaceMount.advise(help) + single_node_choice(stack));
+        found.given(moves).report(volume, message).help(help);
     }
+}
+
+/// Returns the help that makes a local volume available on all nodes.
+fn share(volume: &str, stack: &Stack) -> String {
+    let mounts = stack.services.iter().flat_map(|it| &it.volumes);
+    let uses = mounts.filter(|it| text(it.source.as_ref()) == volume).count();
+    let everywhere = if uses > 1 { " in all services" } else { "" };
+
+    let help = format!(
+        "replace it{everywhere} with a volume that has a new name and that every node can reach, such as an NFS share"
+    );
+    SuggestedAction::ReplaceMount.in_help(help) + single_node_choice(stack)
+}
+
+/// Whether a mount holds the `acme.json` in which Traefik stores its certificates.
+fn has_certificates(service: &Named<Service>, mount: &Mount, stack: &Stack) -> bool {
+    if !is_traefik(service) {
+        return false;
+    }
+    let target = text(mount.target.as_ref());
+    let is_in_mount = |option: &str| option.rsplit('=').next().is_some_and(|it| holds(target, it));
+    let options = options(service, stack);
+    let mut stores = options.iter().filter(|(name, _)| name.contains("acme.storage"));
+
+    // The option can also be in a file that the stack does not have.
+    let names = [text(mount.source.as_ref()), target].concat().to_ascii_lowercase();
+    stores.any(|(option, _)| is_in_mount(option))
+        || ["acme", "letsencrypt"].iter().any(|it| names.contains(it))
 }
 
 /// Returns whether a mount looks like a cache, which each replica can rebuild.

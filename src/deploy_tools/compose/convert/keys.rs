@@ -11,6 +11,10 @@ use crate::deploy_tools::compose::scalars::read_long_duration;
 use crate::deploy_tools::compose::template;
 use crate::deploy_tools::tree;
 
+/// The advice for the top-level `jobs` of Compose.
+pub(crate) const JOBS_AS_SERVICES: &str =
+    "move each job to `services`, with `mode: replicated-job` under `deploy`";
+
 const DO_WITHOUT: &str = "do without it, or keep this service outside the swarm";
 
 /// For a key that changes nothing in a running container.
@@ -24,6 +28,7 @@ const POOLS: &str = "do without, or create the network yourself and declare it a
 
 /// The keys of Compose that a stack cannot express: the path of their mapping, the keys, and the choices.
 const LOST: &[(&str, &[&str], &str)] = &[
+    ("", &["jobs"], JOBS_AS_SERVICES),
     ("", &["models"], MODELS),
     (SERVICE, &["attach", "develop", "expose", "pull_refresh_after"], NO_CHOICE),
     (SERVICE, &["models"], MODELS),

@@ -27,6 +27,7 @@ mod verify;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+pub(crate) use keys::JOBS_AS_SERVICES;
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
 pub(crate) use verify::{DraftFinding, DraftFindingKind, DraftStackFile};
 

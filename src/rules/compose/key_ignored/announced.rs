@@ -5,7 +5,6 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::code;
-use crate::rules::advice::SuggestedAction;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, Site};
@@ -36,9 +35,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
 
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links),
-        Some(_) if key == "devices" && !is_default => {
-            Some(SuggestedAction::LeaveSwarm.advise(device_as_bind::INSTEAD))
-        }
+        Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
         Some(value) if !is_default && !is_replaced => {
             let version = if key == "shm_size" {
                 version_for(TMPFS_SIZE_SINCE, found)
@@ -87,6 +84,19 @@ fn fix(key: &str, site: &Site, is_default: bool, is_harmless: bool) -> Option<Fi
         Patch::risky(replace_shm_size(site), "mount a `tmpfs` at `/dev/shm`")
     } else {
         None
+    }
+}
+
+/// Returns the help for the first of the `devices` that a mount cannot replace.
+fn for_devices(devices: &Node) -> String {
+    const TUNNEL: &str = "/dev/net/tun";
+    let items = devices.as_list().unwrap_or_default().iter();
+    let mut paths = items.map(|it| it.as_text().and_then(|it| it.split(':').next()));
+
+    match paths.find(|it| *it != Some(TUNNEL)) {
+        Some(path) => device_as_bind::help(path.filter(|it| !it.contains('$')).unwrap_or("DEVICE")),
+        // Every container has the permission to use this device.
+        None => format!("replace `devices` with the mount `{TUNNEL}:{TUNNEL}` under `volumes`"),
     }
 }
 

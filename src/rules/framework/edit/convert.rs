@@ -1,7 +1,7 @@
 //! Edits that restructure YAML: moving an entry, and collapsing or converting a collection.
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::yaml::Entry;
+use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::site::{own_entries, written};
@@ -20,6 +20,45 @@ impl Site<'_> {
     /// Like [`Site::move_to`], but writes `value` at the new location.
     pub fn move_as(&self, path: &[&str], value: New) -> Option<Patch> {
         self.remove()?.and(self.up()?.insert(path, value)?)
+    }
+
+    /// Moves the entry to `path` below `base`, a mapping that contains it. The last key of the path is its new name.
+    pub(crate) fn move_into(&self, base: &Site, path: &[&str]) -> Option<Patch> {
+        // The value is written again, which would lose its comments and its anchor.
+        if self.as_written().contains(['#', '&']) || self.has_anchor() {
+            return None;
+        }
+        let value = self.copy_of(self.node())?;
+        let (first, rest) = path.split_first()?;
+
+        if base.depth() + 1 == self.depth() && base.node().get(first).is_none() {
+            return self.replace_entry(first, New::nested(rest, value));
+        }
+        // Removing the only entry of a mapping also removes its parents, which could include `base`.
+        let has_siblings = own_entries(self.container()?).len() > 1;
+        self.remove().filter(|_| has_siblings)?.and(base.insert(path, value)?)
+    }
+
+    /// Returns a value for writing it elsewhere, or `None` if it has a string of several lines.
+    fn copy_of(&self, node: &Node) -> Option<New> {
+        let text = self.bytes(written(node));
+        let is_block = node.place.via.is_none() && !self.is_flow(node);
+        match &node.value {
+            Value::List(items) if is_block => {
+                items.iter().map(|it| self.copy_of(it)).collect::<Option<_>>().map(New::List)
+            }
+            Value::Map(map) if is_block => {
+                let copy = |it: &Entry| Some((it.key.text.clone(), self.copy_of(&it.node)?));
+                map.entries.iter().map(copy).collect::<Option<_>>().map(New::Map)
+            }
+            _ => (!text.contains('\n')).then(|| New::Inline(text.to_owned())),
+        }
+    }
+
+    /// Whether the value of the entry has an anchor, as in `key: &name`.
+    pub(crate) fn has_anchor(&self) -> bool {
+        let after_key = self.key().and_then(|it| self.text.get(it.span.end()..));
+        after_key.is_some_and(|it| it.trim_start_matches([':', ' ']).starts_with('&'))
     }
 
     /// Returns whether the value is written on a single line.

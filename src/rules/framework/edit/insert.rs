@@ -23,6 +23,11 @@ impl New {
         Self::Inline(quoted(text))
     }
 
+    /// Wraps `value` in a mapping for each key of `path`.
+    pub(super) fn nested(path: &[&str], value: Self) -> Self {
+        path.iter().rev().fold(value, |value, key| Self::Map(vec![((*key).to_owned(), value)]))
+    }
+
     /// Renders the value on one line, in flow style.
     fn flow(&self) -> String {
         match self {
@@ -97,9 +102,7 @@ impl Site<'_> {
                 return None;
             }
 
-            let rest = path.get(at + 1..)?.iter().rev();
-            let value = rest.fold(value, |value, key| New::Map(vec![((*key).to_owned(), value)]));
-            return site.insert_entry(key, value);
+            return site.insert_entry(key, New::nested(path.get(at + 1..)?, value));
         }
         None
     }
@@ -127,6 +130,21 @@ impl Site<'_> {
         let column = layout::before(self.text, node.span().start()).len();
         let lines = self.lines(&New::List(values), column);
         dash.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
+    }
+
+    /// Replaces this entry with one that has another key.
+    pub(super) fn replace_entry(&self, key: &str, value: New) -> Option<Patch> {
+        let old_key = self.key()?.span;
+        let entry = New::Map(vec![(key.to_owned(), value)]);
+        let text = if self.is_in_flow() {
+            entry.flow().strip_prefix('{')?.strip_suffix('}')?.to_owned()
+        } else {
+            let lines = self.lines(&entry, self.key_column(old_key.start())?);
+            lines.join(layout::line_break(self.text)).trim_start().to_owned()
+        };
+
+        let old = self.span(old_key.start(), self.written().end().max(old_key.end()));
+        Some(Patch::edit(old, text).changing(old_key).adding(self.container_span(), key))
     }
 
     /// Adds an entry to this mapping.

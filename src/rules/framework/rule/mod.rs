@@ -182,6 +182,30 @@ impl Sink<'_> {
         }
     }
 
+    /// Turns the caveats in the help of each finding from index `from` on into notes.
+    fn finish_helps(&mut self, from: usize) {
+        match self {
+            Self::Collected(it) => {
+                for finding in &mut it.listed[from..] {
+                    debug_assert!(
+                        finding.help.is_some() || finding.severity < Severity::Warning,
+                        "`{}` reports an error or a warning without a help",
+                        finding.rule
+                    );
+                    for caveat in finding.take_caveats() {
+                        finding.essential_note(caveat);
+                    }
+                }
+            }
+            Self::Found(it) => {
+                for diagnostic in &mut it.listed_mut()[from..] {
+                    let caveats = diagnostic.take_caveats();
+                    diagnostic.notes.extend(caveats);
+                }
+            }
+        }
+    }
+
     fn quote_docker(&mut self, error: impl Display) {
         match self {
             Self::Collected(it) => {
@@ -426,10 +450,11 @@ impl<'a> Findings<'a> {
         &self.sources.get(span.source).text
     }
 
-    /// Calls `check` on each item, then applies the limit of findings.
+    /// Calls `check` on each item, then applies the limit of findings and finishes their helps.
     fn each<T>(&mut self, items: impl IntoIterator<Item = T>, check: impl Fn(T, &mut Self)) {
         items.into_iter().for_each(|it| check(it, self));
         self.out.settle(self.before);
+        self.out.finish_helps(self.before);
     }
 
     /// Returns the span of a byte range within a value. See [`Search::place`].

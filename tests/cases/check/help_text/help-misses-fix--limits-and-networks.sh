@@ -1,4 +1,4 @@
-# The help names the usual fix, and explains the placeholders in its commands.
+# The help names the usual fix, and has no command with an invented name.
 . "$LIB/lib.sh"
 echo 'nodes: {alder: {role: manager}}' > nodes.yml
 put stack.yml <<'END'
@@ -19,7 +19,7 @@ run check; says 'help: increase the limit to at least 128'
 sed -i '/legacy/d; s/10.211/10.212/' stack.yml
 run diff HEAD
 says 'changes to network .shop_back.: .ipam\.config. -->'
-says 'STACK_legacy. \(replace STACK with the stack name'
+says 'deploy with .--prune'; lacks 'STACK_legacy'
 
 sed -i 's,/24,/30,' stack.yml
 run check; says 'has 1 address,'; says 'use a larger subnet'; lacks dnsrr

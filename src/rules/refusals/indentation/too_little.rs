@@ -1,22 +1,18 @@
 //! Keys that Docker refuses because they are next to the key that they belong under.
 
-use std::iter::successors;
-
-use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::keys::{NEWEST, Record, Shape, shapes};
+use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 use swarm_plan_core::stack::{Fact, Problem};
 use swarm_plan_core::yaml::Entry;
 
 use crate::models::words::{code, listed};
 use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
-use crate::rules::refusals::{is_compose_key, keys};
-
-/// The most keys in one finding. It limits the work for each problem.
-const MOST_KEYS: usize = 50;
+use crate::rules::refusals::expected::{Keys, path_of};
+use crate::rules::refusals::indentation::{MOST_KEYS, add_remedy, is_wrong_key_or_type};
+use crate::rules::refusals::{is_compose_key, meant_key};
 
 /// Entries that lack one level of indentation.
-pub(super) struct UnindentedEntries<'a> {
+pub(in crate::rules::refusals) struct UnindentedEntries<'a> {
     parent: &'a Entry,
     /// The entries that follow `parent`, and belong under it. There is at least one.
     entries: &'a [Entry],
@@ -25,7 +21,10 @@ pub(super) struct UnindentedEntries<'a> {
 
 impl<'a> UnindentedEntries<'a> {
     /// Returns the entries whose indentation causes a problem, if that is its cause.
-    pub(super) fn causing(problem: &Problem, found: &Findings<'a>) -> Option<Self> {
+    pub(in crate::rules::refusals) fn causing(
+        problem: &Problem,
+        found: &Findings<'a>,
+    ) -> Option<Self> {
         if !is_wrong_key_or_type(problem) && !matches!(problem.fact, Fact::ImageMissing) {
             return None;
         }
@@ -63,7 +62,7 @@ impl<'a> UnindentedEntries<'a> {
     }
 
     /// Reports the entries, if `problem` is that of the first one.
-    pub(super) fn report(self, problem: &Problem, found: &mut Findings) {
+    pub(in crate::rules::refusals) fn report(self, problem: &Problem, found: &mut Findings) {
         let first = &self.entries[0];
         let is_at_first = [first.key.span, first.node.span()].contains(&problem.span);
         if !is_at_first || !is_wrong_key_or_type(problem) {
@@ -74,22 +73,8 @@ impl<'a> UnindentedEntries<'a> {
         let names = listed(self.entries.iter().map(|it| it.key.text.as_str()));
         let help = format!("indent {names} under {parent}");
         let message = format!("{} is next to {parent}, not under it", code(&first.key.text));
-        let finding = found.report(problem, message);
-        finding.help(help.clone()).fix(Patch::risky(Some(self.patch), help));
-
-        // Docker can have read each of the keys as a service.
-        if let Some(fix) = &mut finding.fix {
-            fix.services.clear();
-        }
+        add_remedy(found.report(problem, message), help, Some(self.patch));
     }
-}
-
-fn is_wrong_key_or_type(problem: &Problem) -> bool {
-    let Fact::Shape(violation) = &problem.fact else { return false };
-    matches!(
-        violation.kind,
-        ViolationKind::UnknownKey { needs: None, .. } | ViolationKind::WrongType { .. }
-    )
 }
 
 /// What the schema says about the mapping in which the entries are now.
@@ -98,27 +83,9 @@ struct Mapping<'a> {
     keys: Keys,
 }
 
-#[derive(Clone, Copy)]
-enum Keys {
-    /// Only the keys of this record are valid, as in a service.
-    Fixed(&'static Record),
-    /// The keys name objects that have this record, as in `services`.
-    NamesOf(&'static Record),
-}
-
-impl Keys {
-    fn at(path: &[&str]) -> Option<Self> {
-        let of_objects = || record_at(&[path, &["*"]].concat()).map(Self::NamesOf);
-        record_at(path).map(Self::Fixed).or_else(of_objects)
-    }
-}
-
 impl<'a> Mapping<'a> {
     fn at(site: &Site<'a>) -> Option<Self> {
-        let steps = successors(Some(site.clone()), Site::up).take(site.depth());
-        let mut path: Vec<_> =
-            steps.map(|it| it.key().map_or("*", |key| key.text.as_str())).collect();
-        path.reverse();
+        let path = path_of(site);
         Some(Self { keys: Keys::at(&path)?, path })
     }
 
@@ -147,7 +114,7 @@ impl<'a> Mapping<'a> {
     fn fits_under(&self, parent: &Entry, entry: &Entry) -> bool {
         let key = entry.key.text.as_str();
         let is_misspelled =
-            matches!(self.keys, Keys::Fixed(record) if keys::nearest(key, record).is_some());
+            matches!(self.keys, Keys::Fixed(record) if meant_key::nearest(key, record).is_some());
         if is_misspelled || parent.node.get(key).is_some() {
             return false;
         }
@@ -166,11 +133,4 @@ impl<'a> Mapping<'a> {
             (None, _) => is_empty && first_child.is_none(),
         }
     }
-}
-
-fn record_at(path: &[&str]) -> Option<&'static Record> {
-    shapes(path, NEWEST).into_iter().find_map(|shape| match shape {
-        Shape::Record(record) => Some(*record),
-        _ => None,
-    })
 }

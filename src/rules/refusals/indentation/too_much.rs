@@ -1,0 +1,211 @@
+//! Keys that Docker refuses because they are under the key that they belong next to.
+
+use std::iter::successors;
+use std::ptr;
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::keys::{NEWEST, Record, SERVICE, places};
+use swarm_plan_core::stack::{Fact, Problem};
+use swarm_plan_core::yaml::{Entry, Node};
+
+use crate::models::words::{code, listed};
+use crate::rules::framework::edit::Site;
+use crate::rules::framework::rule::Findings;
+use crate::rules::refusals::expected::{Keys, has_mostly_keys_of, path_of, resembles};
+use crate::rules::refusals::indentation::{MOST_KEYS, add_remedy, is_wrong_key_or_type};
+use crate::rules::refusals::{is_compose_key, meant_key};
+
+/// The most levels by which one mistake indents a key.
+const MOST_LEVELS: usize = 3;
+
+/// Consecutive entries of a mapping that belong further out.
+pub(in crate::rules::refusals) struct OverindentedEntries<'a> {
+    /// The mapping in which they are now.
+    container: Site<'a>,
+    /// There is at least one.
+    entries: &'a [Entry],
+    /// The entry that they belong next to. It is `container` or one of its parents.
+    neighbor: Site<'a>,
+}
+
+impl<'a> OverindentedEntries<'a> {
+    /// Returns the entries whose indentation causes a problem, if that is its cause.
+    pub(in crate::rules::refusals) fn causing(
+        problem: &Problem,
+        found: &Findings<'a>,
+    ) -> Option<Self> {
+        let in_stack = || {
+            let refused = refused_forms(found).take(MOST_KEYS);
+            refused.filter_map(|it| Self::around(it.span, found))
+        };
+        let cause = match &problem.fact {
+            Fact::Undefined { object, name, .. } => {
+                let section = format!("{}s", object.word());
+                in_stack().find(|it| it.provides(&[&section, name]))
+            }
+            Fact::ImageMissing => Self::around(problem.span, found).or_else(|| {
+                let service = problem.service.as_deref()?;
+                in_stack().find(|it| it.provides(&["services", service, "image"]))
+            }),
+            Fact::Shape(_) | Fact::Undecodable { .. } => Self::around(problem.span, found),
+            _ => None,
+        };
+        cause.filter(|it| it.first_problem(found).is_some())
+    }
+
+    /// Reports the entries, if `problem` is the first one in them.
+    pub(in crate::rules::refusals) fn report(self, problem: &Problem, found: &mut Findings) {
+        if !self.first_problem(found).is_some_and(|it| ptr::eq(it, problem)) {
+            return;
+        }
+        let Some(neighbor) = self.neighbor.key().map(|it| code(&it.text)) else { return };
+
+        let first = &self.entries[0].key;
+        let names = listed(self.entries.iter().map(|it| it.key.text.as_str()));
+        let has_key = |key: &str| self.neighbor.container().is_some_and(|it| it.get(key).is_some());
+        let repeated = self.entries.iter().find(|it| has_key(&it.key.text));
+        let (help, patch) = if let Some(entry) = repeated {
+            let key = code(&entry.key.text);
+            (format!("merge it into the {key} that is at the level of {neighbor}"), None)
+        } else {
+            let patch = self.neighbor.release(self.entries, self.container.node());
+            let help = if patch.is_some() && self.is_at_end() {
+                format!("unindent {names} to the level of {neighbor}")
+            } else {
+                format!("move {names} after the end of {neighbor}, with the same indentation")
+            };
+            (help, patch)
+        };
+
+        let message = format!("{} is under {neighbor}, not next to it", code(&first.text));
+        let finding = found.report(first.span, message);
+        if self.neighbor.depth() == 1 {
+            // Docker took the name of a section for that of a service.
+            finding.service = None;
+        }
+        add_remedy(finding, help, patch);
+    }
+
+    /// Returns the outermost entries that contain `span` and are indented too far.
+    fn around(span: Span, found: &Findings<'a>) -> Option<Self> {
+        let sites: Vec<_> = successors(found.site(span), Site::up).collect();
+        let cause = sites.iter().rev().find_map(Self::including)?;
+
+        // A finding about a key that a template fills in would be discarded.
+        let first = &cause.entries[0].key;
+        found.text(first.span).contains(&first.text).then_some(cause)
+    }
+
+    /// Returns the entry at `site` with those around it that have the same mistake, if it is indented too far.
+    fn including(site: &Site<'a>) -> Option<Self> {
+        let key = site.key()?.span;
+        let container = site.up()?;
+        let siblings = &container.node().as_map()?.entries;
+        let path = path_of(&container);
+        let index = siblings.iter().position(|it| it.key.span == key)?;
+        let is_foreign = |entry: &Entry| is_foreign(entry, &container, &path);
+        if !is_foreign(&siblings[index]) {
+            return None;
+        }
+
+        let belongs_next_to = |it: &Site, entry: &Entry| belongs_in(&path[..it.depth() - 1], entry);
+        let neighbor = successors(Some(container.clone()), Site::up)
+            .take(MOST_LEVELS)
+            .take_while(|it| it.key().is_some())
+            .find(|it| belongs_next_to(it, &siblings[index]))?;
+
+        // A key that is valid in both places, such as `labels`, moves only if it is between two others that do.
+        let could_move = |at: &usize| belongs_next_to(&neighbor, &siblings[*at]);
+        let must_move = |at: &usize| is_foreign(&siblings[*at]);
+        let has_free_keys = Keys::at(&path).is_none();
+        let before = (0..=index).rev().take(MOST_KEYS).take_while(could_move);
+        let after = (index..siblings.len()).take(MOST_KEYS).take_while(could_move);
+        let first = before.filter(must_move).last()?;
+        let last = after.filter(|at| has_free_keys || must_move(at)).last()?;
+
+        Some(Self { entries: &siblings[first..=last], container, neighbor })
+    }
+
+    /// Returns the problem that stands for all others in the entries.
+    fn first_problem<'f>(&self, found: &Findings<'f>) -> Option<&'f Problem> {
+        let start = self.entries[0].key.span;
+        let extent = Span::new(start.source, start.start(), self.end());
+        refused_forms(found).find(|it| extent.contains(it.span))
+    }
+
+    /// Whether the file would have a value at `path` with the right indentation.
+    fn provides(&self, path: &[&str]) -> bool {
+        let home = self.neighbor.up().map(|it| path_of(&it)).unwrap_or_default();
+        let Some([key, inner @ ..]) = path.strip_prefix(&home[..]) else { return false };
+        let entry = self.entries.iter().find(|it| it.key.text == *key);
+        entry.is_some_and(|it| inner.iter().try_fold(&it.node, |node, key| node.get(key)).is_some())
+    }
+
+    /// Whether nothing that belongs under the neighbor follows the entries.
+    fn is_at_end(&self) -> bool {
+        self.end() >= self.neighbor.node().span().end()
+    }
+
+    fn end(&self) -> usize {
+        let value_end = |node: &Node| node.place.via.unwrap_or(node.span()).end();
+        let ends = self.entries.iter().map(|it| value_end(&it.node).max(it.key.span.end()));
+        ends.max().unwrap_or_default()
+    }
+}
+
+/// Returns the problems of the stack that are about an unknown key or a wrong type.
+fn refused_forms<'a>(found: &Findings<'a>) -> impl Iterator<Item = &'a Problem> + use<'a> {
+    let problems = found.stack().into_iter().flat_map(|it| &it.problems);
+    problems.filter(|it| is_wrong_key_or_type(it))
+}
+
+/// Whether an entry looks out of place in `container`, the mapping at `path`.
+fn is_foreign(entry: &Entry, container: &Site, path: &[&str]) -> bool {
+    let key = entry.key.text.as_str();
+    let node = &entry.node;
+    if entry.key.via.is_some() || key.starts_with("x-") {
+        return false;
+    }
+
+    match Keys::at(path) {
+        Some(Keys::Fixed(record)) => {
+            let is_misspelled = || {
+                meant_key::similar(key, record).is_some_and(|it| container.node().get(it).is_none())
+            };
+            record.key(key).is_none() && !is_compose_key(path, key) && !is_misspelled()
+        }
+        Some(Keys::NamesOf(record)) => !node.is_null() && !has_mostly_keys_of(record, node),
+        None if key == "image" => container.container().is_some_and(|it| it.get(key).is_none()),
+        None => node.as_map().is_some() || node.as_list().is_some(),
+    }
+}
+
+/// Whether an entry would make sense in the mapping at `path`.
+fn belongs_in(path: &[&str], entry: &Entry) -> bool {
+    let key = entry.key.text.as_str();
+    match Keys::at(path) {
+        _ if entry.key.via.is_some() => false,
+        Some(Keys::Fixed(record)) => {
+            record.key(key).is_some_and(|it| !it.is_forbidden())
+                && resembles(&entry.node, &[path, &[key]].concat())
+        }
+        Some(Keys::NamesOf(record)) => record.key(key).is_none() && is_object_of(record, entry),
+        None => false,
+    }
+}
+
+/// Whether an entry looks like the declaration of a service, a network or another object that has this record.
+fn is_object_of(record: &Record, entry: &Entry) -> bool {
+    let node = &entry.node;
+    let is_service = ptr::eq(record, &raw const SERVICE);
+    let key_count = node.as_map().map_or(0, |it| it.entries.len());
+
+    if is_service {
+        // A service of an override file has no image.
+        node.get("image").is_some() || (key_count > 1 && has_mostly_keys_of(record, node))
+    } else if key_count == 0 {
+        (node.is_null() || node.as_map().is_some()) && places(&entry.key.text, NEWEST).is_empty()
+    } else {
+        has_mostly_keys_of(record, node)
+    }
+}

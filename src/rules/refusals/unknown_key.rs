@@ -1,0 +1,146 @@
+//! The message and the help for a key that neither Docker nor Compose knows.
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::{Segment, Violation};
+use swarm_plan_core::stack::keys::{self, NEWEST, Record, SERVICE};
+
+use crate::models::words::{change_to, code, guess, listed};
+use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::rule::Findings;
+use crate::rules::refusals::expected::{ANY, has_mostly_keys_of, resembles};
+use crate::rules::refusals::meant_key::{KeyHome, nearest, similar};
+use crate::rules::refusals::{FindingWording, specification, words};
+
+/// The maximum number of valid keys that the help lists.
+const LISTED: usize = 10;
+
+/// Describes a key that Docker does not know. Removing it is the last choice, because its author wanted some effect.
+pub(super) fn describe(
+    span: Span,
+    key: &str,
+    record: &Record,
+    violation: &Violation,
+    found: &Findings,
+) -> FindingWording {
+    let message = format!("unknown key {}{}", code(key), location(violation));
+
+    if let Some(meant) = nearest(key, record) {
+        // The version of another format, such as `apiVersion`, is no version of a stack file.
+        let site =
+            found.site(span).filter(|it| meant != "version" || it.as_written().contains('3'));
+        let patch = site.and_then(|it| it.rename(meant));
+        return words(message, guess(meant))
+            .spelling_fix(Patch::risky(patch, change_to(Some(meant))));
+    }
+
+    let site = found.seen(span);
+    let homes = site.as_ref().map(KeyHome::likeliest).unwrap_or_default();
+    if let Some(site) = site.as_ref().filter(|_| !homes.is_empty()) {
+        let fix = match &homes[..] {
+            [home] => {
+                let patch = found.site(span).and_then(|it| home.patch(&it));
+                Patch::risky(patch, format!("use {}", code(&home.dotted())))
+            }
+            _ => None,
+        };
+        let choices: Vec<_> = homes.iter().map(|home| move_to(home, key, site)).collect();
+        return words(message, choices.join("\nor ")).fix(fix);
+    }
+
+    let help = similar(key, record)
+        .map(|it| guess(it).into())
+        .or_else(|| from_form(key, record, violation, site.as_ref()?))
+        .unwrap_or_else(|| without_guess(key, record));
+    words(message, help)
+}
+
+/// Returns the words that say where the key is, with a leading space.
+fn location(violation: &Violation) -> String {
+    match violation.path.as_slice() {
+        [Segment::Key(top), Segment::Key(name)] if top == "services" => {
+            format!(" in service {}", code(name))
+        }
+        path => {
+            specification::last_key(path).map_or(String::new(), |it| format!(" in {}", code(it)))
+        }
+    }
+}
+
+/// Returns the advice to move the `key` at `site` to its `home`.
+fn move_to(home: &KeyHome, key: &str, site: &Site) -> String {
+    let key = code(key);
+    let place = code(&home.dotted());
+    let form = if home.needs_list(site.node()) { ", as an item of a list" } else { "" };
+
+    if home.is_taken() {
+        format!("merge {key} into the existing {place}{form}")
+    } else if home.is_misspelled() {
+        format!("replace {key} with {place}{form}")
+    } else {
+        format!("move {key} to {place}{form}")
+    }
+}
+
+/// Returns advice that follows from how the key or its value looks.
+fn from_form(key: &str, record: &Record, violation: &Violation, site: &Site) -> Option<String> {
+    let name = code(key);
+    let value = site.node();
+    let is_plain = value.as_map().is_none() && value.as_list().is_none();
+    let is_variable = key.starts_with(|it: char| it.is_ascii_uppercase())
+        && !key.contains(|it: char| it.is_lowercase());
+
+    if violation.path.is_empty() {
+        return at_top_level(key, site);
+    }
+    if record.key("template_driver").is_some() && ["data", "inline", "text", "value"].contains(&key)
+    {
+        return Some(format!("write the content into a file, and replace {name} with `file`"));
+    }
+    if is_plain && is_variable && record.key("environment").is_some() {
+        return Some(format!("move {name} to `environment`"));
+    }
+    if is_plain && key.contains('.') && record.key("labels").is_some() {
+        let labels = if key.starts_with("traefik.") { "deploy.labels" } else { "labels" };
+        return Some(format!("move {name} to `{labels}`"));
+    }
+    None
+}
+
+/// Returns advice for a top-level key that holds an anchor, a service, or a part of an object.
+fn at_top_level(key: &str, site: &Site) -> Option<String> {
+    let name = code(key);
+    let value = site.node();
+
+    if site.has_anchor() {
+        return Some(format!("rename {name} to {}, which Docker ignores", extension(key)));
+    }
+    let is_home = |place: &&String| {
+        let path: Vec<_> = place.split('.').collect();
+        !path.iter().skip(2).any(|it| *it == ANY) && resembles(value, &path)
+    };
+    let places = keys::places(key, NEWEST);
+    if let Some(place) = places.iter().filter(is_home).min_by_key(|it| it.matches('.').count()) {
+        return Some(format!("move {name} to `{}`", place.replace(ANY, "NAME")));
+    }
+
+    let is_service = value.get("image").is_some() && has_mostly_keys_of(&SERVICE, value);
+    is_service.then(|| format!("move {name} under `services`"))
+}
+
+/// Returns advice for a key that resembles no valid one.
+fn without_guess(key: &str, record: &Record) -> String {
+    let name = code(key);
+    let valid: Vec<_> = record.known(NEWEST).map(|it| it.name).collect();
+
+    if valid.len() <= LISTED {
+        format!("use a key that Docker accepts here: {}\nor remove {name}", listed(valid))
+    } else if record.is_extension("x-", NEWEST) {
+        format!("rename {name} to {} to keep it as a note\nor remove {name}", extension(key))
+    } else {
+        format!("remove {name}")
+    }
+}
+
+fn extension(key: &str) -> String {
+    code(&format!("x-{}", key.trim_start_matches(['.', '_'])))
+}
