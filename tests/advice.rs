@@ -31,7 +31,9 @@ fn unchecked_advice(source: &str) -> Vec<String> {
             .unwrap()
     });
     let code = DESCRIPTION.replace_all(source.split("#[cfg(test)]").next().unwrap(), "");
-    let plain = code.split(";\n").filter(|it| !it.contains(".advise(") && !it.contains(".offer("));
+    let plain = code
+        .split(";\n")
+        .filter(|it| ![".advise(", ".in_help(", ".offer("].iter().any(|call| it.contains(call)));
     plain.filter_map(|it| DESTRUCTIVE.find(it)).map(|it| it.as_str().to_owned()).collect()
 }
 

@@ -169,10 +169,9 @@ pub(crate) fn correct(path: &str, is_ignored: bool) -> &'static str {
     if is_ignored {
         "create the file on the machine that runs the deploy; Git ignores it"
     } else if path.trim_start_matches(['"', '\'']).starts_with('/') {
-        "create the file on the machine that runs the deploy, or correct the path"
+        "create the file on the machine that runs the deploy\nor correct the path"
     } else {
-        "create the file, or correct the path; it is relative to the directory of the first stack \
-         file"
+        "create the file\nor correct the path, which is relative to the directory of the first stack file"
     }
 }
 

@@ -4,6 +4,7 @@ use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
+use crate::models::reach::known_name;
 use crate::models::services::{may_have_one_per_node, replicas};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{
@@ -49,7 +50,7 @@ fn check_server(
 
     if port.is_none() && url.is_none() {
         let lacking = format!("the port of its service {}", code(service.name()));
-        let help = port_help(service.protocol, service.name(), entry, stack);
+        let help = port_help(service.protocol, Some(service.name()), entry, stack);
         let fault = no_port(service.node, entry, "", &lacking).help(help);
         return Some(fault.only_if(key("url").is_some(), FaultCertainty::ForThisProxy));
     }
@@ -91,7 +92,7 @@ fn check_has_service(
         None => "its port".to_owned(),
     };
     let name = user.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
-    let help = port_help(protocol, name.unwrap_or("NAME"), entry, stack);
+    let help = port_help(protocol, name, entry, stack);
     Some(no_port(user, entry, what, &port).help(help))
 }
 
@@ -113,23 +114,42 @@ fn no_port(node: &TraefikNode, entry: &ProviderEntry, what: &str, port: &str) ->
         .only_if(entry.labels.router().is_none(), FaultCertainty::Likely)
 }
 
-/// Returns the help that gives the Traefik service `name` a port: that of the image, if it exposes only one.
+/// Returns the help that gives the Traefik service `name`, or a new one, a port: the only one of the image or service.
 fn port_help(
     protocol: TraefikProtocol,
-    name: &str,
+    name: Option<&str>,
     entry: &ProviderEntry,
     stack: &Stack,
 ) -> String {
     let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
-    let exposed: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
-    let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
-    let label =
-        format!("traefik.{}.services.{name}.loadbalancer.server.port={port}", protocol.key());
+    let mut ports: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
+    if ports.is_empty() {
+        let published = stack.service(&entry.service).into_iter().flat_map(|it| &it.ports);
+        ports.extend(
+            published
+                .filter_map(|it| it.target.as_ref())
+                .filter(|it| !it.place.is_unset())
+                .map(|it| it.value),
+        );
+    }
 
-    let unique = if name == "NAME" { ", with a name that no other service uses" } else { "" };
-    let is_unused = name == "NAME" && !entry.labels.leads_to_tasks();
-    let any = if is_unused { "; any port works here" } else { "" };
-    format!("add the label `{label}`{unique}{any}")
+    let is_unused = name.is_none() && !entry.labels.leads_to_tasks();
+    let (port, about_port) = match ports[..] {
+        _ if is_unused => ("8080".to_owned(), "; any port works here"),
+        [only] => (only.to_string(), ""),
+        _ => ("PORT".to_owned(), ", with the port on which the container listens"),
+    };
+
+    // The name has to be unique in the swarm.
+    let own_name = || match known_name(stack) {
+        Some(prefix) => format!("{prefix}-{}", entry.service),
+        None => entry.service.clone(),
+    };
+    let name = name.map_or_else(|| own_name().replace('.', "-"), str::to_owned);
+    let key = protocol.key();
+    format!(
+        "add the label `traefik.{key}.services.{name}.loadbalancer.server.port={port}`{about_port}"
+    )
 }
 
 /// Returns the fault of containers that define one router, each with a Traefik service of its own name.

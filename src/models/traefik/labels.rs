@@ -268,7 +268,7 @@ impl TraefikLabels {
                 TraefikFault::new(FaultTopic::Label, FaultEffect::Other(""), &old.name_at, message);
             let has_new_routes = self.router().is_some() && !self.ignored.has("frontend");
             self.faults.push(fault.help(if has_new_routes {
-                "remove them; the service also has labels of this version"
+                "remove them, because the service also has labels for this version of Traefik"
             } else {
                 "replace them with labels such as `traefik.http.routers.NAME.rule`"
             }));

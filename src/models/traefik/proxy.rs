@@ -178,7 +178,7 @@ impl TraefikProxy {
         let Some(first) = variables.children.iter().find(is_option) else { return };
 
         let message = format!("Traefik ignores its `TRAEFIK_` variables {reason}");
-        let help = "move the options that you need to the others, and remove the variables";
+        let help = "move these options to where Traefik reads its other options";
         let fault = TraefikFault::new(
             FaultTopic::IgnoredOptions,
             FaultEffect::Other(""),

@@ -275,7 +275,7 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
     );
     Some(
         fault
-            .help("give the file to the service that runs Traefik")
+            .help("give the file to the service that runs Traefik, as a secret or a mount with this path")
             .only(FaultCertainty::ForThisProxy),
     )
 }

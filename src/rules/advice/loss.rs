@@ -110,8 +110,11 @@ impl ActionCost {
             | Self::FilesOfOldVolume => CostRole::DataCaveat,
             Self::AnonymousClients
             | Self::DefaultNetwork
+            | Self::Mode
+            | Self::Name(_)
             | Self::Needs(_)
             | Self::NeedsRestart
+            | Self::Orphan
             | Self::SharedAnchor(_) => CostRole::Step,
             _ => CostRole::Consequence,
         }

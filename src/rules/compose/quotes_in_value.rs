@@ -42,7 +42,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::compose::command_in_one_word::shell;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Severity, with_caveat};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::texts::{self, KeyOrText};
@@ -59,6 +59,10 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
+const REMOVE: &str = "remove the quotes";
+const CHANGES_SECRET: &str = "Removing the quotes changes the secret, so its other users need the new one. Keep them \
+     if data was already encrypted with it.";
+
 fn check(stack: &Stack, found: &mut Findings) {
     if !texts::is_any(stack, found, may_have_some) {
         return;
@@ -71,20 +75,18 @@ fn check(stack: &Stack, found: &mut Findings) {
             return;
         }
 
-        let cost = if is_secret_name(name) {
-            "; that changes the secret, so its other users need the new one"
+        let help = if is_secret_name(name) {
+            with_caveat(REMOVE, CHANGES_SECRET)
         } else {
-            ""
+            REMOVE.to_owned()
         };
-        let whole = if text.contains(":-") { "" } else { ", or move them around the whole item" };
-
         let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         let message = format!("the quotes are part of the value of {}", code(name));
         found
             .report(Place { span: place, ..node.place }, message)
-            .help(format!("remove the quotes{whole}{cost}"))
-            .fix(Patch::risky(patch, "remove the quotes"));
+            .help(help)
+            .fix(Patch::risky(patch, REMOVE));
     });
 }
 

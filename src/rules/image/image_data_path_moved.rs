@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
         }
         finding.help(format!(
-            "use the version that wrote the data\n\
+            "use the version that wrote the data (see its `PG_VERSION` file)\n\
              or mount the volume at {} only if it is empty, or after you migrate it",
             code(path)
         ));

@@ -54,7 +54,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if let Some(day) = ended_by(&written.value, stack.today) {
         found.report(written, format!("support for {} ended on {day}", code(&written.value))).help(
             SuggestedAction::Upgrade(&written.value)
-                .advise("use a version that is still supported"),
+                .in_help("use a version that is still supported"),
         );
     }
 }

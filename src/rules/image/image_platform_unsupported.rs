@@ -106,7 +106,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
             .to_owned()
     } else {
-        SuggestedAction::Move(Workload::of(service, deployment.stack)).advise(
+        SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(
             "build the image for all platforms, or add a constraint on `node.platform.arch`",
         )
     });

@@ -116,7 +116,7 @@ fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
             .report(&node.address, format!("node {name} is in `{range}`, which Swarm gives to {network} by default"))
             .note("Containers on that network cannot connect to the node, and published ports time out.")
             .help(
-                SuggestedAction::RecreateSwarm.advise("create the swarm with another `--default-addr-pool`, and write that pool as \
+                SuggestedAction::RecreateSwarm.in_help("create the swarm with another `--default-addr-pool`, and write that pool as \
                  `cluster.default_addr_pool` in the inventory"),
             );
         return;

@@ -175,7 +175,7 @@ fn report_calls(
         let mut candidates = target.passed_over.iter().chain(owners.iter().copied());
         let in_this_stack = candidates.find(|it| it.stack == stack.surroundings.stack_name);
         let name = example_name(in_this_stack.map(|it| it.service.as_str()), stack);
-        format!("call the full name, {name}, or keep the other service off this network")
+        format!("call the full name, {name}\nor keep the other service off this network")
     };
     finding.help(for_call(calls[0], stack, help));
     point_at_other_calls(finding, calls);

@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_admin = |it: &u32| number.parse() == Ok(*it);
     let mut ports = service.ports.iter().filter(|it| FieldValue::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
-    let help = SuggestedAction::ClosePort(port, found).advise("remove the port");
+    let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");
     found
         .report(published_at(port), "anyone who can reach a node can use Caddy's admin API")
         .related(place.span, "the API listens on all addresses")

@@ -124,7 +124,7 @@ fn report(
     let message = format!("Caddy cannot connect to {name}, because they do not share a network");
     found
         .report(label, message)
-        .help(SuggestedAction::JoinNetwork { service, call: None, stack }.advise(help));
+        .help(SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help));
 }
 
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.

@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(port.place, message)
             .note("It sees an address of the routing mesh instead.")
-            .help(SuggestedAction::UseHostPorts(service).advise(
+            .help(SuggestedAction::UseHostPorts(service).in_help(
                 "publish the port with `mode: host`, and run a task on each node that clients use",
             ));
     }

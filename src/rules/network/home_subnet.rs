@@ -75,7 +75,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 .note("Containers on this network cannot reach devices with the same addresses.")
                 .help(
                     SuggestedAction::EditNetwork
-                        .advise("remove the subnet, or choose one such as `10.213.7.0/24`"),
+                        .in_help("remove the subnet, or choose one such as `10.213.7.0/24`"),
                 );
         }
     }

@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             )
             .help(
                 SuggestedAction::RunOne(service, stack)
-                    .advise("run 1 replica, or allow more nodes"),
+                    .in_help("run 1 replica, or allow more nodes"),
             );
         found.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }

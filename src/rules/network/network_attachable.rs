@@ -61,7 +61,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 format!("containers outside the stack can join {}", code(&network.name.value));
             found
                 .report(flag.place, message)
-                .help(SuggestedAction::EditNetwork.advise(
+                .help(SuggestedAction::EditNetwork.in_help(
                     "remove `attachable`, unless containers outside the swarm need the network",
                 ))
                 .fix(Patch::risky(patch, "remove `attachable`"));

@@ -83,7 +83,7 @@ fn report(driver: &Text, found: &mut Findings) {
         .report(driver, message)
         .help(
             SuggestedAction::EditNetwork
-                .advise(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
+                .in_help(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
         )
         .note("Docker will reject the service.")
         .fix(Patch::risky(patch, "remove `driver`"));

@@ -69,7 +69,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if is_overlay && is_open && used.contains_key(network.name.value.as_str()) {
             let message =
                 format!("traffic on {} is not encrypted between nodes", code(&network.name.value));
-            found.report(network.name.place, message).help(SuggestedAction::EditNetwork.advise(
+            found.report(network.name.place, message).help(SuggestedAction::EditNetwork.in_help(
                 "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
                      nodes",
             ));

@@ -46,8 +46,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::networks::networks;
 use crate::models::calls::{CallTarget, NameKind, ServiceCall};
-use crate::models::words::code;
+use crate::models::words::{code, listed};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -101,6 +102,27 @@ fn report(
         finding.related(other.name.span(), "the other service");
     }
 
+    finding.help(help(service, call, target, stack));
+    if stack.tool.adds_networks {
+        finding.note("The deploy tool can add a network, for example to a service with a domain.");
+    }
+}
+
+/// Returns the help that puts the calling `service` on a network of its `target`.
+fn help(
+    service: &Named<Service>,
+    call: &ServiceCall,
+    target: &CallTarget,
+    stack: &Stack,
+) -> String {
+    let name = code(&service.name.value);
+    let choices = networks_with_name(call, target, stack);
+    if !choices.is_empty() {
+        let which = if choices.len() == 1 { "" } else { "one of " };
+        let help = format!("add {which}{} to the `networks` of {name}", listed(choices));
+        return SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help);
+    }
+
     let help = if target.name == NameKind::Alias {
         format!("add {name} to the network that has this alias")
     } else {
@@ -111,11 +133,24 @@ fn report(
     } else {
         ""
     };
-    finding.help(
-        SuggestedAction::JoinNetwork { service, call: Some(call), stack }.advise(help + external),
-    );
+    SuggestedAction::JoinNetwork { service, call: Some(call), stack }.in_help(help + external)
+}
 
-    if stack.tool.adds_networks {
-        finding.note("The deploy tool can add a network, for example to a service with a domain.");
+/// Returns the keys of the networks on which a `target` in this stack has the name that is called.
+fn networks_with_name<'a>(
+    call: &ServiceCall,
+    target: &CallTarget,
+    stack: &'a Stack,
+) -> Vec<&'a str> {
+    let called = stack.service(&target.service.service).filter(|_| !target.is_in_other_stack);
+    let Some(called) = called else { return Vec::new() };
+    if target.name != NameKind::Alias {
+        return networks(called);
     }
+
+    let alias = call.host.trim_start_matches("tasks.");
+    let with_alias = called.networks.iter().filter(|network| {
+        network.value.iter().flat_map(|it| &it.aliases).any(|it| it.eq_ignore_ascii_case(alias))
+    });
+    with_alias.map(|it| it.name.value.as_str()).collect()
 }

@@ -77,5 +77,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .given(moves)
         .report(published_at(port), message)
         .related(mount.span(), "each task sees only its own node")
-        .help(SuggestedAction::UseHostPorts(service).advise(help));
+        .help(SuggestedAction::UseHostPorts(service).in_help(help));
 }

@@ -224,7 +224,7 @@ fn join_help(
     } else {
         format!("{help}; also {}", add_network_label(service, labels, stack))
     };
-    SuggestedAction::JoinNetwork { service, call: None, stack }.advise(help)
+    SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help)
 }
 
 /// Returns the fault if a label names a network of the service that is not one of the `shared` ones.

@@ -132,6 +132,6 @@ fn report(
         )
         .help(
             SuggestedAction::Move(Workload::of(service, deployment.stack))
-                .advise("use a lower limit, or add a constraint for larger nodes"),
+                .in_help("use a lower limit, or add a constraint for larger nodes"),
         );
 }

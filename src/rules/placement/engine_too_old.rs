@@ -99,11 +99,9 @@ fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &
                 "Before Docker 28.3, the search never ends if a service has several preferences \
                  and no suitable node is left.",
             )
-            .help(
-                SuggestedAction::UpdateDocker.advise(
-                    "update Docker on the managers to 28.3 or newer, or keep only 1 `spread`",
-                ),
-            );
+            .help(SuggestedAction::UpdateDocker.in_help(
+                "update Docker on the managers to 28.3 or newer, or keep only 1 `spread`",
+            ));
     }
 }
 
@@ -134,7 +132,7 @@ fn check_fields(service: &Named<Service>, deployment: &Deployment, found: &mut F
         let finding = found.report(head(service), message);
         finding.help(
             SuggestedAction::UpdateDocker
-                .advise(format!("update Docker on the node to {} or newer", field.docker)),
+                .in_help(format!("update Docker on the node to {} or newer", field.docker)),
         );
 
         let others = older.iter().skip(1).map(|(other, _)| other.name.as_str());

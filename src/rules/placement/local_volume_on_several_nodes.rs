@@ -95,6 +95,6 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         found.draft().assuming_if(data.is_none(), Assumption::Possible).report(volume, message);
     finding.note(format!("The constraints allow {names}.")).help(
         SuggestedAction::Move(Workload::of(service, deployment.stack))
-            .advise("add a constraint that only the node with the data meets"),
+            .in_help("add a constraint that only the node with the data meets"),
     );
 }

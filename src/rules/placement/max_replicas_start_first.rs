@@ -73,7 +73,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             .is_some_and(|deploy| deploy.placement.max_replicas_per_node.is_some())
     };
     let why = "no node can run 1 more replica";
-    let help = "use `order: stop-first`, or increase `max_replicas_per_node`";
+    let help = "increase `max_replicas_per_node`\nor use `order: stop-first`";
     let causes = [(DeadEndKind::StartFirstMaxReplicas, why)];
     report_blocked(is_meant, deployment, &causes, help, found);
 }
@@ -98,6 +98,6 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
     );
     found.draft().assuming(assumption).report(order, message).help(
         SuggestedAction::StopFirst(order.place, service)
-            .advise("use `order: stop-first`, or increase `max_replicas_per_node`"),
+            .in_help("use `order: stop-first`, or increase `max_replicas_per_node`"),
     );
 }

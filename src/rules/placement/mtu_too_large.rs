@@ -119,7 +119,7 @@ fn add_advice(finding: &mut Diagnostic, least: &Spanned<u32>) {
         .note(format!(
             "Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted."
         ))
-        .help(SuggestedAction::EditNetwork.advise(format!(
+        .help(SuggestedAction::EditNetwork.in_help(format!(
             "set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network",
             least.value
         )));

@@ -96,7 +96,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         let name = named(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
         found.report(&host.name, message).help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack)).advise(
+            SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(
                 "use a proxy that reads services, such as Traefik, or run both on the same node",
             ),
         );

@@ -93,9 +93,9 @@ fn help(service: &Named<Service>) -> String {
         "add `mode: global` under `deploy`"
     };
     if service.ports.iter().all(|it| host_port(it).is_some()) {
-        SuggestedAction::RunEverywhere(service).advise(mode)
+        SuggestedAction::RunEverywhere(service).in_help(mode)
     } else {
         SuggestedAction::UseHostPorts(service)
-            .advise(format!("{mode}, and publish its ports with `mode: host`"))
+            .in_help(format!("{mode}, and publish its ports with `mode: host`"))
     }
 }

@@ -115,7 +115,7 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, found: &mut Fi
         };
         let message = format!("the subnet of {} overlaps {which}", code(&all[at].network));
         let finding =
-            found.report(all[at].place, message).help(SuggestedAction::EditNetwork.advise(HELP));
+            found.report(all[at].place, message).help(SuggestedAction::EditNetwork.in_help(HELP));
         if let Some(span) = span {
             finding.related(*span, "the other subnet");
         }
@@ -136,7 +136,7 @@ fn check_node_addresses(deployment: &Deployment, all: &[DeclaredSubnet], found: 
             .milder(Severity::Warning)
             .report(declared.place, message)
             .related(node.address.place.span, "the address of the node")
-            .help(SuggestedAction::EditNetwork.advise(HELP));
+            .help(SuggestedAction::EditNetwork.in_help(HELP));
     }
 }
 

@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let message = format!("{} works only on a manager, but must run on a worker", code(name));
         found
             .report(constraint.text, message)
-            .help(to_manager.advise("use the constraint `node.role == manager`"));
+            .help(to_manager.in_help("use the constraint `node.role == manager`"));
         return;
     }
 
@@ -110,7 +110,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     found
         .given(has_worker)
         .report(head(service), message)
-        .help(to_manager.advise("add the constraint `node.role == manager`"))
+        .help(to_manager.in_help("add the constraint `node.role == manager`"))
         .fix(Patch::risky(
             to_manager.offer(patch).flatten(),
             "add the constraint `node.role == manager`",

@@ -93,7 +93,7 @@ fn report(
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
     finding.service = Some(service.name.value.clone());
-    finding.help(SuggestedAction::StopFirst(order.place, service).advise(help)).fix(fix).note(
+    finding.help(SuggestedAction::StopFirst(order.place, service).in_help(help)).fix(fix).note(
         "`start-first` starts a new task before it stops an old one. Swarm will wait forever \
          and will not roll back.",
     );

@@ -72,7 +72,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .note("If it uses all memory of a manager, the whole swarm is affected.")
                 .help(
                     SuggestedAction::Move(Workload::of(service, stack))
-                        .advise("use the constraint `node.role == worker`"),
+                        .in_help("use the constraint `node.role == worker`"),
                 );
         }
     }

@@ -59,7 +59,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     let help = if stack.configs.is_empty() {
         help.to_owned()
     } else {
-        SuggestedAction::EditConfig.advise(help)
+        SuggestedAction::EditConfig.in_help(help)
     };
 
     for marker in &stack.surroundings.conflicts {

@@ -136,7 +136,7 @@ fn check_upstream(
         HostResolution::Service(target) if target.shares_network == Some(false) => (
             because("is on another network"),
             SuggestedAction::JoinNetwork { service, call: Some(call), stack }
-                .advise("add both services to the same network"),
+                .in_help("add both services to the same network"),
         ),
         HostResolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
             (

@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         let message = format!("the container cannot run {} with CRLF line endings", path(&target));
         found.report(file, message).note("The file has Windows line endings. Linux uses LF.").help(
-            SuggestedAction::EditConfig.advise(
+            SuggestedAction::EditConfig.in_help(
                 "save the file with LF line endings, and add `*.sh text eol=lf` to \
                  `.gitattributes`",
             ),
@@ -98,7 +98,7 @@ fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .assuming(Assumption::Likely)
             .report(place, "nginx cannot read a file that starts with a byte order mark")
             .note("nginx exits with \"unknown directive\".")
-            .help(SuggestedAction::EditConfig.advise("save the file as UTF-8 without BOM"));
+            .help(SuggestedAction::EditConfig.in_help("save the file as UTF-8 without BOM"));
     }
 }
 

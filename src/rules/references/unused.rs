@@ -1,10 +1,12 @@
 //! Objects at the top level of a stack file that no service uses.
 
 use swarm_plan_core::source::Spanned;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::keys::ROOT;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::problem::Object;
+use swarm_plan_core::stack::{Fact, Stack};
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::Node;
 
@@ -42,7 +44,18 @@ pub(super) fn report<'a>(
 /// Returns the values that Docker refuses, and the defaults of variables that can name such an object.
 fn possible_uses<'a>(object: Object, stack: &Stack, found: &Findings<'a>) -> Vec<&'a str> {
     let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
-    let mut mentions: Vec<&str> = refused.map(|it| found.text(it.span)).collect();
+    let mut mentions: Vec<&str> = refused.clone().map(|it| found.text(it.span)).collect();
+
+    // Docker does not read the value of an unknown key, which can be a service that is indented too far. The key above
+    // it can be a section that Docker takes for an object.
+    let unknown_keys = refused.filter(|problem| {
+        matches!(&problem.fact, Fact::Shape(it) if matches!(it.kind, ViolationKind::UnknownKey { .. }))
+    });
+    for site in unknown_keys.filter_map(|it| found.seen(it.span)) {
+        mentions.push(site.as_written());
+        let parent = site.up().and_then(|it| it.key()).map(|it| it.text.as_str());
+        mentions.extend(parent.filter(|it| ROOT.key(it).is_some()));
+    }
 
     let section = format!("{}s", object.word());
     let defaults =

@@ -3,8 +3,10 @@
 use std::fmt::Display;
 
 use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::fault::{Misread, MountFault};
+use swarm_plan_core::stack::keys::ROOT;
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
@@ -264,7 +266,7 @@ fn empty_file(object: Object) -> FindingWording {
         _ => "write the secret into the file and keep that out of Git, or remove the secret",
     };
 
-    words(message, SuggestedAction::EditContent(object).advise(help))
+    words(message, SuggestedAction::EditContent(object).in_help(help))
 }
 
 /// Reports an external object that is not among those `known` in the swarm.
@@ -287,9 +289,22 @@ fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Findi
     let original = if is_parsed { found.seen(first) } else { None };
     let patch = original.and_then(|it| it.remove_identical_repeat(again));
 
+    // A section that is indented too far repeats a key of the last service.
+    let lacks_section =
+        |stack: &Stack| stack.files.iter().all(|it| it.document.root.get(key).is_none());
+    let may_be_section = ROOT.key(key).is_some() && found.stack().is_some_and(lacks_section);
+
     let key = code(key);
     let remove = format!("remove the second {key}");
-    let help = if patch.is_some() { remove.clone() } else { format!("merge both into one {key}") };
+    let help = if patch.is_some() {
+        remove.clone()
+    } else if may_be_section {
+        format!(
+            "if it is the top-level {key}, remove its indentation\nor merge both into one {key}"
+        )
+    } else {
+        format!("merge both into one {key}")
+    };
     words(format!("key {key} is defined twice"), help)
         .related(first, "first defined here")
         .fix(Patch::safe(patch, remove))
@@ -354,7 +369,7 @@ fn external_with_option(object: Object, key: &str, span: Span, found: &Findings)
 fn same_target(object: Object, name: &str) -> FindingWording {
     words(
         format!("a second {} has the same target as {}", object.word(), code(name)),
-        SuggestedAction::EditContent(object).advise(
+        SuggestedAction::EditContent(object).in_help(
             "keep one of them, or use different targets\n\
              to replace one from an earlier stack file, override its top-level `file`",
         ),

@@ -88,7 +88,7 @@ pub(super) fn content(
     let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
     let help = correct(found.text(span), is_ignored);
     let caution = if object == Object::Secret.word() && !is_ignored {
-        "; keep the file out of Git"
+        "\nkeep the file out of Git, unless it is encrypted"
     } else {
         ""
     };
@@ -131,8 +131,7 @@ pub(super) fn undeclared(
         } else {
             ""
         };
-        format!("add {} under the top-level `{section}`, or correct the name{shared}", code(name))
-            .into()
+        format!("add {} under the top-level `{section}`{shared}", code(name)).into()
     };
     let words =
         words(format!("{} {} is not declared in this stack", object.word(), code(name)), help);
@@ -165,7 +164,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
         }
         _ => (SECRET_LIMIT, "make the file smaller, or split it"),
     };
-    let help = || SuggestedAction::EditContent(object).advise(help);
+    let help = || SuggestedAction::EditContent(object).in_help(help);
 
     if size >= limit {
         // Rounded sizes would look equal just above the limit.

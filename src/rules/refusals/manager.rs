@@ -75,11 +75,15 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             "the number of CPUs is smaller than 0.001, the minimum of Swarm",
             "write at least `\"0.001\"`",
         ),
-        Refused::Memory { .. } => reporter.emit(
-            &table::RESOURCE_BELOW_MINIMUM,
-            "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
-            "write a larger amount with its unit, such as `512M`",
-        ),
+        Refused::Memory { .. } => reporter.emit_with(&table::RESOURCE_BELOW_MINIMUM, |found| {
+            // The problem is at the whole mapping, which can start with `cpus`.
+            let memory = found.seen(problem.span).and_then(|it| it.child("memory"));
+            let words = words(
+                "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
+                "write a larger amount with its unit, such as `512M`",
+            );
+            FindingWording { at: memory.map(|it| it.written()), ..words }
+        }),
         Refused::Negative(_) => {
             reporter.emit(
                 &table::NUMBER_OUT_OF_RANGE,

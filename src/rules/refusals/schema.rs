@@ -88,6 +88,11 @@ fn written<'a>(span: Span, found: &Findings<'a>) -> &'a str {
 
 fn name(key: &str, names: Names) -> FindingWording {
     let help = match names {
+        Names::Object if key.contains('$') => {
+            "use a fixed key, because Docker does not replace variables in keys\n\
+             move the variable to the `name` of the network, volume, config or secret"
+        }
+        Names::Object if key.ends_with(':') => "remove the second colon",
         Names::Object => "use letters, digits, `.`, `_` and `-`",
         Names::Lowercase => "use lower-case letters",
         Names::NotEmpty | Names::OneLine => "use a name in one line, with at least 1 character",
@@ -299,7 +304,7 @@ fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> St
         }
         Type::Null => match key {
             Some(key) => {
-                format!("write a value after {}, or remove the key", code(&format!("{key}:")))
+                format!("write a value after {}\nor remove the key", code(&format!("{key}:")))
             }
             None => "write a value".to_owned(),
         },

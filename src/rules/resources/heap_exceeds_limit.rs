@@ -45,6 +45,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -116,9 +117,20 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findin
         .related(limit.span(), "the limit")
         .help(format!(
             "increase the memory limit to about {}\n\
-             or reduce the heap or cache and its initial size",
-            memory(size.saturating_add(size / 2))
+             or reduce {} to about {}",
+            memory(size.saturating_add(size / 2)),
+            setting(at),
+            memory(limit.value / 4 * 3)
         ));
+}
+
+/// Names the option in `text` that sets the size.
+fn setting(text: &str) -> String {
+    match OPTIONS.iter().map(|(option, _)| *option).find(|it| text.contains(it)) {
+        // Java does not start if the initial size is above the maximum.
+        Some("-Xmx") => "`-Xmx` and any `-Xms`".to_owned(),
+        option => code(option.unwrap_or("GOMEMLIMIT")),
+    }
 }
 
 fn is_size_option(word: &str) -> bool {

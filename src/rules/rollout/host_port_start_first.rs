@@ -84,7 +84,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .draft()
         .assuming(assumption)
         .report(order, message)
-        .help(SuggestedAction::StopFirst(order.place, service).advise("use `order: stop-first`"))
+        .help(SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`"))
         .note(
             "`start-first` starts a new task before it stops the old one. Swarm will wait \
              forever and will not roll back.",

@@ -63,7 +63,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         finding.service.clone_from(&change.key);
         finding.help(
             SuggestedAction::LeaveStack
-                .advise("make sure that the job can run twice, or move it to a separate stack"),
+                .in_help("make sure that the job can run twice, or move it to a separate stack"),
         );
     }
 }

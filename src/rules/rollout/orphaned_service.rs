@@ -40,6 +40,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::{guessed_stack, services_key};
@@ -77,8 +78,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };
 
-        let help = SuggestedAction::Remove(&service.spec, deployment.all)
-            .in_help(ways_to_remove(&left.name, diff, deployment, found));
+        let help = help(&service.spec, diff, deployment, found);
         found
             .draft()
             .giving_up([&left.name])
@@ -88,27 +88,31 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// Returns the choices for removing the service with this full `name`.
-fn ways_to_remove(name: &str, diff: &Diff, deployment: &Deployment, found: &Findings) -> String {
+/// Returns the choices for removing a service.
+fn help(spec: &ServiceSpec, diff: &Diff, deployment: &Deployment, found: &Findings) -> String {
     let swarm = found.swarm();
-    let by_hand = if guessed_stack(diff, deployment.stack).is_some() {
-        // Another stack could have the inferred name.
-        format!(
-            "run `{}` with the name that `{}` shows",
-            SuggestedCommand::docker(&swarm, "service rm"),
-            SuggestedCommand::docker(&swarm, "service ls")
-        )
-    } else {
-        format!("run `{}`", SuggestedCommand::remove_service(&swarm, name, None))
-    };
+    // Another stack could have an inferred name, so no command contains it.
+    let is_name_known = guessed_stack(diff, deployment.stack).is_none();
+    // Pruning would also remove the services of another file that is deployed under the same name.
+    let can_prune = deployment.stack.unknown.namesake.is_none();
 
-    // `--prune` would also remove the services of the other file that is deployed under this name.
-    if deployment.stack.unknown.namesake.is_some() {
-        return by_hand;
-    }
-    format!(
-        "deploy with `--prune`, which removes all services that are not in the file\nor {by_hand}"
-    )
+    SuggestedAction::Remove(spec, deployment.all).in_help(format!(
+        "{prune}run {command}",
+        prune = if can_prune {
+            "deploy with `--prune`, which removes all services not in the file\nor "
+        } else {
+            ""
+        },
+        command = if is_name_known {
+            format!("`{}`", SuggestedCommand::remove_service(&swarm, &spec.name, None))
+        } else {
+            format!(
+                "`{}` with the name that `{}` shows",
+                SuggestedCommand::docker(&swarm, "service rm"),
+                SuggestedCommand::docker(&swarm, "service ls")
+            )
+        },
+    ))
 }
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another
@@ -123,7 +127,7 @@ pub(crate) fn of_stack(
         format!("no file deploys {} any more, but it will keep running{doubt}", code(name));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(match swarm.map(|it| SuggestedCommand::docker(it, "stack rm").argument(name)) {
-        Some(removal) => action.advise(format!("run `{removal}`")),
+        Some(removal) => action.in_help(format!("run `{removal}`")),
         None => "check which name the stack is running under".to_owned(),
     });
     finding

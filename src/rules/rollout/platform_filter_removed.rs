@@ -120,7 +120,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(image, message);
         finding.service = Some(service.name.value.clone());
         finding.note("The image is not built for the platform of these nodes.").help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack)).advise(format!(
+            SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(format!(
                 "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
             )),
         );

@@ -101,7 +101,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         .milder_if(!is_checked, Severity::Info)
         .report(written, format!("{} might stay down {trigger}", named(service)))
         .note(note)
-        .help(SuggestedAction::RestartAlways(written.place).advise(format!("{USE_ANY}{restart}")))
+        .help(SuggestedAction::RestartAlways(written.place).in_help(format!("{USE_ANY}{restart}")))
         .fix(Patch::risky(patch, "use `any`"));
 }
 
@@ -127,7 +127,7 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.note("Swarm considers such a task complete, and this deploy will not replace it.");
-        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).advise(
+        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(
             format!(
                 "{USE_ANY}\nrun `{}` to start it again",
                 SuggestedCommand::restart_service(&swarm, &change.name)

@@ -102,7 +102,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "`start-first` starts the new task before the old one stops. This might damage the \
              data.",
         )
-        .help(SuggestedAction::StopFirst(order.place, service).advise("use `order: stop-first`"))
+        .help(SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`"))
         .fix(Patch::safe(patch, "use `stop-first`"));
 }
 
@@ -180,7 +180,7 @@ fn report_shared(
 
     let removal = SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, found };
     let guessed = guessed_stack(diff, deployment.stack);
-    let help = removal.advise(format!(
+    let help = removal.in_help(format!(
         "run `{}` before the deploy{}",
         SuggestedCommand::remove_service(&found.swarm(), &old.name, guessed),
         stack_placeholder_hint(guessed)

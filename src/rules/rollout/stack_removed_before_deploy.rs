@@ -92,7 +92,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     let place = code(&format!("{script}:{line}"));
     let wait = SuggestedAction::RemoveStack
-        .advise("after the removal, wait until `docker network ls` no longer lists its networks");
+        .in_help("after the removal, wait until `docker network ls` no longer lists its networks");
     // Only the removal lets a config or a secret keep its name when its file changes.
     let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());
     let help = if has_files {

@@ -115,7 +115,9 @@ fn report(
     let help = match &row.name {
         Some(known) => format!("rename the variable to {}", code(known)),
         None => "replace the variable with a setting in the application's config file, and store \
-             that file as a Docker secret"
+             that file as a Docker secret\n\
+            or export the plain variable from the file, in a shell that wraps the entrypoint (see `swarm-plan rules \
+            secret-in-environment`)"
             .to_owned(),
     };
     let patch = row.name.as_ref().and_then(|known| rename_variable(found, service, name, known));

@@ -12,26 +12,35 @@ use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Findings;
+use crate::rules::secrets::rotation::with_rotation;
 
 /// The help message for images whose support for secrets is unknown.
-pub(super) const GENERAL: &str = "create a Docker secret, and make the application read it from `/run/secrets/NAME` (see `swarm-plan rules \
-     secret-in-environment`)";
+pub(super) const GENERAL: &str =
+    "use a Docker secret (see `swarm-plan rules secret-in-environment`)";
 
-/// The cost of replacing a secret that has leaked.
-pub(super) const NEW_VALUE: &str =
-    "also change it wherever it is checked or was used to encrypt data";
+/// The first step of moving a value into a secret.
+pub(super) const CREATE_SECRET: &str = "create a Docker secret, and list it under `secrets`";
 
-/// Reports a leak and returns the finding, so that the caller can add help. Returns `None` if the
-/// settings allow the leak's name.
+/// How SOPS starts an encrypted value.
+const SOPS_VALUE: &str = "ENC[AES256_GCM,";
+
+/// Reports a leak, with a `help` that says where the secret belongs. Returns the finding, or `None` if the settings allow
+/// the leak's name.
 pub(super) fn report<'f>(
     exposure: &Exposure,
     stack: &Stack,
+    help: &str,
     found: &'f mut Findings,
 ) -> Option<&'f mut Diagnostic> {
     let leak = &exposure.leak;
     if leak.name.as_ref().is_some_and(|it| found.allows(it)) {
         return None;
     }
+
+    // A file that SOPS encrypts belongs in Git.
+    let is_encrypted = found.whole_text(exposure.span).contains(SOPS_VALUE);
+    let help = if is_encrypted { "encrypt this value with SOPS, like the others" } else { help };
+    let help = with_rotation(help, exposure, stack);
 
     let draft = if is_certain(exposure) {
         found.draft()
@@ -46,7 +55,7 @@ pub(super) fn report<'f>(
     // That is how proxies document their logins.
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
     let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message(exposure));
-    finding.note(readers(exposure));
+    finding.note(readers(exposure)).help(help);
     Some(finding)
 }
 
@@ -171,14 +180,12 @@ fn readers(exposure: &Exposure) -> &'static str {
 pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) -> String {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let image = service.map_or("", |it| text(it.image.as_ref()));
-    let Some(name) = exposure.leak.name.as_ref() else { return GENERAL.to_owned() };
+    let general = || format!("{GENERAL}\n{}", out_of_git(exposure));
+    let Some(name) = exposure.leak.name.as_ref() else { return general() };
+
     if name.ends_with("_FILE") {
         let value = advice(&secret_reference(image, name, "NAME"));
-        return format!(
-            "create a Docker secret, and list it under `secrets`\n\
-             set {} to {value}; it takes a file",
-            code(name)
-        );
+        return format!("{CREATE_SECRET}\nset {} to {value}; it takes a file", code(name));
     }
 
     // Lists and env files have `NAME=value`, and mappings have `NAME: value`.
@@ -187,7 +194,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
         if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " };
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
-            "create a Docker secret, and list it under `secrets`\nreplace {} with {}",
+            "{CREATE_SECRET}\nreplace {} with {}",
             code(name),
             advice(&format!(
                 "{file}{separator}{}",
@@ -196,20 +203,37 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
         ),
         Some(None) => format!(
             "create a Docker secret, and set {} from it (see `swarm-plan rules \
-             secret-in-environment`); {} cannot read a file",
+             secret-in-environment`); {} cannot read a file\n{}",
             code(name),
             code(image),
+            out_of_git(exposure),
         ),
-        None => GENERAL.to_owned(),
+        None => general(),
     };
 
     let shared = if is_shared(exposure, stack) {
-        "; each service that shares this line needs the secret"
+        "\nif you use a Docker secret, give it to each service that shares this line"
     } else {
         ""
     };
     let reader = service.and_then(|it| other_reader(it, name)).unwrap_or_default();
     format!("{help}{reader}{shared}")
+}
+
+/// Returns the choice that works with every image. It protects the secret only from the readers of the repository.
+pub(super) fn out_of_git(exposure: &Exposure) -> String {
+    let leak = &exposure.leak;
+    let is_variable = |name: &&str| name.bytes().all(|it| it.is_ascii_uppercase() || it == b'_');
+    let is_whole_value = matches!(leak.kind, LeakKind::Named | LeakKind::Token { .. });
+    let name = leak.name.as_deref().filter(|it| is_whole_value && is_variable(it));
+
+    if exposure.section == Section::EnvFile {
+        "or at least keep this env file out of Git".to_owned()
+    } else if leak.in_default {
+        "or replace the default with `:?`, and set the variable for the deploy".to_owned()
+    } else {
+        format!("or write `${{{}:?}}`, and set it for the deploy", name.unwrap_or("PASSWORD"))
+    }
 }
 
 /// Whether several services get a variable from the line that exposes the secret.
@@ -229,7 +253,7 @@ pub(super) fn other_reader(service: &Service, name: &str) -> Option<&'static str
             .any(|rest| !rest.starts_with(|it: char| it.is_alphanumeric() || it == '_'))
     };
     if service.healthcheck.iter().flat_map(|it| &it.test).any(reads) {
-        return Some("; its health check then has to read the file too");
+        return Some("\nits health check then has to read the file too");
     }
-    command_line(service).any(reads).then_some("; its command then has to read the file too")
+    command_line(service).any(reads).then_some("\nits command then has to read the file too")
 }

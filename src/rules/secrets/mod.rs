@@ -5,6 +5,7 @@ mod leak;
 pub(super) mod env_and_file_both_set;
 pub(super) mod file_variable_unsupported;
 pub(super) mod password_as_name;
+mod rotation;
 pub(super) mod secret_ends_with_newline;
 pub(super) mod secret_file_tracked;
 pub(super) mod secret_from_variable;

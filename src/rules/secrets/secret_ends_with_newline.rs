@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let key = code(key);
             found
                 .report(reference.place, format!("{name} reads the final newline as part of the secret {key}"))
-                .help(SuggestedAction::EditContent(Object::Secret).advise("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
+                .help(SuggestedAction::EditContent(Object::Secret).in_help("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }
     }
 }

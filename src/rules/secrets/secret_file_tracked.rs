@@ -50,9 +50,9 @@ use swarm_plan_core::value::shell::argument;
 
 use crate::models::files::as_typed;
 use crate::models::words::{advice, code};
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Severity, with_caveat};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::NEW_VALUE;
+use crate::rules::secrets::rotation::ANY_SECRET;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-tracked",
@@ -75,15 +75,16 @@ fn check(stack: &Stack, found: &mut Findings) {
                 "anyone who has the Git repository can read the secret {}",
                 code(&secret.name.value)
             );
+            let help = format!(
+                "create a secret with a new value and a new name\n\
+                 declare it with that `name` and `external: true` instead of `file`\n\
+                 run {}",
+                advice(&format!("git rm --cached {}", argument(&path)))
+            );
             found
                 .report(file, message)
                 .note("The history of the repository keeps the old secret.")
-                .help(format!(
-                    "create a secret with a new value and a new name; {NEW_VALUE}\n\
-                     declare it with that `name` and `external: true` instead of `file`\n\
-                     run {}",
-                    advice(&format!("git rm --cached {}", argument(&path)))
-                ));
+                .help(with_caveat(&help, ANY_SECRET));
         }
     }
 }

@@ -56,7 +56,5 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::BuildArg {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help("pass the secret to the build with `docker build --secret`");
-    }
+    report(exposure, stack, "pass the secret to the build with `docker build --secret`", found);
 }

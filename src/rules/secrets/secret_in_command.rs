@@ -1,4 +1,4 @@
-//! Command contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in a service's command.
 //!
 //! ## Why
 //!
@@ -33,12 +33,14 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
+use swarm_plan_core::image::repository;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
+use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::report;
+use crate::rules::secrets::leak::{CREATE_SECRET, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-command",
@@ -52,15 +54,30 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
 
+/// Images whose entrypoint is `docker-entrypoint.sh`.
+const WITH_USUAL_ENTRYPOINT: &[&str] = &["mariadb", "mongo", "mysql", "postgres", "redis"];
+
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Command {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(concat!(
-            "create a Docker secret, and list it under `secrets`\nreplace `command` with ",
-            r#"`entrypoint: [sh, -c, 'exec ENTRYPOINT ARGUMENTS "$$(cat /run/secrets/NAME)"']`; "#,
-            "`docker image inspect` shows the entrypoint"
-        ));
-    }
+    report(exposure, stack, &help(exposure, stack), found);
+}
+
+/// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
+fn help(exposure: &Exposure, stack: &Stack) -> String {
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let name = service.and_then(|it| image(it)).map(|it| repository(&it.value));
+    let name = name.map(|it| it.trim_start_matches("docker.io/").trim_start_matches("library/"));
+    let (entrypoint, lookup) = if name.is_some_and(|it| WITH_USUAL_ENTRYPOINT.contains(&it)) {
+        ("docker-entrypoint.sh", "")
+    } else {
+        ("ENTRYPOINT", "; `docker image inspect` shows the entrypoint")
+    };
+
+    format!(
+        "{CREATE_SECRET}\n\
+         replace `command` with `entrypoint: [sh, -c, 'exec {entrypoint} COMMAND']`{lookup}\n\
+         in that command, write `\"$$(cat /run/secrets/NAME)\"` for the secret"
+    )
 }

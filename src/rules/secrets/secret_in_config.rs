@@ -46,7 +46,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::{NEW_VALUE, report};
+use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-config",
@@ -64,12 +64,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Config {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(format!(
-            "replace the config with an external Docker secret that has its absolute path as \
-             `target`\n\
-             keep its file out of Git\n\
-             use a new password; {NEW_VALUE}"
-        ));
-    }
+    let help = "replace the config with an external Docker secret that has its absolute path as `target`\n\
+         keep its file out of Git, unless it is encrypted";
+    report(exposure, stack, help, found);
 }

@@ -70,15 +70,15 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::DriverOption {
         return;
     }
-    let Some(finding) = report(exposure, stack, found) else { return };
 
     let has_secret =
         |options: &[Named<Text>]| options.iter().any(|it| it.value.span().contains(exposure.span));
     let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
-    finding.help(match of_volumes.find(|it| has_secret(it)) {
-        Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.advise(
+    let help = match of_volumes.find(|it| has_secret(it)) {
+        Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.in_help(
             "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
         ),
-        _ => "use a variable to keep the secret out of the repository, or configure the driver on each node".to_owned(),
-    });
+        _ => "use a variable to keep the secret out of the repository\nor configure the driver on each node".to_owned(),
+    };
+    report(exposure, stack, &help, found);
 }

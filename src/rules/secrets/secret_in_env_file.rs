@@ -69,8 +69,6 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::EnvFile {
         return;
     }
-    let source = found.whole_text(exposure.span);
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(variable_help(exposure, stack, source));
-    }
+    let help = variable_help(exposure, stack, found.whole_text(exposure.span));
+    report(exposure, stack, &help, found);
 }

@@ -98,9 +98,8 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     }
 
     let patch = as_secret(exposure, stack, found);
-    let source = found.whole_text(exposure.span);
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(variable_help(exposure, stack, source));
+    let help = variable_help(exposure, stack, found.whole_text(exposure.span));
+    if let Some(finding) = report(exposure, stack, &help, found) {
         finding.fix(Patch::risky(patch, "move the value into a Docker secret"));
     }
 }

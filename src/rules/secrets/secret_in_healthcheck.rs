@@ -40,7 +40,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::report;
+use crate::rules::secrets::leak::{CREATE_SECRET, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-healthcheck",
@@ -58,9 +58,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Healthcheck {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(
-            "create a Docker secret, and write `$$(cat /run/secrets/NAME)` in a `CMD-SHELL` test",
-        );
-    }
+    let help =
+        format!("{CREATE_SECRET}\nwrite `$$(cat /run/secrets/NAME)` for it, in a `CMD-SHELL` test");
+    report(exposure, stack, &help, found);
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::report;
+use crate::rules::secrets::leak::{out_of_git, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-label",
@@ -61,14 +61,16 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Label {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        let name = label_name(exposure, stack).unwrap_or_default().to_ascii_lowercase();
-        finding.help(if name.ends_with(".basicauth.users") {
-            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret"
-        } else {
-            "keep the secret in a file, if the application can read it from there"
-        });
-    }
+    let name = label_name(exposure, stack).unwrap_or_default().to_ascii_lowercase();
+    let help = if name.ends_with(".basicauth.users") {
+        "use `basicauth.usersfile`, and give Traefik that file as a Docker secret".to_owned()
+    } else {
+        format!(
+            "keep the secret in a file, if the application can read it from there\n{}",
+            out_of_git(exposure)
+        )
+    };
+    report(exposure, stack, &help, found);
 }
 
 /// Returns the name of the label that contains the secret.

@@ -50,10 +50,9 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Other | Section::Comment) {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(match exposure.section {
-            Section::Comment => "remove the line, and replace the secret with a new one",
-            _ => "use a Docker secret instead",
-        });
-    }
+    let help = match exposure.section {
+        Section::Comment => "remove the line",
+        _ => "use a Docker secret instead",
+    };
+    report(exposure, stack, help, found);
 }

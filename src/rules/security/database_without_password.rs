@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
         let help = SuggestedAction::ClosePort(port, found)
-            .advise("remove the port, or set a password from a Docker secret");
+            .in_help("remove the port, or set a password from a Docker secret");
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks

@@ -60,7 +60,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let mut numbers = [&port.published, &port.target].into_iter().flatten();
         let Some(place) = numbers.find(|it| it.value == API).map(|it| it.place) else { continue };
 
-        let help = SuggestedAction::ClosePort(port, found).advise("remove the port");
+        let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");
         found
             .report(place, "port 2375 opens the Docker API to anyone who can reach a node")
             .note(

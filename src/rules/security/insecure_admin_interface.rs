@@ -112,8 +112,9 @@ fn check_variables(service: &Named<Service>, stack: &Stack, found: &mut Findings
 
         let setting = code(&format!("{name}={given}"));
         let also = further_step(name);
-        let help = SuggestedAction::RequireLogin
-            .advise(format!("remove {setting}, and require a password from a Docker secret{also}"));
+        let help = SuggestedAction::RequireLogin.in_help(format!(
+            "remove {setting}, and require a password from a Docker secret{also}"
+        ));
         report(value.place, &format!("{setting} {what}"), help, is_internal(service, stack), found);
     }
 }
@@ -145,7 +146,7 @@ fn check_apis(service: &Named<Service>, found: &mut Findings) {
                 service.ports.iter().find(|entry| FieldValue::of(&entry.target).is(|it| it == port))
         {
             let help = SuggestedAction::ClosePort(published, found)
-                .advise(format!("remove port {port} from `ports`"));
+                .in_help(format!("remove port {port} from `ports`"));
             found
                 .report(address, format!("anyone can use the admin API on port {port}"))
                 .help(help)
@@ -283,7 +284,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     let help = SuggestedAction::ClosePort(port, found)
-        .advise("remove the port, or require authentication for all its clients");
+        .in_help("require authentication for all its clients\nor remove the port");
     let message =
         format!("anyone who can reach a node can use {} without authentication", named(service));
     found

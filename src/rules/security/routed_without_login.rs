@@ -64,7 +64,7 @@ use crate::models::services::{has_unknown_option, has_unknown_variable, image};
 use crate::models::traefik::{
     ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, table,
 };
-use crate::models::words::code;
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -145,11 +145,16 @@ fn check_router(
     let finding =
         found.report(rule.value_at.place, format!("anyone can use {page} without authentication"));
     finding.service = Some(service.name.value.clone());
-    finding.help(
-        "add a middleware such as `basicauth.usersfile` to the router; clients of this route \
-         will then need credentials\n\
-         give Traefik that file as a Docker secret",
-    );
+    let name = router.object.name();
+    let label =
+        format!("traefik.http.middlewares.{name}-login.basicauth.usersfile=/run/secrets/users");
+    finding.help(format!(
+        "give Traefik a file from `htpasswd` as the Docker secret `users`\n\
+         add the label {}\n\
+         add {} to the router's `middlewares`; clients of this route will then need credentials",
+        advice(&label),
+        code(&format!("{name}-login"))
+    ));
     if !may_be_private(router, view) {
         finding.at_least(Severity::Warning);
     }

@@ -24,6 +24,18 @@ pub(crate) fn replace_shm_size(shm_size: &Site) -> Option<Patch> {
     replace_with_mounts(shm_size, vec![mount("/dev/shm", Some(bytes))])
 }
 
+/// Returns the mount that replaces `shm_size`, on one line.
+pub(crate) fn for_shm_size(shm_size: &Site) -> Option<String> {
+    let bytes = size::read(shm_size.as_written().trim_matches(['"', '\''])).ok()?;
+    Some(mount("/dev/shm", Some(bytes)).flow())
+}
+
+/// Returns the mount that replaces an item of `tmpfs`, on one line. It lacks the options if a mount cannot have them all.
+pub(crate) fn for_item(text: &str) -> String {
+    let target = text.split(':').next().filter(|it| !it.contains('$')).unwrap_or("PATH");
+    parse_mount(text).unwrap_or_else(|| mount(target, None)).flow()
+}
+
 /// Converts an item such as `/run:noexec,size=64m`.
 fn parse_mount(text: &str) -> Option<New> {
     // A variable could contain further options.

@@ -92,7 +92,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .report(place, format!("each new task will start with an empty {}", code(path)));
         finding.help(
             SuggestedAction::AddVolume(service, stack)
-                .advise(format!("mount a named volume at {}", code(path))),
+                .in_help(format!("mount a named volume at {}", code(path))),
         );
         finding.note(
             "The image declares a `VOLUME` there, so Docker creates a new volume for each task.",
@@ -174,7 +174,7 @@ fn help(service: &Named<Service>, target: &str, stack: &Stack) -> String {
     // Such a mount often only makes the image's files writable, and a name would keep them after an upgrade.
     let condition =
         if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };
-    SuggestedAction::AddVolume(service, stack).advise(format!(
+    SuggestedAction::AddVolume(service, stack).in_help(format!(
         "name the volume{condition}, such as {}, and add it to the top-level `volumes`",
         advice(&format!("{name}:{target}"))
     ))

@@ -98,7 +98,7 @@ fn report_without_volumes(service: &Named<Service>, stack: &Stack, found: &mut F
     );
     found.report(head(service), message).help(
         SuggestedAction::AddVolume(service, stack)
-            .advise("mount a named volume at its data directory"),
+            .in_help("mount a named volume at its data directory"),
     );
 }
 
@@ -160,7 +160,7 @@ fn check_directories(
         format!("{} is not on a volume, so each new task will start without the data", code(path));
     found.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
         SuggestedAction::AddVolume(service, stack)
-            .advise(format!("mount a named volume at {}", places.join(", and one at "))),
+            .in_help(format!("mount a named volume at {}", places.join(", and one at "))),
     );
 }
 

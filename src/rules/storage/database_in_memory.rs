@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .report(target, message)
             .note("A `tmpfs` is stored in the node's memory. It is empty at each start.")
-            .help(SuggestedAction::AddVolume(service, stack).advise("use a volume on disk"));
+            .help(SuggestedAction::AddVolume(service, stack).in_help("use a volume on disk"));
     }
 }
 

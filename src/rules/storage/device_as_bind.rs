@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{bind_source, holds};
 use crate::models::services::named;
-use crate::models::words::{advice, code};
+use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -110,8 +110,8 @@ pub(crate) fn help(path: &str) -> String {
         "remove the device if the application works without it"
     };
     SuggestedAction::LeaveSwarm.in_help(format!(
-        "{other_choice}\nor run this container outside the stack, with {}",
-        advice(&format!("docker run --device {path}"))
+        "{other_choice}\nor run this container outside the stack, with `docker run --device` for {}",
+        code(path)
     ))
 }
 

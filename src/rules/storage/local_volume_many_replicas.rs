@@ -67,9 +67,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
-const ONE_TRAEFIK: &str = "run 1 replica on the node that has the certificates, because Traefik cannot share \
-     `acme.json` between instances";
-
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let one_each = may_have_one_per_node(service);
@@ -82,7 +79,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let kept = written.filter(|it| !is_cache(it));
     for (mount, volume) in kept.filter_map(|it| Some((it, local_volume(it, stack)?))) {
         let help = if has_certificates(service, mount, stack) {
-            SuggestedAction::RunOne(service, stack).in_help(ONE_TRAEFIK)
+            SuggestedAction::RunOne(service, stack).in_help(
+                "run 1 replica on the node that has the certificates, because Traefik cannot share \
+                 `acme.json` between instances",
+            )
         } else {
             share(&volume.value, stack)
         };
@@ -101,7 +101,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn share(volume: &str, stack: &Stack) -> String {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
     let uses = mounts.filter(|it| text(it.source.as_ref()) == volume).count();
-    let everywhere = if uses > 1 { " in all services" } else { "" };
+    let everywhere = if uses > 1 { " in all mounts" } else { "" };
 
     let help = format!(
         "replace it{everywhere} with a volume that has a new name and that every node can reach, such as an NFS share"

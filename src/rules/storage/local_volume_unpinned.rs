@@ -95,10 +95,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .assuming(assumption)
         .assuming_if(data.is_none(), Assumption::Possible)
         .report(volume, message);
-    finding.note("Each node has its own local volumes. The old data stays on the old node.");
+    finding.note("Each node has its own local volumes, so the data stays behind.");
 
     let help = if replicas(service) == Some(1) {
-        "add a placement constraint for the node that has the data"
+        "add a `node.hostname` constraint for the node that has the data"
     } else {
         // One constraint would take the other replicas away from their volumes.
         "split it into one service for each replica, with the name of its volume and a constraint for its node"

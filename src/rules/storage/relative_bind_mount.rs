@@ -144,9 +144,9 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings)
     } else if may_be_global(service) {
         " that exists on every node"
     } else {
-        ", and a constraint for the nodes that have it"
+        "\nadd a constraint for the nodes that have it"
     };
-    SuggestedAction::ReplaceMount.advise(format!("use an absolute path{pin}"))
+    SuggestedAction::ReplaceMount.in_help(format!("use an absolute path{pin}"))
 }
 
 /// Returns the source of a mount as it is written, without quotes and without the target that follows

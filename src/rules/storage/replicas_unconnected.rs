@@ -105,7 +105,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",
         )
-        .help(SuggestedAction::RunOne(service, stack).advise(
+        .help(SuggestedAction::RunOne(service, stack).in_help(
             "set up a cluster as the database's documentation describes, or run 1 replica",
         ));
 }

@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             }
             _ => None,
         };
-        (run_one.advise("run 1 replica"), Patch::risky(patch, "run 1 replica"))
+        (run_one.in_help("run 1 replica"), Patch::risky(patch, "run 1 replica"))
     } else if is_apart {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
@@ -101,7 +101,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         );
         (help, Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"))
     } else {
-        (SuggestedAction::ReplaceMount.advise("give each member its own data directory"), None)
+        (SuggestedAction::ReplaceMount.in_help("give each member its own data directory"), None)
     };
 
     let message = format!(

@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .report(mount.place, message)
                 .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(
-                    SuggestedAction::ReplaceMount.advise(
+                    SuggestedAction::ReplaceMount.in_help(
                         "use a local volume with a new name and a placement constraint, or a database server",
                     ),
                 );

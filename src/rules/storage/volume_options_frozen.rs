@@ -89,7 +89,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                     format!("nodes that already have the volume {name} will keep its old options");
                 found.report(volume.name.place, message).help(
                     SuggestedAction::RecreateVolume(mount, deployment.stack)
-                        .advise("keep the old options, or give the volume a new name"),
+                        .in_help("keep the old options, or give the volume a new name"),
                 );
             }
         }

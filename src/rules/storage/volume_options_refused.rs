@@ -82,7 +82,7 @@ fn check_unknown(options: &[Named<Text>], found: &mut Findings) {
     for unknown in options.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
         let help = did_you_mean(&unknown.name.value, KNOWN.iter().copied());
         let message = format!("the `local` driver has no option {}", code(&unknown.name.value));
-        found.report(unknown.name.place, message).help(SuggestedAction::EditVolume.advise(
+        found.report(unknown.name.place, message).help(SuggestedAction::EditVolume.in_help(
             help.unwrap_or_else(|| "remove it, or specify the `driver` that has it".into()),
         ));
     }
@@ -106,7 +106,7 @@ fn check_missing(options: &[Named<Text>], found: &mut Findings) {
 
     let own = &written.name.value;
     let message = format!("nodes will reject the volume option {} without `{missing}`", code(own));
-    found.report(written.name.place, message).help(SuggestedAction::EditVolume.advise(
+    found.report(written.name.place, message).help(SuggestedAction::EditVolume.in_help(
         match missing {
             "type" => "add `type`, which is `none` for a directory of the node",
             _ => "add `device`, the directory or the address to mount",
@@ -123,7 +123,7 @@ fn check_cifs_port(options: &[Named<Text>], found: &mut Findings) {
         let message =
             format!("nodes will reject a port in the address of a CIFS volume, here {port}");
         found.report(share.value.place, message).help(
-            SuggestedAction::EditVolume.advise(format!("write the port in `o`: `port={port}`")),
+            SuggestedAction::EditVolume.in_help(format!("write the port in `o`: `port={port}`")),
         );
     }
 }

@@ -123,6 +123,20 @@ fn are_meant_to_meet(users: &[VolumeUser], stack: &Stack) -> bool {
         || users.iter().all(VolumeUser::may_be_global)
 }
 
+const SHARE: &str = "use a volume with a new name that every node can reach, such as an NFS share";
+
+/// Returns the advice to keep all users of a volume on one node, which is that of the `pinned` user if there is one.
+fn pin_together(pinned: Option<&VolumeUser>) -> String {
+    match pinned.filter(|it| !it.service.constraints().is_empty()) {
+        Some(user) => {
+            format!("give them all the placement constraints of {}", code(&user.service.name.value))
+        }
+        None => "keep them all on the node that has the data, with a constraint such as \
+                 `node.hostname == NODE`"
+            .to_owned(),
+    }
+}
+
 /// Reports a shared volume at the mount of a service that can move away from another user.
 fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Findings) {
     let (pinned, movable): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
@@ -137,14 +151,14 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Finding
     let message =
         format!("{names} share the volume {} only if they run on the same node", code(volume));
     let help = if users.iter().any(VolumeUser::may_be_global) {
-        "use a volume with a new name that every node can reach, because a global service runs on all nodes"
+        format!("{SHARE}, because a global service runs on all nodes")
     } else {
-        "keep them all on the node that has the data, or use a volume with a new name that every node can reach"
+        format!("{}\nor {SHARE}", pin_together(pinned.first().copied()))
     };
 
     found
         .given(users.iter().map(|it| it.moves(stack)).max().unwrap_or(HoldsOnNodes::No))
         .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
         .related(other.place.span, "also mounted here")
-        .help(SuggestedAction::ReplaceMount.advise(help));
+        .help(SuggestedAction::ReplaceMount.in_help(help));
 }

@@ -108,7 +108,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> String {
-    SuggestedAction::Recreate(spec).advise(format!(
+    SuggestedAction::Recreate(spec).in_help(format!(
         "run `{}` first{}",
         SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),
         stack_placeholder_hint(guessed_stack)

@@ -123,6 +123,6 @@ fn check(stack: &Stack, found: &mut Findings) {
         found
             .report(volume.name.place, message)
             .note("Docker does not check this. A node without the volume creates an empty one.")
-            .help(SuggestedAction::SwitchVolume.advise(format!("use `name: {real}`")));
+            .help(SuggestedAction::SwitchVolume.in_help(format!("use `name: {real}`")));
     }
 }

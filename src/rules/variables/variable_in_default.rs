@@ -78,7 +78,7 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
         ));
     }
     finding.help(format!(
-        "set the whole value before the deploy, and write only {}",
+        "move the expression to the deploy script, and export its result as {name}\nwrite only {} here",
         code(&format!("${{{}}}", variable.written))
     ));
 }

@@ -4,13 +4,13 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::code;
+use crate::models::words::{advice, code};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
-use crate::rules::shared::tmpfs::replace_shm_size;
+use crate::rules::shared::tmpfs::{for_shm_size, replace_shm_size};
 use crate::rules::storage::device_as_bind;
 
 /// The minor version of the file format 3 that added the `size` of a `tmpfs` mount.
@@ -36,15 +36,10 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links),
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
-        Some(value) if !is_default && !is_replaced => {
-            let version = if key == "shm_size" {
-                version_for(TMPFS_SIZE_SINCE, found)
-            } else {
-                String::new()
-            };
-            instead(key, value).map(|it| format!("{it}{version}"))
-        }
-        _ => None,
+        _ if is_default || is_replaced => None,
+        Some(_) if key == "shm_size" => Some(for_shared_memory(problem, found)),
+        Some(value) => instead(key, value).map(str::to_owned),
+        None => None,
     };
     let help = help.unwrap_or_else(|| format!("remove {}", code(key)));
     let fix = found.site(problem.span).and_then(|site| fix(key, &site, is_default, is_harmless));
@@ -94,10 +89,18 @@ fn for_devices(devices: &Node) -> String {
     let mut paths = items.map(|it| it.as_text().and_then(|it| it.split(':').next()));
 
     match paths.find(|it| *it != Some(TUNNEL)) {
-        Some(path) => device_as_bind::help(path.filter(|it| !it.contains('$')).unwrap_or("DEVICE")),
+        Some(path) => device_as_bind::help(path.unwrap_or("/dev/…")),
         // Every container has the permission to use this device.
         None => format!("replace `devices` with the mount `{TUNNEL}:{TUNNEL}` under `volumes`"),
     }
+}
+
+/// Returns the help for `shm_size`.
+fn for_shared_memory(problem: &Problem, found: &Findings) -> String {
+    let mount = found.seen(problem.span).and_then(|it| for_shm_size(&it));
+    let mount = mount.as_deref().unwrap_or("{type: tmpfs, target: /dev/shm, tmpfs: {size: BYTES}}");
+    let version = version_for(TMPFS_SIZE_SINCE, found);
+    format!("replace it with the mount {} under `volumes`{version}", advice(mount))
 }
 
 /// Returns the help for `links` that give a service another name.
@@ -154,7 +157,10 @@ fn instead(key: &str, value: &Node) -> Option<&'static str> {
             "remove `security_opt`; `daemon.json` can set `no-new-privileges` or a seccomp profile, but \
              only for all containers of a node"
         }
-        "shm_size" => "replace it with a `tmpfs` of this size at `/dev/shm`",
+        "pid" => {
+            "remove `pid`\n\
+             if the service monitors the node, mount the node's `/proc` read-only and point it there"
+        }
         _ => return None,
     })
 }

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::models::words::code;
+use crate::models::words::{advice, code};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, Site};
@@ -56,17 +56,29 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     finding.note("Docker prints no warning about this key.").help(help).fix(fix);
 }
 
+/// Returns the help for `tmpfs`, with the mount for its first path.
 fn tmpfs_help(problem: &Problem, found: &Findings) -> String {
+    let value = found.seen(problem.span).map(|it| it.node());
+    let items = value.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
+    let paths = items.iter().filter_map(Node::as_text);
+    let runs_programs = |path: &&str| path.split([':', ',']).any(|it| it == "exec");
+
+    let mount =
+        advice(&tmpfs::for_item(paths.clone().find(|it| !runs_programs(it)).unwrap_or("PATH")));
     let version = version_for(6, found);
-    let runs_programs = found
-        .seen(problem.span)
-        .is_some_and(|it| it.as_written().replace("noexec", "").contains("exec"));
-    let limit = if runs_programs {
-        "; drop the paths with `exec`, because such a mount does not allow executables"
+    let help = if items.len() > 1 {
+        format!("replace each path with a mount under `volumes`, such as {mount}{version}")
     } else {
-        ""
+        format!("replace it with the mount {mount} under `volumes`{version}")
     };
-    format!("use the long form: `volumes: [{{type: tmpfs, target: /path}}]`{version}{limit}")
+
+    if paths.clone().any(|it| runs_programs(&it)) {
+        format!(
+            "{help}\ndrop the paths with `exec`, because such a mount does not allow executables"
+        )
+    } else {
+        help
+    }
 }
 
 /// Returns whether a service restarts after a failure, so that it recovers if it starts before its

@@ -29,7 +29,7 @@ impl New {
     }
 
     /// Renders the value on one line, in flow style.
-    fn flow(&self) -> String {
+    pub(crate) fn flow(&self) -> String {
         match self {
             Self::Inline(it) => it.clone(),
             Self::List(items) => {

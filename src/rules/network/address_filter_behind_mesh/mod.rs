@@ -166,7 +166,7 @@ fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, found: &mut F
     let how =
         if has_replicas { "; for all nodes, replace `replicas` with `mode: global`" } else { "" };
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
-        SuggestedAction::UseHostPorts(proxy.service()).advise(format!(
+        SuggestedAction::UseHostPorts(proxy.service()).in_help(format!(
             "publish the ports of {name} with `mode: host`, on each node that clients use{how}"
         )),
     );

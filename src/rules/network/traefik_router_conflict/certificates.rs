@@ -39,7 +39,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
             SuggestedAction::RunOne(service, stack)
-                .advise("use a different tool to renew the certificates, or run 1 replica"),
+                .in_help("use a different tool to renew the certificates\nor run 1 replica"),
         );
 }
 

@@ -138,7 +138,7 @@ fn report(fault: &EngineFault, place: Place, nodes: &Nodes, peer: &str, found: &
     }
 
     let help = match fault.remedy {
-        EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.advise(help),
+        EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.in_help(help),
         EngineRemedy::EditStack(help) => help.to_owned(),
     };
     finding.note(format!("Source: {}.", fault.source)).help(help);

@@ -41,7 +41,8 @@ impl<'a> OverindentedEntries<'a> {
         let cause = match &problem.fact {
             Fact::Undefined { object, name, .. } => {
                 let section = format!("{}s", object.word());
-                in_stack().find(|it| it.provides(&[&section, name]))
+                Self::around(problem.span, found)
+                    .or_else(|| in_stack().find(|it| it.provides(&[&section, name])))
             }
             Fact::ImageMissing => Self::around(problem.span, found).or_else(|| {
                 let service = problem.service.as_deref()?;

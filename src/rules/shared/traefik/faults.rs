@@ -153,7 +153,7 @@ impl TraefikLocation {
         {
             return help.into();
         }
-        edit.advise(help)
+        edit.in_help(help)
     }
 
     /// Adds the line to a finding about one of Traefik's files.

@@ -82,7 +82,7 @@ fn report(
 
     let is_orphan = Namespace(deployment.name).is_prefix_of(name);
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
-        SuggestedAction::Remove(&other.spec, deployment.all).advise(format!(
+        SuggestedAction::Remove(&other.spec, deployment.all).in_help(format!(
             "run `{}` before the deploy, if that service was removed from the stack file",
             SuggestedCommand::remove_service(&swarm, name, None)
         ))

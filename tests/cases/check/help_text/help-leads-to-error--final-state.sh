@@ -18,9 +18,9 @@ services:
 networks: {inner: {}}
 END
 run check --show all
-says 'also list .default'; says 'exposedByDefault. the same value'; says 'help: set the whole value'
-says 'usersfile.{60,70}double each'; says 'exec ENTRYPOINT'
+says 'also list .default'; says 'exposedByDefault. the same value'; says 'help: move the expression'
+says 'usersfile.{60,70}double each'; says 'exec docker-entrypoint.sh'
 sed -i 's/^  web:/&\n    networks: [default]/' stack.yml
-run check --show all; says 'same network'; lacks 'also list .default'
+run check --show all; says 'to the .networks. of'; lacks 'also list .default'
 sed -i '/basicauth/s/[$]/$$/g' stack.yml
 run check --show all; says 'usersfile'; lacks 'double each'

@@ -17,4 +17,4 @@ volumes: {{files: {{}}}}
     if volumes == "[]":
         result.lacks("first pin")
     else:
-        result.says("first pin it to the node that has .shop_files")
+        result.says("first pin the service to the node that has .shop_files")
