@@ -1,4 +1,4 @@
-//! Service still runs, but is not in the file any more.
+//! Detects a service that was removed from the stack file, but will keep running.
 //!
 //! ## Why
 //!
@@ -23,7 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Run `docker service rm`. If you still need the service, add it to the file:
+//! Deploy with `--prune`, which removes every service of the stack that is not in the file, or remove this one with
+//! `docker service rm`. If you still need the service, put it back:
 //!
 //! ```yaml good
 //! services:
@@ -39,11 +40,12 @@
 
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::services::{guessed_stack, services_key};
 use crate::models::words::code;
-use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -76,12 +78,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };
 
-        let guessed = guessed_stack(diff, deployment.stack);
-        let help = SuggestedAction::Remove(&service.spec, deployment.all).advise(format!(
-            "run `{}`{}",
-            SuggestedCommand::remove_service(&found.swarm(), &left.name, guessed),
-            stack_placeholder_hint(guessed)
-        ));
+        let help = help(&service.spec, diff, deployment, found);
         found
             .draft()
             .giving_up([&left.name])
@@ -89,6 +86,33 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .report(span, message)
             .help(help);
     }
+}
+
+/// Returns the choices for removing a service.
+fn help(spec: &ServiceSpec, diff: &Diff, deployment: &Deployment, found: &Findings) -> String {
+    let swarm = found.swarm();
+    // Another stack could have an inferred name, so no command contains it.
+    let is_name_known = guessed_stack(diff, deployment.stack).is_none();
+    // Pruning would also remove the services of another file that is deployed under the same name.
+    let can_prune = deployment.stack.unknown.namesake.is_none();
+
+    SuggestedAction::Remove(spec, deployment.all).in_help(format!(
+        "{prune}run {command}",
+        prune = if can_prune {
+            "deploy with `--prune`, which removes all services not in the file\nor "
+        } else {
+            ""
+        },
+        command = if is_name_known {
+            format!("`{}`", SuggestedCommand::remove_service(&swarm, &spec.name, None))
+        } else {
+            format!(
+                "`{}` with the name that `{}` shows",
+                SuggestedCommand::docker(&swarm, "service rm"),
+                SuggestedCommand::docker(&swarm, "service ls")
+            )
+        },
+    ))
 }
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another
@@ -103,7 +127,7 @@ pub(crate) fn of_stack(
         format!("no file deploys {} any more, but it will keep running{doubt}", code(name));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(match swarm.map(|it| SuggestedCommand::docker(it, "stack rm").argument(name)) {
-        Some(removal) => action.advise(format!("run `{removal}`")),
+        Some(removal) => action.in_help(format!("run `{removal}`")),
         None => "check which name the stack is running under".to_owned(),
     });
     finding
