@@ -38,6 +38,8 @@ pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
 pub(crate) struct ExistingOutage<'a> {
     /// Their keys in the stack file.
     keys: FxHashSet<&'a str>,
+    /// The keys of those with a pending task that Swarm would start by itself, unless a deploy comes first.
+    waiting: FxHashSet<&'a str>,
     /// The keys of the failing services that the deploy scales to zero, which ends their crashes.
     stopped: FxHashSet<&'a str>,
 }
@@ -55,7 +57,11 @@ impl<'a> ExistingOutage<'a> {
         };
 
         let services = diff.changes().filter(|it| it.object == diff::Object::Service);
-        let down = services.filter(is_left_alone).filter(is_down);
+        let down: Vec<&Change> = services.filter(is_left_alone).filter(is_down).collect();
+        let waiting = down.iter().filter(|change| {
+            let tasks = diff.running.services.get(&change.name).and_then(|it| it.tasks.as_ref());
+            tasks.is_some_and(|it| it.wanted().any(|it| it.lacks_node() && !it.may_be_forgotten()))
+        });
         let stopped = diff.specs.services.iter().filter(|(_, spec)| {
             let running = diff.running.services.get(&spec.name);
             matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))
@@ -63,13 +69,18 @@ impl<'a> ExistingOutage<'a> {
         });
 
         Self {
-            keys: down.filter_map(|it| it.key.as_deref()).collect(),
+            keys: down.iter().filter_map(|it| it.key.as_deref()).collect(),
+            waiting: waiting.filter_map(|it| it.key.as_deref()).collect(),
             stopped: stopped.map(|(key, _)| key.as_str()).collect(),
         }
     }
 
     /// Whether a finding only says that one of these services does not run, or why.
     pub(crate) fn explains(&self, finding: &Finding) -> bool {
+        if self.is_made_worse_by(finding) {
+            return false;
+        }
+
         let group = rules::find(finding.rule).map(|it| it.rule.group);
         let is_about_tasks = match finding.stops {
             Stops::Deploy => false,
@@ -83,6 +94,13 @@ impl<'a> ExistingOutage<'a> {
             is_about_tasks && self.keys.contains(key)
                 || is_about_clients && self.stopped.contains(key)
         })
+    }
+
+    /// Whether a finding says that the deploy prolongs the outage, or destroys the way out of it.
+    fn is_made_worse_by(&self, finding: &Finding) -> bool {
+        let is_waiting = finding.service.as_deref().is_some_and(|it| self.waiting.contains(it));
+        finding.rule == rules::id::FAILING_VERSION_DEPLOYED
+            || finding.rule == rules::id::DEPLOY_OVER_PENDING_TASK && is_waiting
     }
 
     /// Whether there is an outage, and nothing else keeps the deploy from succeeding.

@@ -51,8 +51,9 @@ pub(super) fn run(
         terminal::complain(&format!("cannot read the {list}: {place} forbids GET /{list}"));
     }
 
-    let mut users = ObjectUsers::new(&swarm, &nodes, &declared);
+    let mut users = ObjectUsers::new(&swarm, &nodes, &declared, session.now());
     let mut unused = removable(&swarm);
+    let kept = UnusedReport::kept_for_reverts(&unused, &users);
     UnusedReport::keep_harmless(&mut unused, &users);
 
     // Cluster volumes can use secrets, so they are read only if a secret would be listed.
@@ -72,9 +73,14 @@ pub(super) fn run(
         UnusedReport { source: &place, unused: &unused, unknown: &unknown, nodes: &nodes, stacks };
     let swarm = args.engine.selection();
     match args.format {
-        ListFormat::Json => report.json_for(&swarm, terminal.out())?,
+        ListFormat::Json => {
+            kept.iter().for_each(|it| terminal::tell(it));
+            report.json_for(&swarm, terminal.out())?;
+        }
         ListFormat::Human if global.quiet => {}
-        ListFormat::Human => report.human_for(&swarm, terminal.room(), terminal.text())?,
+        ListFormat::Human => {
+            report.human_for(&swarm, kept.as_deref(), terminal.room(), terminal.text())?;
+        }
     }
     Ok(Outcome::Clean)
 }

@@ -193,6 +193,14 @@ impl SuggestedCommand {
         if is_one { self.with_same_stacks() } else { self.with_same_inputs() }
     }
 
+    /// Like [`Self::with_same_stack`], and adds `name` if this run does not name one stack.
+    pub(crate) fn with_stack(self, name: &str) -> Self {
+        let is_named = INVOCATION.get().is_some_and(|it| {
+            it.stacks.len() == 1 || it.stack_options.iter().any(|(option, _)| *option == "-s")
+        });
+        if is_named { self.with_same_stack() } else { self.with_same_inputs().argument(name) }
+    }
+
     /// Adds flags, or a placeholder such as `FILE`.
     pub(crate) fn text(self, words: &'static str) -> Self {
         self.push(words)

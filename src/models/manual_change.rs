@@ -77,10 +77,29 @@ pub(crate) fn is_setting(field: &Field) -> bool {
     let is_empty = |it: &Value| it.as_object().is_some_and(serde_json::Map::is_empty);
     let is_side_effect = field.is_order
         || field.note == Some(FieldNote::Default)
+        || is_filled_in_by_cli(field)
         || field.path.starts_with("TaskTemplate.Placement.Platforms")
         || field.path == "TaskTemplate.ForceUpdate"
         || field.old.iter().chain(&field.new).any(is_empty);
     !is_side_effect
+}
+
+/// Whether a field only loses a default. If a service lacks a section, an option such as `--update-parallelism` creates
+/// it with all of Docker's defaults.
+fn is_filled_in_by_cli(field: &Field) -> bool {
+    const FIVE_SECONDS: i64 = 5_000_000_000;
+
+    let (Some(old), None) = (&field.old, &field.new) else { return false };
+    match field.path.as_str() {
+        "UpdateConfig.Monitor" | "RollbackConfig.Monitor" | "TaskTemplate.RestartPolicy.Delay" => {
+            old == FIVE_SECONDS
+        }
+        "UpdateConfig.Parallelism" | "RollbackConfig.Parallelism" => old == 1,
+        "UpdateConfig.FailureAction" | "RollbackConfig.FailureAction" => old == "pause",
+        "UpdateConfig.Order" | "RollbackConfig.Order" => old == "stop-first",
+        "TaskTemplate.RestartPolicy.Condition" => old == "any",
+        _ => false,
+    }
 }
 
 /// Whether the running image is neither the new one nor that of the last deploy, which Docker records in a label.

@@ -1,6 +1,7 @@
 //! The output of `unused`: the commands that remove unused objects, as text or JSON. The JSON types
 //! and their comments generate `schemas/unused.schema.json`.
 
+use std::collections::BTreeSet;
 use std::io;
 
 use serde::Serialize;
@@ -87,6 +88,30 @@ impl UnusedReport<'_> {
         objects.retain(|it| SuggestedAction::RemoveObject(it, users).losses().is_empty());
     }
 
+    /// Returns a clause about the objects that only the revert of a failing service might need, if there are any.
+    pub(crate) fn kept_for_reverts(objects: &[Unused], users: &ObjectUsers) -> Option<String> {
+        let mut services = BTreeSet::new();
+        let mut kept = Vec::new();
+        for object in objects {
+            let failing = users.reverts_that_may_need(object);
+            if !failing.is_empty() {
+                kept.push(object);
+                services.extend(failing);
+            }
+        }
+        if kept.is_empty() {
+            return None;
+        }
+
+        let (verb, pronoun) = if kept.len() == 1 { ("is", "it") } else { ("are", "them") };
+        let are_failing = if services.len() == 1 { "is failing" } else { "are failing" };
+        Some(format!(
+            "{} {verb} not listed, because {} {are_failing} and a revert might need {pronoun}",
+            count_by_kind(&kept),
+            few(&Vec::from_iter(services))
+        ))
+    }
+
     pub fn json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         self.json_for(SwarmSelection::DEFAULT, out)
     }
@@ -120,27 +145,31 @@ impl UnusedReport<'_> {
 
     /// Writes the report as text, in lines of `width` columns.
     pub fn human(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.human_for(SwarmSelection::DEFAULT, width, out)
+        self.human_for(SwarmSelection::DEFAULT, None, width, out)
     }
 
-    /// Like [`Self::human`], with commands that reach `swarm`.
+    /// Like [`Self::human`], with commands that reach `swarm`. `kept` comes from [`Self::kept_for_reverts`].
     pub(crate) fn human_for(
         &self,
         swarm: &SwarmSelection,
+        kept: Option<&str>,
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut TerminalPage { out, width };
-        let seen = KINDS.iter().filter(|it| !self.unknown.contains(&list(**it)));
         if self.unused.is_empty() {
-            let seen: Vec<_> = seen.map(|it| list(*it)).collect();
-            page.verdict(Sign::Works, &format!("no unused {}", either(&seen)))?;
+            if let Some(kept) = kept {
+                page.verdict(Sign::Risk, kept)?;
+            } else {
+                let seen: Vec<_> =
+                    KINDS.into_iter().map(list).filter(|it| !self.unknown.contains(it)).collect();
+                page.verdict(Sign::Works, &format!("no unused {}", either(&seen)))?;
+            }
         } else {
-            let counts =
-                seen.map(|it| (self.of(*it).count(), it.word())).filter(|(number, _)| *number > 0);
-            let counts: Vec<_> = counts.map(|(number, what)| count(number, what)).collect();
+            let counts = count_by_kind(&Vec::from_iter(self.unused));
             let verb = if self.unused.len() == 1 { "is" } else { "are" };
-            page.verdict(Sign::Risk, &format!("{} {verb} unused", listed(&counts)))?;
+            page.verdict(Sign::Risk, &format!("{counts} {verb} unused"))?;
+            kept.iter().try_for_each(|it| page.line(2, &format!("Another {it}.")))?;
 
             page.blank()?;
             page.line(0, "To remove everything that is unused:")?;
@@ -184,6 +213,13 @@ impl UnusedReport<'_> {
         };
         KINDS.iter().filter_map(command).collect()
     }
+}
+
+/// Counts objects, as in `2 configs and 1 secret`.
+fn count_by_kind(objects: &[&Unused]) -> String {
+    let numbers = KINDS.map(|kind| (objects.iter().filter(|it| it.object == kind).count(), kind));
+    let present = numbers.into_iter().filter(|(number, _)| *number > 0);
+    listed(&present.map(|(number, kind)| count(number, kind.word())).collect::<Vec<_>>())
 }
 
 /// Returns the name of the API's list for a kind of object.

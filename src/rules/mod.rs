@@ -106,6 +106,8 @@ pub(crate) mod id {
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DATA_LEFT_BEHIND: &str = storage::data_left_behind::RULE.id;
     pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.rule.id;
+    pub(crate) const DEPLOY_OVER_PENDING_TASK: &str = rollout::deploy_over_pending_task::RULE.id;
+    pub(crate) const FAILING_VERSION_DEPLOYED: &str = rollout::failing_version_deployed::RULE.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.rule.id;

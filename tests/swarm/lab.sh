@@ -337,7 +337,7 @@ failures() {
 run_tests() {
     local labs=${SWARM_LABS:-3} count
     # The longest tests start first, so that the labs finish at about the same time.
-    local longest='::(random|sequences|update|placement|edits|loss|membership|watched|unsettled)::'
+    local longest='::(outages|random|sequences|update|placement|edits|loss|membership|watched|unsettled)::'
     cd "$here/../.."
     if [ -z "${SWARM_LAB_TESTS:-}" ]; then
         SWARM_LAB_TESTS=$(cargo test --no-run --test tests --message-format json-render-diagnostics |

@@ -24,6 +24,7 @@ mod membership;
 mod moved;
 mod mutants;
 mod names;
+mod outages;
 mod outcome;
 mod pipeline;
 mod placement;

@@ -62,6 +62,11 @@ impl<'a> Pipeline<'a> {
         let app = format!("image: '{}', {FIXED_KEYS}, {keys}", self.image(tag));
         let stack =
             format!("services:\n  app: {{{app}}}\nnetworks: {{host: {{external: true}}}}\n{rest}");
+        self.commit_file(&stack);
+    }
+
+    /// Commits a whole stack file.
+    pub fn commit_file(&self, stack: &str) {
         self.repository.write("stack.yml", stack);
         self.shell("git add -A && git -c user.name=t -c user.email=t@example.org commit -q --allow-empty -m release").exits(0);
     }

@@ -3,6 +3,7 @@
 //! Two sequences run by default. `SWARM_LAB_SEQUENCES=20` runs more, five at a time, and `SWARM_LAB_SEED` is the seed of
 //! the first.
 
+use std::panic::RefUnwindSafe;
 use std::sync::Mutex;
 use std::{panic, thread};
 
@@ -29,26 +30,40 @@ fn undos_restore_a_working_version_and_fixes_pass_the_deploy_job() {
         publish(&swarm, tag, tag);
     }
 
-    let first = number("SWARM_LAB_SEED").unwrap_or(DEFAULT_SEED);
+    run_seeds(DEFAULT_SEED, AT_ONCE, |seed, _| {
+        let result = panic::catch_unwind(|| Sequence::new(&swarm, seed).run());
+        swarm.remove_stack(&format!("seed{seed}"));
+        result.unwrap_or_else(|error| panic::resume_unwind(error));
+    });
+    swarm.reset();
+}
+
+/// Calls `run` with each seed and the number of one of several threads, and then fails if any call has failed.
+pub fn run_seeds(
+    default_seed: usize,
+    threads: usize,
+    run: impl Fn(usize, usize) + Sync + RefUnwindSafe,
+) {
+    let first = number("SWARM_LAB_SEED").unwrap_or(default_seed);
     let seeds = Mutex::new(first..first + number("SWARM_LAB_SEQUENCES").unwrap_or(2));
     let next_seed = || seeds.lock().unwrap().next();
     let failed = Mutex::new(Vec::new());
+    let work = |thread: usize| {
+        while let Some(seed) = next_seed() {
+            if panic::catch_unwind(|| run(seed, thread)).is_err() {
+                failed.lock().unwrap().push(seed);
+            }
+        }
+    };
     thread::scope(|scope| {
-        for _ in 0..AT_ONCE {
-            scope.spawn(|| {
-                while let Some(seed) = next_seed() {
-                    if panic::catch_unwind(|| Sequence::new(&swarm, seed).run()).is_err() {
-                        failed.lock().unwrap().push(seed);
-                    }
-                    swarm.remove_stack(&format!("seed{seed}"));
-                }
-            });
+        let work = &work;
+        for thread in 0..threads {
+            scope.spawn(move || work(thread));
         }
     });
 
     let failed = failed.into_inner().unwrap();
     assert!(failed.is_empty(), "these seeds failed: {failed:?}");
-    swarm.reset();
 }
 
 /// The parts of the stack file that a release changes.

@@ -43,6 +43,9 @@ const MAX_SILENCE: Duration = Duration::from_secs(30);
 /// How long the last poll may continue after `--timeout`.
 const LAST_POLL: Duration = Duration::from_secs(1);
 
+/// How long the manager may take to answer all requests that explain a failure.
+const LAST_QUESTIONS: Duration = Duration::from_secs(3);
+
 /// Follows the services and prints their progress. Returns the result and the elapsed time.
 ///
 /// Fails if the manager does not respond for 30 seconds, or not at all before `timeout`.
@@ -203,9 +206,9 @@ impl<'a> ManagerSession<'a> {
         Ok(ServicesSnapshot::read(&self.session.need(List::Services)?))
     }
 
-    /// Returns the followed services as they were at the latest response. `with_objects` also asks for the configs,
-    /// secrets and networks, which are unknown if the manager does not answer.
-    pub(super) fn last_state(&mut self, with_objects: bool) -> SwarmState {
+    /// Returns the followed services as they were at the latest response. If they have failed, it also asks for the
+    /// other services and for the configs, secrets and networks, which are unknown if the manager does not answer.
+    pub(super) fn last_state(&mut self, has_failed: bool) -> SwarmState {
         let mut snapshot = Snapshot {
             schema: SCHEMA.to_owned(),
             nodes: Some(self.nodes.clone()),
@@ -213,17 +216,37 @@ impl<'a> ManagerSession<'a> {
         };
         let cluster = live::cluster(&snapshot).unwrap_or_default();
 
-        snapshot.services = Some(self.services.clone());
-        snapshot.tasks = Some([&self.forgotten_tasks[..], &self.tasks].concat());
-        snapshot.reduce_tasks(self.session.now());
-        if with_objects {
-            self.session.set_deadline(Instant::now().checked_add(LAST_POLL));
+        let mut services = self.services.clone();
+        let mut tasks = [&self.forgotten_tasks[..], &self.tasks].concat();
+        if has_failed {
+            self.session.set_deadline(Instant::now().checked_add(LAST_QUESTIONS));
             snapshot.configs = self.session.ask(List::Configs).ok().flatten();
             snapshot.secrets = self.session.ask(List::Secrets).ok().flatten();
             snapshot.networks = self.session.ask(List::Networks).ok().flatten();
+
+            let (other_services, other_tasks) = self.unfollowed().unwrap_or_default();
+            services.extend(other_services);
+            tasks.extend(other_tasks);
         }
 
+        snapshot.services = Some(services);
+        snapshot.tasks = Some(tasks);
+        snapshot.reduce_tasks(self.session.now());
         SwarmState { running: Running::of_snapshot(&snapshot), cluster }
+    }
+
+    /// Reads the services that are not followed, and their tasks. A followed service may depend on them.
+    fn unfollowed(&mut self) -> Result<(Vec<Value>, Vec<Value>), Error> {
+        let followed: BTreeSet<_> = self.services.iter().map(|it| text(it, "/ID")).collect();
+        let mut services = self.session.need(List::Services)?;
+        services.retain(|it| !followed.contains(&text(it, "/ID")));
+        if services.is_empty() {
+            return Ok((services, Vec::new()));
+        }
+
+        let mut tasks = self.session.need(List::Tasks)?;
+        tasks.retain(|it| !followed.contains(&text(it, "/ServiceID")));
+        Ok((services, tasks))
     }
 
     /// Finds the tasks that the last update of the followed services has moved away from their local volumes.

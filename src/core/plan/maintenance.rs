@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::running::expectation::TaskExpectation;
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::failure::FailureSimulator;
@@ -41,7 +42,7 @@ pub struct Maintenance {
 #[derive(Clone, Debug)]
 pub struct MaintenanceStep {
     pub node: u32,
-    /// The effect of draining it on all services but one-shots, which run to completion.
+    /// The effect of draining it on all services but one-shots and scheduled scripts, which run to completion.
     pub drain: Failure,
     /// The number of running tasks after the node is active again, for each of the drain's hits.
     pub restored: Vec<usize>,
@@ -103,6 +104,12 @@ fn order(cluster: &Cluster, leader: Option<u32>) -> Vec<u32> {
     nodes.into_iter().map(|(index, _)| index).collect()
 }
 
+/// Whether `docker service ls` shows the tasks of a service as running, so that a person can wait for them.
+fn keeps_running(service: &Service) -> bool {
+    let expectation = TaskExpectation::of_spec(service.spec);
+    expectation.lifetime != Lifetime::OneShot && !expectation.is_scheduled()
+}
+
 fn placement(service: &Service) -> TasksPerNode {
     let mut counts = TasksPerNode::new();
     for node in service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node) {
@@ -133,15 +140,14 @@ struct Swarm<'a> {
 type Slot = (usize, Option<u64>);
 
 impl Swarm<'_> {
-    /// Returns the effect of draining a node on all services but one-shots.
+    /// Returns the effect of draining a node on the services that keep running.
     fn simulate_drain(&self, node: u32, quorum: &Quorum, conditions: TaskConditions) -> Failure {
         let Self { services, settled, options, .. } = self;
         let mut simulator = FailureSimulator::new(settled, services, options, quorum, conditions);
         let mut drain = simulator.lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
 
-        let stays = |at: usize| Lifetime::of_spec(services[at].spec, []) != Lifetime::OneShot;
-        drain.moves.retain(|it| stays(it.service));
-        drain.hits.retain(|it| stays(it.service));
+        drain.moves.retain(|it| keeps_running(&services[it.service]));
+        drain.hits.retain(|it| keeps_running(&services[it.service]));
         drain
     }
 
@@ -171,7 +177,7 @@ impl Swarm<'_> {
         active.drain_and_restore(&[]);
 
         // A global service gains a task on any node, but waits only if it has none.
-        let waits = |it: &Service| it.waiting() > 0 || it.running() == 0;
+        let waits = |it: &Service| (it.waiting() > 0 || it.running() == 0) && keeps_running(it);
         let pairs = self.services.iter().zip(&active.services).enumerate();
         let gaining = pairs.filter(|(_, (now, then))| waits(now) && then.running() > now.running());
         let gaining: Vec<_> = gaining.map(|(at, (_, then))| (at, then.running())).collect();

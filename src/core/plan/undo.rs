@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::constraints;
 use crate::cluster::running::versions::{is_same_version, sorted_mounts};
 use crate::cluster::running::{Running, RunningService, VersionState};
+use crate::cluster::{Cluster, Node};
 use crate::plan::diff::changed_keys;
 use crate::plan::moved::{allowed_nodes, is_return, names_node};
 use crate::stack::Object;
-use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
+use crate::swarm::spec::{Mode, Platform, ServiceSpec, TaskSpec};
 
 /// The reason why a service has no version to return to.
 #[doc(hidden)]
@@ -103,6 +103,10 @@ impl<'a> UndoTarget<'a> {
         }
         if is_placed_alike(&service.spec) {
             spec.task_template.placement.clone_from(&service.spec.task_template.placement);
+            // The platforms belong to the image.
+            if let Some(placement) = &mut spec.task_template.placement {
+                placement.platforms = platforms(good).to_vec();
+            }
         }
         Some(Self { service, spec, is_previous: false, has_served: true })
     }
@@ -119,15 +123,44 @@ impl<'a> UndoTarget<'a> {
     }
 
     /// Returns the commands that restore it, the safest first.
-    pub fn methods(&self) -> Vec<UndoMethod> {
+    pub fn methods(&self, cluster: &Cluster) -> Vec<UndoMethod> {
         let mut methods = Vec::new();
-        if self.other_image().is_some() && self.other_keys().is_empty() {
+        let differs_only_in_image = self.other_image().is_some() && self.other_keys().is_empty();
+        if differs_only_in_image && !self.needs_other_platforms(cluster) {
             methods.push(UndoMethod::SetImage);
         }
         if self.is_previous {
             methods.push(UndoMethod::RollBack);
         }
+
+        // Only a rollback restores the credentials for the earlier registry.
+        let [old, new] = [&self.spec, &self.service.spec].map(registry);
+        if old != new {
+            methods.reverse();
+        }
         methods
+    }
+
+    /// Whether the platform filter of the failed release admits other nodes than its own. Setting the image keeps
+    /// that filter.
+    pub fn needs_other_platforms(&self, cluster: &Cluster) -> bool {
+        let [old, new] = [&self.spec, &self.service.spec].map(|it| platforms(&it.task_template));
+        let admits = |filter: &[Platform], node: &Node| {
+            let fits =
+                |it: &Platform| node.platform.iter().any(|own| it.admits(&own.os, &own.arch));
+            filter.is_empty() || filter.iter().any(fits)
+        };
+
+        old != new
+            && (cluster.nodes.is_empty()
+                || cluster.nodes.iter().any(|node| admits(old, node) != admits(new, node)))
+    }
+
+    /// Whether the next deploy erases it, because it is the previous spec of a service that has not worked since.
+    pub fn is_erased_by_deploy(&self) -> bool {
+        self.is_previous
+            && !is_same_version(&self.spec.task_template, &self.service.spec.task_template)
+            && self.service.versions().has_never_worked()
     }
 
     /// Returns the number of tasks that serve now and keep running if `method` restores the target.
@@ -189,6 +222,16 @@ fn replaced_version(service: &RunningService) -> Option<&TaskSpec> {
     let is_unfinished =
         service.update.ends_with("paused") || versions.state(good) == VersionState::Serves;
     (has_new_tasks || is_unfinished).then_some(good)
+}
+
+fn platforms(version: &TaskSpec) -> &[Platform] {
+    version.placement.as_ref().map_or(&[], |it| &it.platforms)
+}
+
+/// Returns the host in the name of the image, or `None` for Docker Hub.
+fn registry(spec: &ServiceSpec) -> Option<&str> {
+    let (first, _) = spec.task_template.container_spec.image.split_once('/')?;
+    (first.contains(['.', ':']) && first != "docker.io" || first == "localhost").then_some(first)
 }
 
 fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {

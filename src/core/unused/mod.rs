@@ -2,6 +2,7 @@
 //! task or stack file.
 
 mod files;
+mod reverts;
 
 pub use files::Declared;
 
@@ -10,10 +11,10 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::cluster::TaskState;
-use crate::cluster::running::{Running, TaskActivity, VersionState, activity};
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::running::{TaskActivity, activity};
 use crate::stack::Object;
 use crate::swarm::convert::NAMESPACE_LABEL;
+use crate::unused::reverts::FailingService;
 
 /// The objects of a swarm, as the Engine API returns them. A list is `None` if it could not be
 /// read.
@@ -43,7 +44,7 @@ pub struct Unused {
 
 /// Returns the unused objects, sorted by kind and name. Unknown lists are skipped.
 pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
-    let users = ObjectUsers::new(swarm, &[], declared);
+    let users = ObjectUsers::new(swarm, &[], declared, 0);
     removable(swarm).into_iter().filter(|it| !users.need(it)).collect()
 }
 
@@ -53,8 +54,8 @@ pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
 pub struct ObjectUsers<'a> {
     /// The IDs in the specs of services and tasks.
     ids: BTreeSet<&'a str>,
-    /// The IDs in the version that served last, for each service that has failed. Its repair may go back to that.
-    of_last_good: BTreeSet<String>,
+    /// The services whose repair may go back to an earlier version.
+    failing: Vec<FailingService>,
     declared: &'a Declared,
     /// The items of `GET /volumes`. Swarm does not protect the secrets of cluster volumes from removal. `None` if they
     /// cannot be read, so that they may need any secret.
@@ -63,10 +64,13 @@ pub struct ObjectUsers<'a> {
 
 impl<'a> ObjectUsers<'a> {
     /// `nodes` are the items of `GET /nodes`. Tasks that are due to stop on a node that is down need nothing.
-    pub fn new(swarm: &'a Swarm, nodes: &[Value], declared: &'a Declared) -> Self {
+    ///
+    /// `now` is the time of the manager in milliseconds since 1970. With 0, no task has outlived the crashes before it,
+    /// which errs towards keeping an object.
+    pub fn new(swarm: &'a Swarm, nodes: &[Value], declared: &'a Declared, now: u64) -> Self {
         Self {
             ids: used(swarm, &activity::down_nodes(nodes)),
-            of_last_good: of_last_good_versions(swarm, nodes),
+            failing: FailingService::all(swarm, nodes, now),
             declared,
             volumes: Some(Vec::new()),
         }
@@ -74,6 +78,19 @@ impl<'a> ObjectUsers<'a> {
 
     /// Whether one of them needs the object, or might.
     pub fn need(&self, object: &Unused) -> bool {
+        self.refer_to(object) || self.failing.iter().any(|it| it.may_need(object))
+    }
+
+    /// Returns the names of the failing services that are the only reason to keep an object.
+    pub fn reverts_that_may_need(&self, object: &Unused) -> Vec<&str> {
+        if self.refer_to(object) {
+            return Vec::new();
+        }
+        self.failing.iter().filter(|it| it.may_need(object)).map(|it| it.name.as_str()).collect()
+    }
+
+    /// Whether a spec, a task, a stack file or a cluster volume names the object, or might.
+    fn refer_to(&self, object: &Unused) -> bool {
         let has_secret = |volume: &Value| {
             let mut secrets =
                 volume["ClusterVolume"]["Spec"]["Secrets"].as_array().into_iter().flatten();
@@ -81,7 +98,6 @@ impl<'a> ObjectUsers<'a> {
         };
 
         self.ids.contains(object.id.as_str())
-            || self.of_last_good.contains(&object.id)
             || self.declared.has(object.object, &object.name)
             || object.object == Object::Secret
                 && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret))
@@ -138,31 +154,6 @@ fn used<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str
         }
     }
     found
-}
-
-/// Returns the IDs of the objects that a failed service needs to run the version that served last.
-fn of_last_good_versions(swarm: &Swarm, nodes: &[Value]) -> BTreeSet<String> {
-    let mut snapshot = Snapshot {
-        nodes: Some(nodes.to_vec()),
-        services: Some(swarm.services.clone()),
-        tasks: Some(swarm.tasks.clone()),
-        ..Snapshot::default()
-    };
-    // Without the time, no task has outlived the crashes before it. That errs towards keeping an object.
-    snapshot.reduce_tasks(0);
-
-    let mut ids = BTreeSet::new();
-    for service in Running::of_snapshot(&snapshot).services.values() {
-        let versions = service.versions();
-        if versions.current() == VersionState::Failed
-            && let Some(good) = versions.last_good()
-        {
-            ids.extend(good.container_spec.secrets.iter().map(|it| it.id.clone()));
-            ids.extend(good.container_spec.configs.iter().map(|it| it.id.clone()));
-            ids.extend(good.networks.iter().map(|it| it.target.clone()));
-        }
-    }
-    ids
 }
 
 fn has_ended(task: &Value, down_nodes: &BTreeSet<String>) -> bool {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use crate::cluster::running::expectation::{TaskExpectation, restart_delay};
+use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::times::{between, deployed_at, predates, unix_millis};
 use crate::cluster::running::{TaskActivity, activity, without_nulls};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
@@ -58,7 +58,7 @@ pub struct WatchContext {
 /// What is known about the program of a service.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Program {
-    pub(super) lifetime: Lifetime,
+    pub(super) expectation: TaskExpectation,
     pub(super) has_health_check: bool,
 }
 
@@ -132,9 +132,8 @@ impl WatchContext {
 
     pub(super) fn expectation(&self, service: &Service) -> TaskExpectation {
         TaskExpectation {
-            lifetime: self.program(service).lifetime,
             always_restarts: !service.is_job() && matches!(service.restart, Restart::Always(_)),
-            restart_delay: self.specs.get(&service.id).map_or(0, |it| restart_delay(it)),
+            ..self.program(service).expectation
         }
     }
 
@@ -197,14 +196,15 @@ fn earlier_spec(service: &Value, newest: Option<&str>) -> PreviousSpecState {
 fn programs(specs: &BTreeMap<String, Arc<ServiceSpec>>) -> BTreeMap<String, Program> {
     let program = |spec: &ServiceSpec| {
         // Callers matter only if Swarm lets a task end, and finding them takes long in a large stack.
-        let policy = spec.task_template.restart_policy.as_ref();
-        let may_end = policy.is_some_and(|it| !matches!(it.condition.as_str(), "" | "any"));
-        let lifetime = if may_end {
-            Lifetime::of_spec(spec, specs.values().map(Arc::as_ref))
-        } else {
+        let lifetime = if always_restarts(spec) {
             Lifetime::of_spec(spec, [])
+        } else {
+            Lifetime::of_spec(spec, specs.values().map(Arc::as_ref))
         };
-        Program { lifetime, has_health_check: has_health_check(spec) }
+        Program {
+            expectation: TaskExpectation::with_lifetime(spec, lifetime),
+            has_health_check: has_health_check(spec),
+        }
     };
     specs.iter().map(|(id, spec)| (id.clone(), program(spec))).collect()
 }

@@ -51,7 +51,9 @@ pub(super) fn failed_tasks<'a>(
     };
 
     let failed = tasks.iter().copied().filter(|it| expectation.is_failure(it.state, &it.error));
-    failed.filter(|it| !was_interrupted(it)).collect()
+    failed
+        .filter(|it| !expectation.was_recycled(it.state, it.age) && !was_interrupted(it))
+        .collect()
 }
 
 /// Whether a task is the next run of a scheduled script, and is too far off to wait for.

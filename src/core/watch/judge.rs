@@ -155,7 +155,7 @@ struct ServiceView<'a> {
     completed: BTreeSet<WatchedSlot>,
     /// The tasks of a server that have completed, and get no successor although they need one.
     ended: Vec<&'a Task>,
-    /// The slots with a task of the current version that runs or has completed.
+    /// The slots with a task of the current version that runs or has completed, or with a worker between two runs.
     filled: BTreeSet<WatchedSlot>,
     /// The slots with a task that Swarm has not replaced or given up on.
     claimed: BTreeSet<WatchedSlot>,
@@ -188,7 +188,7 @@ impl<'a> ServiceView<'a> {
         let expectation = context.expectation(service);
         let mut ended = completed_tasks(service, &tasks, expectation);
         let mut completed = BTreeSet::new();
-        if context.program(service).lifetime == Lifetime::Server {
+        if expectation.lifetime == Lifetime::Server {
             let is_missing =
                 |it: &&Task| it.desired != TaskState::Remove && !context.is_lost(&it.node);
             ended.retain(|it| is_missing(it) && answers.is_up_to_date(service, it));
@@ -196,8 +196,12 @@ impl<'a> ServiceView<'a> {
             completed.extend(ended.drain(..).map(|it| slot(service, it)));
         }
 
-        let running = fresh.iter().filter(|it| it.state == TaskState::Running);
-        let filled = running.map(|it| slot(service, it)).chain(completed.iter().cloned()).collect();
+        let running = fresh.iter().copied().filter(|it| it.state == TaskState::Running);
+        let mut recycled = recycled_tasks(service, &tasks, expectation);
+        recycled.retain(|it| answers.is_up_to_date(service, it) && !context.is_lost(&it.node));
+        let working = running.chain(recycled).map(|it| slot(service, it));
+        let filled = working.chain(completed.iter().cloned()).collect();
+
         let is_claim = |task: &&&Task| task.is_wanted() && answers.is_up_to_date(service, task);
         let claimed = tasks.iter().filter(is_claim).map(|it| slot(service, it)).collect();
         Self {
@@ -222,7 +226,7 @@ impl<'a> ServiceView<'a> {
     /// Whether only the end of its tasks shows success, as for a job or a migration.
     fn must_complete(&self) -> bool {
         self.service.is_job()
-            || self.context.program(self.service).lifetime == Lifetime::OneShot
+            || self.expectation.lifetime == Lifetime::OneShot
                 && !matches!(self.service.restart, Restart::Always(_))
     }
 
@@ -357,7 +361,7 @@ impl<'a> ServiceView<'a> {
     /// Returns the details that apply in every state.
     fn details(&self, history: &ServiceObservations) -> ProgressDetails {
         let Self { service, context, .. } = *self;
-        let lifetime = context.program(service).lifetime;
+        let lifetime = self.expectation.lifetime;
         let completed_after = if lifetime == Lifetime::Unknown && !self.expectation.is_scheduled() {
             self.completed_after()
         } else {
@@ -395,7 +399,7 @@ impl<'a> ServiceView<'a> {
         if let Some(task) = &history.failed_task {
             details.failed_task = Some(task.id.clone());
             details.health = history.lives.failure(task, self.context.delays(self.service));
-            details.may_be_unhealthy = program.lifetime != Lifetime::OneShot
+            details.may_be_unhealthy = self.expectation.lifetime != Lifetime::OneShot
                 && history.lives.may_be_unhealthy(task, program.has_health_check);
         }
 
@@ -606,13 +610,62 @@ fn completed_tasks<'a>(
         return Vec::new();
     }
 
-    let is_next_run = |task: &Task| expectation.is_scheduled() && task.desired == TaskState::Ready;
+    if expectation.is_scheduled() {
+        return scheduled_runs(service, tasks, expectation);
+    }
+
+    let newest = newest_by_slot(service, tasks.iter().copied());
+    newest.into_values().filter(is_complete).collect()
+}
+
+/// Returns a task for each slot of a scheduled script that has nothing to do until its next run.
+///
+/// Swarm can stop the waiting task and create another, as after a restart of the manager. Such a task is no run.
+fn scheduled_runs<'a>(
+    service: &Service,
+    tasks: &[&'a Task],
+    expectation: TaskExpectation,
+) -> Vec<&'a Task> {
+    let is_run = |task: &&Task| {
+        task.state == TaskState::Complete
+            || expectation.is_failure(task.state, &task.error)
+            || task.is_wanted() && task.desired != TaskState::Ready
+    };
+    let mut last_runs = newest_by_slot(service, tasks.iter().copied().filter(is_run));
+
+    // Enough stopped tasks push the last run out of Swarm's history.
+    let mut waiting: Vec<&Task> = tasks.to_vec();
+    waiting.retain(|it| {
+        is_distant_run(it, expectation) && !last_runs.contains_key(&slot(service, it))
+    });
+
+    last_runs.retain(|_, it| it.state == TaskState::Complete && it.desired != TaskState::Remove);
+    last_runs.into_values().chain(waiting).collect()
+}
+
+/// Returns the last task of each slot in which a worker has exited as usual, and Swarm is starting it again.
+fn recycled_tasks<'a>(
+    service: &Service,
+    tasks: &[&'a Task],
+    expectation: TaskExpectation,
+) -> Vec<&'a Task> {
+    let ended = tasks.iter().copied().filter(|it| it.has_ended());
+    let was_recycled = |task: &&Task| {
+        task.desired != TaskState::Remove && expectation.was_recycled(task.state, task.age)
+    };
+    newest_by_slot(service, ended).into_values().filter(was_recycled).collect()
+}
+
+fn newest_by_slot<'a>(
+    service: &Service,
+    tasks: impl Iterator<Item = &'a Task>,
+) -> BTreeMap<WatchedSlot, &'a Task> {
     let mut newest: BTreeMap<WatchedSlot, &Task> = BTreeMap::new();
-    for &task in tasks.iter().filter(|it| !is_next_run(it)) {
+    for task in tasks {
         let known = newest.entry(slot(service, task)).or_insert(task);
         if task.created > known.created {
             *known = task;
         }
     }
-    newest.into_values().filter(is_complete).collect()
+    newest
 }

@@ -1,5 +1,6 @@
 //! The commands that deploy a stack in steps.
 
+use indexmap::IndexSet;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::plural::count;
@@ -11,6 +12,7 @@ use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, Tool};
 use crate::output::few;
+use crate::output::text::shortened;
 use crate::output::views::order::CaptionedLines;
 use crate::output::views::step_hazards::share_storage;
 use crate::repository::discovery::Origin;
@@ -27,6 +29,9 @@ const STOP_GRACE_PERIOD: i64 = 10;
 /// The seconds that a node may take to hear of a removal, and to kill a task.
 const STOP_MARGIN: i64 = 5;
 
+/// The most variables that the instructions name.
+const MAX_VARIABLES: usize = 12;
+
 enum Step<'a> {
     /// Removes the services with these full names. If others take over their data, it waits for so many seconds.
     Remove { names: Vec<&'a str>, wait: Option<i64> },
@@ -35,8 +40,7 @@ enum Step<'a> {
 }
 
 /// Returns the commands for the `steps`, which have the full names of services, and what the commands leave to the
-/// user. If a script supplies values, returns a function for that script. If no command would be correct, returns
-/// the order in words.
+/// user. If no command would be correct, returns the order in words.
 pub(super) fn describe(
     steps: &[Vec<&str>],
     diff: &Diff,
@@ -52,13 +56,14 @@ pub(super) fn describe(
     let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
     let deploy = &inputs.deploy;
-    let obstacle = obstacle(deploy, stack);
-    let listing = match obstacle {
-        None if !supplies_values(deploy, stack) => as_commands(&steps, diff, stack, deploy),
-        _ if steps.len() == 1 => {
+    // A deploy of the whole stack would also write to a service that is failing.
+    let has_outage = diff.running.services_of(diff.name).any(|(_, it)| it.is_failing());
+    let listing = match obstacle(deploy, stack) {
+        None if !supplies_values(deploy, stack) => for_terminal(&steps, diff, stack, deploy),
+        _ if steps.len() == 1 && !has_outage => {
             format!("{} needs only one step, so deploy it as usual.", deploy.label()).into()
         }
-        None => as_function(&steps, diff, stack, deploy),
+        None => for_script(&steps, diff, stack, deploy),
         Some(reason) => in_words(&steps, deploy, &reason),
     };
     let caveats = costs_of_removal(diff).into_iter().chain(caveat(diff, dependencies));
@@ -118,7 +123,12 @@ fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> CaptionedLine
 }
 
 /// Returns the steps as one shell command, joined by `&&`, and the sentence that introduces it.
-fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
+fn for_terminal(
+    steps: &[Step],
+    diff: &Diff,
+    stack: &Stack,
+    deploy: &StackDeploy,
+) -> CaptionedLines {
     // The commands have the variable `STACK` in place of a guessed name.
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
@@ -155,41 +165,52 @@ fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
     }
 }
 
-/// Returns the steps as a shell function, for the script that sets the variables of the stack.
-fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
+/// Returns the steps for a deploy that sets the variables of the stack. Each command has its own line, so that it also
+/// works in PowerShell, a Makefile or a pipeline.
+fn for_script(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
 
-    let mut calls = Vec::new();
+    let mut lines = Vec::new();
     for step in steps {
         match step {
             Step::Remove { names, wait } => {
-                calls.push(remove_part(deploy, names, is_guessed.then_some(diff.name)).to_string());
-                calls.extend(wait.map(|seconds| format!("sleep {seconds}")));
+                lines.push(remove_part(deploy, names, is_guessed.then_some(diff.name)).to_string());
+                lines.extend(wait.map(|seconds| format!("sleep {seconds}")));
             }
             Step::Deploy(keys) => {
-                calls.push(SuggestedCommand::local("step").words([keys.join(",")]).to_string());
+                let print = print_stack(deploy).option("--only", &keys.join(",")).arguments(name);
+                lines.push(format!("{print} | {}", deploy_part(deploy, name)));
             }
         }
     }
 
-    let script = deploy.script().unwrap_or("your deploy script");
+    let script = deploy.script().unwrap_or("your deploy");
     let set = if is_guessed { "set STACK to its name, and " } else { "" };
     CaptionedLines {
         text: format!(
-            "To deploy {} in {}, {set}use this once in place of `docker stack deploy`. It needs the \
-             variables that {script} sets, so run it in the same shell:",
+            "To deploy {} in {}, {set}export the variables that {script} sets ({}). Then run these commands \
+             in order, and stop if one fails:",
             deploy.label(),
-            count(steps.len(), "step")
+            count(steps.len(), "step"),
+            shortened(&variable_names(stack), MAX_VARIABLES, "and")
         ),
-        lines: vec![
-            "step() {".to_owned(),
-            format!("  {} |", print_stack(deploy).text("--only \"$1\"").arguments(name)),
-            format!("    {}", deploy_part(deploy, name)),
-            "}".to_owned(),
-            calls.join(" && "),
-        ],
+        lines,
     }
+}
+
+/// Returns the names of the variables that a stack takes from its deploy. Those with a default come first, because a
+/// step would use the default without any complaint.
+fn variable_names(stack: &Stack) -> Vec<&str> {
+    let (with_default, others): (Vec<_>, Vec<_>) =
+        stack.variables.iter().partition(|it| it.has_default);
+    let interpolated = with_default.into_iter().chain(others).map(|it| it.name.as_str());
+
+    let environment = stack.services.iter().flat_map(|it| &it.environment);
+    let passed = environment.filter(|it| it.from_shell || it.value.is_none());
+    let names: IndexSet<&str> =
+        passed.map(|it| it.name.value.as_str()).chain(interpolated).collect();
+    names.into_iter().collect()
 }
 
 /// Returns the command that removes services. The variable `STACK` replaces the name of a `guessed_stack`.
@@ -212,17 +233,13 @@ fn remove_part(
 
 /// Whether the stack uses values that only its real deploy provides.
 fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
-    let mut variables = stack.services.iter().flat_map(|it| &it.environment);
-    let takes_values =
-        !stack.variables.is_empty() || variables.any(|it| it.from_shell || it.value.is_none());
-
     let method = &deploy.method;
     let loads_files = !deploy.sourced.is_empty() || !method.loaded.files.is_empty();
     let has_outside_values = !deploy.given.is_empty() || !stack.unknown_variables.is_empty();
     let script_may_set_values = deploy.script().is_some() && has_outside_values;
     let gives_values = loads_files || !method.variables.is_empty() || script_may_set_values;
 
-    takes_values && gives_values
+    gives_values && !variable_names(stack).is_empty()
 }
 
 /// Returns the reason why plain commands would not do what the real deploy does.

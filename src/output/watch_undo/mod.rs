@@ -1,5 +1,6 @@
 //! The way back after a failed deploy. An undo repairs its service, or is not printed.
 
+mod callees;
 mod data;
 
 use swarm_plan_core::cluster::Cluster;
@@ -19,7 +20,7 @@ const PREVIOUS_FAILED: &str = "its previous version has failed too";
 /// The swarm at the end of a watch.
 #[derive(Debug, Default)]
 pub(crate) struct SwarmState {
-    /// The followed services.
+    /// The followed services, and after a failure also the others.
     pub(crate) running: Running,
     /// The nodes. There are none if the manager does not show them.
     pub(crate) cluster: Cluster,
@@ -38,6 +39,31 @@ pub(super) enum Undo {
 impl WatchEvidence {
     /// Returns how to undo the deploy of a service, or `None` unless its own new version has failed.
     pub(super) fn undo(&self, progress: &Progress) -> Option<Undo> {
+        let undo = self.undo_of_release(progress)?;
+        if let Undo::Run { .. } = undo
+            && let Some(callee) = self.callee_to_blame(progress)
+        {
+            let name = &progress.service;
+            return Some(Undo::Withheld(format!(
+                "{name} depends on {callee}, which is down, so its previous version might fail too. \
+                 Get {callee} running before you undo the release or deploy again."
+            )));
+        }
+        Some(undo)
+    }
+
+    /// Returns a service whose outage can explain the crashes of another, and that no undo will bring back.
+    fn callee_to_blame(&self, progress: &Progress) -> Option<&str> {
+        let service = self.state.running.services.get(&progress.service)?;
+        let is_undone = |name: &str| {
+            let followed = self.progress.iter().find(|it| it.service == name);
+            matches!(followed.and_then(|it| self.undo_of_release(it)), Some(Undo::Run { .. }))
+        };
+        callees::down(service, &self.state.running).into_iter().find(|it| !is_undone(it))
+    }
+
+    /// Like [`Self::undo`], if nothing but the release is wrong.
+    fn undo_of_release(&self, progress: &Progress) -> Option<Undo> {
         let name = &progress.service;
         let details = self.details.get(name)?;
         let service = self.state.running.services.get(name)?;
@@ -46,7 +72,7 @@ impl WatchEvidence {
         }
 
         if progress.state == State::RollbackPaused && !details.is_one_shot {
-            return Some(self.resume_rollback(service));
+            return Some(self.resume_rollback(service, progress, details));
         }
         // After a rollback, another one would restore the failed version.
         if details.is_rolling_back || !has_failed(progress, details, service) {
@@ -91,14 +117,20 @@ impl WatchEvidence {
         let service = target.service;
         let previous =
             service.previous.as_ref().map(|it| service.versions().state(&it.task_template));
+        let cluster = &self.state.cluster;
         let mut reason = if previous == Some(VersionState::Failed) {
             PREVIOUS_FAILED.to_owned()
         } else {
             "its previous spec is not the last working version".to_owned()
         };
 
-        for method in target.methods() {
-            match (data::risk(target, method, &self.state.cluster), method) {
+        let methods = target.methods(cluster);
+        if methods.is_empty() && target.needs_other_platforms(cluster) {
+            reason += ", and setting the image would keep the platform filter of this release";
+        }
+
+        for method in methods {
+            match (data::risk(target, method, cluster), method) {
                 (Some(risk), _) => reason = risk,
                 (None, UndoMethod::SetImage) => return self.set_image(target),
                 (None, UndoMethod::RollBack) => return self.roll_back(target, progress, details),
@@ -119,16 +151,19 @@ impl WatchEvidence {
         details.has_recent_update || details.is_one_shot && self.is_changed(progress)
     }
 
-    fn resume_rollback(&self, service: &RunningService) -> Undo {
+    fn resume_rollback(
+        &self,
+        service: &RunningService,
+        progress: &Progress,
+        details: &ProgressDetails,
+    ) -> Undo {
         let name = &service.spec.name;
         if service.versions().current() == VersionState::Failed {
-            // After two bad releases, a rollback leads to the first one.
+            // A rollback leads to a bad release if there were two in a row, or if it is run twice.
             if let Ok(target) = self.target(service)
-                && !target.is_previous
-                && target.methods() == [UndoMethod::SetImage]
-                && data::risk(&target, UndoMethod::SetImage, &self.state.cluster).is_none()
+                && target.has_served
             {
-                return self.set_image(&target);
+                return self.restore(&target, progress, details);
             }
             return Undo::Withheld(format!(
                 "The rollback of {name} cannot continue, because the previous version is failing too."
@@ -154,9 +189,8 @@ impl WatchEvidence {
         let command = SuggestedCommand::docker(&self.swarm, "service update")
             .option("--image", image)
             .option("--label-add", &format!("{IMAGE_LABEL}={label}"))
-            // Adding a digest would replace the tasks that still run this image.
-            .text(if image.contains('@') { "" } else { "--no-resolve-image" })
-            .text("--detach")
+            // A lookup could add a digest or change the platforms, and the tasks that still run this image would restart.
+            .text("--no-resolve-image --detach")
             .argument(&service.spec.name);
 
         let mut effects = vec![restored(target)];

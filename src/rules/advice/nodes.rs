@@ -152,7 +152,10 @@ pub(crate) fn misspelled_label<'a>(
     }
 
     if !values.is_empty() {
-        return nearest(value, values)
+        // A value of one letter is too short for `nearest`, but a key that was pressed twice is still a typo.
+        let is_doubled = |it: &&str| value == it.repeat(2);
+        return nearest(value, values.iter().copied())
+            .or_else(|| values.iter().copied().find(is_doubled))
             .filter(|it| letters(it) != letters(value))
             .map(|it| (name, it));
     }

@@ -47,18 +47,24 @@
 //!     image: example/store:4
 //! ```
 //!
+//! ## Details
+//!
+//! The finding stops `diff --live --new --fail-on warning`, unless an earlier deploy has already made Swarm forget the task.
+//! To release the other services in the meantime, deploy only those, with `swarm-plan config --only`.
+//!
 //! ## Source
 //!
 //! SwarmKit, `manager/scheduler/scheduler.go`. Observed on Engine 28.5.2.
 
 use swarm_plan_core::cluster::running::RunningTask;
-use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::plan::diff::Diff;
 
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-over-pending-task",
@@ -73,7 +79,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    for change in diff.changes().filter(|it| keeps_template(it)) {
+    for change in diff.changes().filter(|it| keeps_version(it)) {
         let running = diff.running.services.get(&change.name);
         let Some(tasks) = running.and_then(|it| it.tasks.as_ref()) else { continue };
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
@@ -83,7 +89,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         // The scheduler keeps trying a task that is bound to its node.
         let is_kept =
             |it: &&RunningTask| it.lacks_node() && it.node.is_empty() && it.template.is_none();
-        let Some(task) = tasks.all.iter().filter(is_kept).max_by_key(|it| it.may_be_forgotten())
+        let Some(task) = tasks.all.iter().filter(is_kept).min_by_key(|it| it.may_be_forgotten())
         else {
             continue;
         };
@@ -96,6 +102,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         }
 
         let swarm = found.swarm();
+        // One more deploy does no harm to a task that is already forgotten.
+        let partial_release =
+            PartialRelease::of(diff, deployment.stack, found).filter(|_| !task.may_be_forgotten());
         let (message, when) = describe(&named(service), task, up == slots);
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
@@ -104,6 +113,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         ));
         if up > 0 {
             finding.note("That command also restarts the running tasks.");
+        }
+        if let Some(release) = partial_release {
+            release.offer(finding);
         }
     }
 }
@@ -131,14 +143,4 @@ fn describe(name: &str, task: &RunningTask, all_slots_run: bool) -> (String, &'s
             "let it start first; otherwise, once a node can take it",
         )
     }
-}
-
-/// Whether a deploy updates a service, and keeps the tasks of its current version.
-fn keeps_template(change: &Change) -> bool {
-    change.object == Object::Service
-        && !matches!(change.outcome, Outcome::Create | Outcome::Delete | Outcome::Fails)
-        && !change
-            .fields
-            .iter()
-            .any(|it| it.outcome == Outcome::Restart || it.path.starts_with("TaskTemplate"))
 }

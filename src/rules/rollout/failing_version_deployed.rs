@@ -1,10 +1,13 @@
-//! Deploy replaces serving tasks with a failing version.
+//! Redeploying a failing version destroys the working one.
 //!
 //! ## Why
 //!
 //! Swarm pauses an update whose tasks fail, and the old tasks go on serving. Any deploy of the stack resumes that update,
 //! also a rerun of the job or the release of another service. Each time, it stops more of the old tasks, even with
-//! `start-first`, and overwrites the spec that a rollback would restore.
+//! `start-first`.
+//!
+//! A deploy also overwrites the spec that a rollback would restore. Once the old tasks are gone, that spec is the only copy of
+//! the working version that the swarm has.
 //!
 //! ## Example
 //!
@@ -63,6 +66,7 @@
 //! | The deploy changes a running service that it calls or a migration, or adds a data store. | warning |
 //! | The image could not be pulled, or its tag was not looked up and might have moved. | warning |
 //! | Swarm has used up `max_attempts`, or a new task might be about to work. | warning |
+//! | No old task is left to stop, but the deploy overwrites the spec that a rollback would restore. | warning |
 //!
 //! If you have fixed the cause of a warning, deploy once without `--fail-on warning`.
 //!
@@ -70,17 +74,22 @@
 //!
 //! SwarmKit, `manager/orchestrator/update/updater.go`. Observed on Engine 28.5.2.
 
-use swarm_plan_core::plan::diff::{Diff, RetryKind};
+use swarm_plan_core::plan::diff::{Change, Diff, RetryKind};
+use swarm_plan_core::plan::undo::UndoTarget;
+use swarm_plan_core::swarm::lifetime::Lifetime;
 
+use crate::models::manual_change::without_digest;
+use crate::models::services::replicas;
 use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect};
+use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
+use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {
     id: "failing-version-deployed",
-    summary: "deploy replaces serving tasks with a failing version",
+    summary: "redeploying a failing version destroys the working one",
     group: Group::Rollout,
     severity: Severity::Error,
     preset: Preset::Default,
@@ -90,46 +99,103 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_TASKS };
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes() {
-        let keeps_failing = match change.retry() {
-            Some(RetryKind::StopsServing) => true,
-            Some(RetryKind::MayStopServing) => false,
-            _ => continue,
-        };
-        let Some(span) = change.span else { continue };
-
-        let prospect = RecoveryProspect::find(change, diff, found);
-        let is_certain = keeps_failing && prospect.is_none();
-        let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
-
-        let name = code(&change.name);
-        let message = format!(
-            "this version of {name} has failed, and redeploying it will stop an old task that \
-             still works"
-        );
-        let finding = found
-            .draft()
-            .assuming_if(!is_certain, Assumption::Likely)
-            .assuming_if(is_likely_fixed, Assumption::Possible)
-            .report(span, message);
-        finding.service.clone_from(&change.key);
-        finding.note(
-            "Any deploy of the stack resumes the update, even if it changes only another service.",
-        );
-        finding.notes.extend(prospect.map(|it| it.note));
-
-        let help = help(diff, &change.name);
-        finding.help(if is_certain { help } else { format!("{help}; {IF_FIXED}") });
+        match change.retry() {
+            Some(kind @ (RetryKind::StopsServing | RetryKind::MayStopServing)) => {
+                report_stopped_task(change, kind, diff, deployment, found);
+            }
+            _ => check_previous_spec(change, diff, deployment, found),
+        }
     }
 }
 
-fn help(diff: &Diff, service: &str) -> String {
-    let help = "deploy a fix, or the last working version";
-    let good = diff.running.services.get(service).and_then(|it| it.versions().last_good());
+fn report_stopped_task(
+    change: &Change,
+    kind: RetryKind,
+    diff: &Diff,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let Some(span) = change.span else { return };
 
-    match good.and_then(|it| it.container_spec.image.split('@').next()) {
-        Some(image) => format!("{help}, with {}", advice(image)),
+    let prospect = RecoveryProspect::find(change, diff, found);
+    let is_certain = kind == RetryKind::StopsServing && prospect.is_none();
+    let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
+    let partial_release = PartialRelease::of(diff, deployment.stack, found);
+    let help = help_for_down_callee(change, diff, found).unwrap_or_else(|| {
+        let good = diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
+        help(good.map(|it| it.container_spec.image.as_str()))
+    });
+
+    let name = code(&change.name);
+    let message = format!(
+        "this version of {name} has failed, and redeploying it will stop an old task that \
+         still works"
+    );
+    let finding = found
+        .draft()
+        .assuming_if(!is_certain, Assumption::Likely)
+        .assuming_if(is_likely_fixed, Assumption::Possible)
+        .report(span, message);
+    finding.service.clone_from(&change.key);
+    finding.note(
+        "Any deploy of the stack resumes the update, even if it changes only another service.",
+    );
+    finding.notes.extend(prospect.map(|it| it.note));
+
+    finding.help(if is_certain { help } else { format!("{help}; {IF_FIXED}") });
+    if let Some(release) = partial_release {
+        release.offer(finding);
+    }
+}
+
+/// Reports a deploy that keeps a failing version, and so overwrites the spec of the working one.
+fn check_previous_spec(
+    change: &Change,
+    diff: &Diff,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let running = diff.running.services.get(&change.name).filter(|_| keeps_version(change));
+    let written = change.key.as_ref().and_then(|it| deployment.stack.service(it));
+    let (Some(service), Some(written), Some(span)) = (running, written, change.span) else {
+        return;
+    };
+    if !service.versions().has_never_worked() {
+        return;
+    }
+
+    let Ok(target) = UndoTarget::find(service, diff.running, deployment.cluster) else { return };
+    // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
+    let needs_no_rollback =
+        Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot || replicas(written) == Some(0);
+    let prospect = RecoveryProspect::find(change, diff, found);
+    let has_other_cause = prospect.as_ref().is_some_and(|it| it.is_likely_fix)
+        || help_for_down_callee(change, diff, found).is_some();
+    if !target.is_erased_by_deploy() || needs_no_rollback || has_other_cause {
+        return;
+    }
+
+    let partial_release = PartialRelease::of(diff, deployment.stack, found);
+    let message = format!(
+        "{} is failing, and this deploy will overwrite the previous version, which a rollback would restore",
+        code(&change.name)
+    );
+    let finding = found.draft().milder(Severity::Warning).report(span, message);
+    finding.service.clone_from(&change.key);
+    finding.notes.extend(prospect.map(|it| it.note));
+    finding.help(format!("{}\n{IF_FIXED}", help(target.other_image())));
+    if let Some(release) = partial_release {
+        release.offer(finding);
+    }
+}
+
+/// Returns the help, given the image of the last working version if that is known.
+fn help(image: Option<&str>) -> String {
+    let help = "deploy a fix, or the last working version";
+    match image {
+        Some(image) => format!("{help}, with {}", advice(without_digest(image))),
         None => help.to_owned(),
     }
 }

@@ -50,9 +50,10 @@
 //!
 //! docker/cli, `cli/command/stack`: the label `com.docker.stack.image` has the image of the last deploy.
 
-use swarm_plan_core::plan::diff::{Diff, ServiceNote};
+use swarm_plan_core::image::facts::Access;
+use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 
-use crate::models::manual_change::{IMAGE_PATH, overwritten, without_digest};
+use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -69,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let facts = found.change();
     for change in diff.changes() {
         let Some(field) = change.fields.iter().find(|it| it.path == IMAGE_PATH) else { continue };
@@ -89,7 +90,9 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
                 ),
                 format!("write {} to keep it", advice(&format!("image: {running}"))),
             )
-        } else if change.service_notes.contains(&ServiceNote::WithoutDigest) {
+        } else if change.service_notes.contains(&ServiceNote::WithoutDigest)
+            && !is_missing_release(change, running, deployment)
+        {
             (
                 format!("{name} will restart, and will no longer be pinned to a digest"),
                 "let the deploy look the image up\nor use `--resolve-image changed`".to_owned(),
@@ -102,4 +105,13 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         finding.service.clone_from(&change.key);
         finding.help(help);
     }
+}
+
+/// Whether the stack file names another image than the `running` one, and the registry does not have it. No task will
+/// run without a digest then, and `image-not-found` reports the real problem.
+fn is_missing_release(change: &Change, running: &str, deployment: &Deployment) -> bool {
+    let stack = deployment.stack;
+    let Some(service) = change.key.as_ref().and_then(|it| stack.service(it)) else { return false };
+    stack.images.facts(service).is_some_and(|it| it.access == Access::Missing)
+        && service.image.as_ref().is_some_and(|it| !is_same_image(&it.value, running))
 }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::stack::Stack;
@@ -58,6 +60,36 @@ impl RecoveryProspect {
         });
         prospects.max_by_key(|it| it.is_likely_fix)
     }
+}
+
+/// Returns the full name of a service that `caller` depends on, that is down, and that the deploy leaves as it is.
+pub(super) fn down_callee(caller: &str, diff: &Diff, found: &Findings) -> Option<String> {
+    let is_changed = |name: &str| diff.changes().any(|it| it.name == name && changes_tasks(it));
+    let is_down = |name: &str| diff.running.services.get(name).is_some_and(RunningService::is_down);
+    called_services(caller, found)
+        .into_iter()
+        .find(|it| it != caller && is_down(it) && !is_changed(it))
+}
+
+/// Returns the help for a crashing service whose callee is down, which makes its own version an unlikely cause.
+pub(super) fn help_for_down_callee(
+    change: &Change,
+    diff: &Diff,
+    found: &Findings,
+) -> Option<String> {
+    let service = diff.running.services.get(&change.name)?;
+    let versions = service.versions();
+    let last_failure = service.tasks.as_ref()?.all.iter().rfind(|it| versions.has_failed(it))?;
+    if last_failure.state == TaskState::Rejected {
+        return None;
+    }
+
+    let callee = down_callee(&change.name, diff, found)?;
+    Some(format!(
+        "get {} running first, because {} depends on it",
+        code(&callee),
+        code(&change.name)
+    ))
 }
 
 fn changes_tasks(change: &Change) -> bool {

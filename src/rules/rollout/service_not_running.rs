@@ -63,7 +63,7 @@ use crate::rules::advice::try_again;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect};
+use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-not-running",
@@ -160,6 +160,8 @@ fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Troub
     };
     let help = if is_given_up {
         try_again(&found.swarm(), &service.spec)
+    } else if let Some(help) = help_for_down_callee(change, diff, found) {
+        help
     } else {
         let watch = SuggestedCommand::reading_swarm(&found.swarm(), "watch").argument(diff.name);
         format!("run `{watch}` to see the cause")

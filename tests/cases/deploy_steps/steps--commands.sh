@@ -1,4 +1,4 @@
-# Each changed service is in one step, after the removal of what the deploy would prune. If a script supplies values, there are no commands.
+# Each changed service is in one step, after the removal of what the deploy would prune. If a script supplies values, the report names them.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -18,4 +18,4 @@ run diff main --show steps; lacks 'deploy --prune|only api'; says 'docker --cont
 says 'only db shop \| swarm-plan watch -- docker --context live stack deploy --with-registry-auth -c - shop && .*only web shop'
 sed -i 's/web:1.1/web:${TAG}/' stack.yml
 sed -i '1i export TAG=1.1' deploy.sh
-run diff main --show steps; says 'variables that deploy.sh sets.* service rm shop_old && step db && step web'; lacks 'only db'
+run diff main --show steps; says 'variables that deploy.sh sets.* service rm shop_old swarm-plan config .*only db .*only web'; lacks 'step\(\)'

@@ -1,4 +1,4 @@
-# If a script sets the variables, the steps are a function for that script. One step needs no instructions.
+# If a script sets the variables, the steps name them. One step needs no instructions.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -11,7 +11,7 @@ echo 'set -a; . ./prod.env; docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 run plan; says 'If you change both store and api, deploy store first\.'
 echo TAG=1.5 > prod.env
-run diff HEAD --show steps; says 'only one step'; lacks 'step\(\)'
+run diff HEAD --show steps; says 'only one step'; lacks 'only api'
 sed -i 's/2\.1/2.2/' stack.yml
 run diff HEAD --show steps
-says 'variables that deploy.sh sets'; says 'step\(\) \{ swarm-plan config -c stack.yml'; says 'step store && step api'
+says 'variables that deploy.sh sets \(TAG\)'; says 'config -c stack.yml.* --only store .*--only api '

@@ -38,6 +38,14 @@ def dated(task: Json, created: float, changed: float) -> None:
 
 def past_task(engine: Engine, name: str, state: str, created: float, changed: float, **options: Any) -> Json:
     """Adds a task that was created, and reached its state, so many seconds ago."""
-    task = engine.add_task(name, state, state if state in ("running", "ready") else "shutdown", **options)
+    usual = {"running": "running", "pending": "running", "ready": "ready"}.get(state, "shutdown")
+    task = engine.add_task(name, state, options.pop("desired", usual), **options)
     dated(task, created, changed)
     return task
+
+
+def crash_loop(engine: Engine, name: str, slot: int = 1) -> None:
+    """Fills the history of a slot with crashes of the current version, as Swarm keeps it after half a minute."""
+    for ago in (31, 24, 17, 10):
+        past_task(engine, name, "failed", ago, ago - 7, slot=slot)
+    past_task(engine, name, "ready", 3, 3, slot=slot)

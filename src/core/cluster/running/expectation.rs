@@ -3,7 +3,7 @@
 //! All times are in milliseconds.
 
 use crate::cluster::TaskState;
-use crate::swarm::lifetime::Lifetime;
+use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
 
 /// The error of a task that Swarm takes off its node before it runs. Another task follows.
@@ -21,6 +21,9 @@ const PULL_ERRORS: [&str; 4] =
 
 /// A restart delay of at least this length is a schedule, as in `restart_policy: {delay: 1h}` for a backup.
 const MIN_SCHEDULE: u64 = 30_000;
+
+/// A worker that exits with 0 sooner after its creation has done no work. This includes the default restart delay.
+const MIN_WORK: u64 = 15_000;
 
 /// A task that fails within this time has failed during its startup.
 pub(crate) const STARTUP: u64 = 60_000;
@@ -42,6 +45,8 @@ pub(crate) struct TaskExpectation {
     pub(crate) always_restarts: bool,
     /// The configured restart delay, or 0.
     pub(crate) restart_delay: u64,
+    /// Whether no client waits for an answer from the program, so that a restart now and then does no harm.
+    pub(crate) is_worker: bool,
 }
 
 /// A task that has ended and has a successor in its slot.
@@ -57,10 +62,16 @@ pub(crate) struct ReplacedTask<'a> {
 
 impl TaskExpectation {
     pub(crate) fn of_spec(spec: &ServiceSpec) -> Self {
+        Self::with_lifetime(spec, Lifetime::of_spec(spec, []))
+    }
+
+    /// Like [`Self::of_spec`], if the callers of the service tell more about its lifetime.
+    pub(crate) fn with_lifetime(spec: &ServiceSpec, lifetime: Lifetime) -> Self {
         Self {
-            lifetime: Lifetime::of_spec(spec, []),
+            lifetime,
             always_restarts: always_restarts(spec),
             restart_delay: restart_delay(spec),
+            is_worker: is_worker(spec, lifetime),
         }
     }
 
@@ -81,6 +92,15 @@ impl TaskExpectation {
         is_crash(state, error) || state == TaskState::Complete && !self.allows_completion()
     }
 
+    /// Whether a worker exited with 0 after doing some work, and relies on Swarm to start it again. Many do so to free
+    /// their memory. `life` is the time from the creation of the task to its end.
+    pub(crate) fn was_recycled(self, state: TaskState, life: u64) -> bool {
+        self.is_worker
+            && state == TaskState::Complete
+            && !self.allows_completion()
+            && life.saturating_sub(self.restart_delay) >= MIN_WORK
+    }
+
     /// Whether a task worked until something else ended it, such as a reboot of its node. Its end then says nothing
     /// about its version.
     pub(crate) fn was_interrupted(self, task: ReplacedTask) -> bool {
@@ -90,12 +110,31 @@ impl TaskExpectation {
         if !is_candidate || self.lifetime == Lifetime::OneShot || self.is_scheduled() {
             return false;
         }
+        if self.was_recycled(task.state, task.life) {
+            return true;
+        }
 
         let uptime = task.life.min(task.replaced_after).saturating_sub(self.restart_delay);
         // A node that comes back reports the tasks that Swarm has replaced in the meantime as failed.
         let is_reported_late = task.state == TaskState::Failed
             && task.life > task.replaced_after.saturating_add(CLOCK_SKEW);
         uptime > if is_reported_late { STARTUP } else { MAX_CRASH_LIFE }
+    }
+}
+
+/// Whether a long-running program has no port, route or health check, and is not that of a known server.
+fn is_worker(spec: &ServiceSpec, lifetime: Lifetime) -> bool {
+    match lifetime {
+        Lifetime::OneShot => false,
+        Lifetime::Unknown => true,
+        Lifetime::Server if has_health_check(spec) => false,
+        // A queue worker counts as a server only because of its command.
+        Lifetime::Server => {
+            let mut without_command = spec.clone();
+            without_command.task_template.container_spec.command.clear();
+            without_command.task_template.container_spec.args.clear();
+            Lifetime::of_spec(&without_command, []) != Lifetime::Server
+        }
     }
 }
 

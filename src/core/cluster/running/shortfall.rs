@@ -97,9 +97,10 @@ impl RunningService {
 
         let (filled, missing): (Vec<_>, Vec<_>) = slots.into_iter().partition(is_filled);
         let running = filled.len() as u64;
-        let error = most_common_error(missing.iter().flat_map(|tasks| explaining(tasks)));
+        let relevant: Vec<_> = missing.iter().map(|tasks| self.since_last_served(tasks)).collect();
+        let error = most_common_error(relevant.iter().flat_map(|tasks| explaining(tasks)));
         let error = error.or_else(|| {
-            let keeps_exiting = missing.iter().any(|it| has_state(it, VersionState::Failed))
+            let keeps_exiting = relevant.iter().any(|it| has_state(it, VersionState::Failed))
                 && Lifetime::of_spec(&self.spec, []) == Lifetime::Server;
             keeps_exiting.then_some(EXITED)
         });
@@ -116,6 +117,17 @@ impl RunningService {
             self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));
 
         Some(Shortfall { running, desired, error, is_pending, has_ended, is_given_up })
+    }
+
+    /// Returns the tasks of an empty slot that can tell why it is empty. Neither the failures of another version can,
+    /// nor those from which the slot has since recovered.
+    fn since_last_served<'a>(&'a self, slot: &[&'a RunningTask]) -> Vec<&'a RunningTask> {
+        let versions = self.versions();
+        let is_own = |task: &&'a RunningTask| versions.is_task_of(task, &self.spec.task_template);
+
+        let start = slot.iter().rposition(|it| it.was_stopped()).unwrap_or(0);
+        // A task that waits for a node blocks its slot, whatever its version.
+        slot[start..].iter().copied().filter(|it| is_own(it) || it.lacks_node()).collect()
     }
 
     /// Returns the shortfall of a global service that has no task.

@@ -10,7 +10,7 @@ use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
 use crate::swarm::lifetime::Lifetime;
-use crate::swarm::spec::{ContainerSpec, Mode, Mount, TaskSpec};
+use crate::swarm::spec::{ContainerSpec, Mode, Mount, ServiceSpec, TaskSpec};
 
 /// What the tasks of one version, or of one slot, show.
 #[doc(hidden)]
@@ -57,6 +57,29 @@ impl RunningService {
     pub fn may_complete(&self) -> bool {
         !always_restarts(&self.spec)
     }
+
+    /// Whether it is known to have no task that serves, although it is not a program that has done its work.
+    #[doc(hidden)]
+    pub fn is_down(&self) -> bool {
+        let has_no_replicas = |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
+        // A service that stays at 0 replicas from one deploy to the next is not meant to run.
+        if has_no_replicas(&self.spec) {
+            return !self.previous.as_ref().is_some_and(has_no_replicas);
+        }
+
+        let expectation = TaskExpectation::of_spec(&self.spec);
+        self.tasks.is_some()
+            && self.versions().serving().next().is_none()
+            && expectation.lifetime != Lifetime::OneShot
+            && !expectation.is_scheduled()
+    }
+
+    /// Whether some of its tasks have failed and not recovered, or cannot start.
+    #[doc(hidden)]
+    pub fn is_failing(&self) -> bool {
+        let is_stuck = self.shortfall(None).is_some_and(|it| it.desired > 0 && it.error.is_some());
+        is_stuck || self.versions().has_failed_slot()
+    }
 }
 
 impl<'a> ServiceVersions<'a> {
@@ -75,12 +98,14 @@ impl<'a> ServiceVersions<'a> {
     /// New constraints keep the tasks that meet them, but can repair a failure. So a task that has ended counts
     /// only with the same constraints.
     pub fn tasks_of(self, version: &TaskSpec) -> Vec<&'a RunningTask> {
-        let counts = |task: &&'a RunningTask| {
-            let own = self.version_of(task);
-            is_same_version(own, version)
-                && (!self.has_failed(task) || constraints(own) == constraints(version))
-        };
-        self.tasks.iter().filter(counts).collect()
+        self.tasks.iter().filter(|it| self.is_task_of(it, version)).collect()
+    }
+
+    /// Whether a task is among the [tasks of a version](Self::tasks_of).
+    pub(super) fn is_task_of(self, task: &'a RunningTask, version: &TaskSpec) -> bool {
+        let own = self.version_of(task);
+        is_same_version(own, version)
+            && (!self.has_failed(task) || constraints(own) == constraints(version))
     }
 
     /// Returns the version that a task was created from.
@@ -205,8 +230,13 @@ impl<'a> ServiceVersions<'a> {
             return VersionState::Serves;
         }
 
+        // A restart of the manager can replace the waiting task of a scheduled script, which is no run of it.
+        let is_waiting = self.expectation.is_scheduled()
+            && tasks.iter().any(|it| it.desired == TaskState::Ready);
         let has_result = |it: &&&RunningTask| {
-            it.was_stopped() || it.state == TaskState::Complete || self.has_failed(it)
+            it.state == TaskState::Complete
+                || self.has_failed(it)
+                || it.was_stopped() && !is_waiting
         };
         let Some(newest) = tasks.iter().rfind(has_result) else {
             return VersionState::NotKnownToFail;

@@ -6,6 +6,7 @@ use std::fmt::Display;
 use serde::Serialize;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::Availability;
+use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::maintenance::{self, TasksPerNode};
 use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
@@ -163,6 +164,14 @@ fn without_callee<'a>(services: &[Effect], dependents: &Dependents<'a>) -> BTree
     blocked
 }
 
+/// Whether the tasks of a running service have failed or completed, so that nobody should wait for them to run.
+fn has_ended(plan: &Plan, service: &str) -> bool {
+    let running = plan.cluster.running.as_ref().and_then(|it| it.services.get(service));
+    running.is_some_and(|it| {
+        matches!(it.versions().current(), VersionState::Failed | VersionState::Completed)
+    })
+}
+
 /// Says that services have these numbers of tasks. Returns `None` if there are no services.
 fn shows(
     swarm: &SwarmSelection,
@@ -233,6 +242,9 @@ fn actions(
     let while_drained =
         |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
 
+    // A service that keeps crashing, or has completed, will not run on its new node either.
+    let awaited = || services.iter().filter(|it| !has_ended(plan, it.service));
+
     let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
 
@@ -243,7 +255,7 @@ fn actions(
     if !services.is_empty() {
         let tasks =
             SuggestedCommand::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
-        let moving = services.iter().filter(|it| while_drained(it) > it.at_once);
+        let moving = awaited().filter(|it| while_drained(it) > it.at_once);
         let moved = shows(swarm, moving.map(|it| (it.service, it.drained)));
         let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();
         actions.push(MaintenanceAction::Wait(format!(
@@ -260,7 +272,7 @@ fn actions(
     }
 
     // Wait for the tasks that could not run without it.
-    let returning = services.iter().filter(|it| it.restored > while_drained(it));
+    let returning = awaited().filter(|it| it.restored > while_drained(it));
     let returning = returning.map(|it| (it.service, it.restored));
     let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks));
     if let Some(restored) = shows(swarm, returning.chain(awaiting)) {

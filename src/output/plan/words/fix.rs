@@ -191,10 +191,16 @@ fn label<'a>(
         services,
     };
     let advice = commands(plan, nodes, &update);
-    if action.losses().is_empty() {
-        advice
+    let overwrites_label = nodes.iter().any(|&node| {
+        let own = &plan.cluster.nodes[node as usize].labels;
+        labels.iter().any(|(name, value)| own.get(name).is_some_and(|it| it != value))
+    });
+
+    if overwrites_label || !action.losses().is_empty() {
+        let text = action.advise("correct the constraint, or else change the label");
+        FixAdvice { text, ..advice }
     } else {
-        FixAdvice { text: action.advise("change the label"), ..advice }
+        advice
     }
 }
 

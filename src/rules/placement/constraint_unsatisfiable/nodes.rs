@@ -93,7 +93,7 @@ fn report(
     } else if let Some(spelling) = meant {
         finding.help(guess(spelling)).fix(Patch::risky(patch, change_to(meant)));
     } else {
-        finding.help(advice(&swarm, culprit.parsed, &Workload::of(service, deployment.stack)));
+        finding.help(advice(&swarm, culprit, &Workload::of(service, deployment.stack)));
     }
 }
 
@@ -166,13 +166,19 @@ fn correction<'a>(
     }
 }
 
-fn advice(swarm: &SwarmSelection, parsed: &ParsedConstraint, service: &Workload) -> String {
+fn advice(swarm: &SwarmSelection, culprit: &Culprit, service: &Workload) -> String {
+    let parsed = culprit.parsed;
     match (&parsed.constraint.key, parsed.constraint.operator) {
         (Key::NodeLabel(name), Operator::Equal) => {
             let update =
                 label_command(swarm, &[(name.clone(), parsed.constraint.value.text.clone())]);
             let node = service.node_with_data().map(|it| format!(" for {it}")).unwrap_or_default();
-            format!("run `{update} NODE`{node}\nor correct the constraint")
+            // If the label is in use, the command can overwrite a value that other services rely on.
+            if culprit.values.is_empty() {
+                format!("run `{update} NODE`{node}\nor correct the constraint")
+            } else {
+                format!("correct the constraint\nor run `{update} NODE`{node}")
+            }
         }
         _ => "correct the constraint\nor add a node that matches it".to_owned(),
     }

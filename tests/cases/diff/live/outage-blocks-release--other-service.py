@@ -1,5 +1,6 @@
-"""With `--new`, a service that is already down fails `diff` only if the deploy changes it."""
+"""With `--new`, a service that is already down fails `diff` only if the deploy changes it or harms it further."""
 from mocks import Engine, put, run
+from releases import past_task, release
 
 STACK = """
 services:
@@ -13,7 +14,9 @@ for constraint in ("node.role == manager", "node.labels.mail == true"):
     engine.deploy(stack, running=False)
     engine.add_task("shop_site", "running")
     if "labels" in constraint:
-        engine.add_task("shop_mailer", "pending", node=None, error="no suitable node")
+        # An earlier deploy has made Swarm forget the task, so that this one does no further harm.
+        past_task(engine, "shop_mailer", "pending", 900, 900, node=None, error="no suitable node")
+        release(engine, "shop_mailer", "example/mailer:1")
     else:
         engine.add_task("shop_mailer", "failed", "shutdown")
         engine.add_task("shop_mailer", "ready", "ready")

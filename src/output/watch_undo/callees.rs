@@ -1,0 +1,30 @@
+//! Finds the outages that can make a good release crash.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::running::{Running, RunningService};
+use swarm_plan_core::swarm::lifetime::calls;
+
+/// Returns the names of the services that are down, and that a crashing service calls, also through others. The most
+/// distant one comes first, as it is the likeliest cause.
+pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a Running) -> Vec<&'a str> {
+    // No other service is to blame for a task whose program never started.
+    let versions = service.versions();
+    let tasks = versions.tasks_of(&service.spec.task_template);
+    if !tasks.iter().any(|it| versions.has_failed(it) && it.state != TaskState::Rejected) {
+        return Vec::new();
+    }
+
+    let mut seen = BTreeSet::from([&service.spec.name]);
+    let mut reached = vec![service];
+    let mut next = 0;
+    while let Some(&caller) = reached.get(next) {
+        let callees = swarm.services.values().filter(|it| calls(&caller.spec, &it.spec));
+        reached.extend(callees.filter(|it| seen.insert(&it.spec.name)));
+        next += 1;
+    }
+
+    let callees = reached.into_iter().skip(1).rev();
+    callees.filter(|it| it.is_down()).map(|it| it.spec.name.as_str()).collect()
+}

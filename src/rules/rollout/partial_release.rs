@@ -1,0 +1,89 @@
+//! Tells how to release the other services of a stack, if deploying all of it would make an outage worse.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::running::RunningTask;
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::stack::Stack;
+
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::{DeployFlags, ResolveImage};
+use crate::models::words::listed;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::rule::Findings;
+use crate::rules::rollout::prospect::down_callee;
+
+/// The command that deploys only the changed services that an outage does not affect.
+pub(super) struct PartialRelease {
+    command: String,
+    /// A sentence that names the variables which the command needs, if there are any.
+    variables: Option<String>,
+}
+
+impl PartialRelease {
+    /// Returns `None` if no other service has changed, or if `config --only` cannot print the stack.
+    pub(super) fn of(diff: &Diff, stack: &Stack, found: &Findings) -> Option<Self> {
+        // A new task of a service whose database is down might not start.
+        let released = diff
+            .changes()
+            .filter(|it| is_released(it, diff) && down_callee(&it.name, diff, found).is_none());
+        let keys: Vec<&str> = released.filter_map(|it| it.key.as_deref()).collect();
+        if keys.is_empty() || !stack.unknown.is_final() {
+            return None;
+        }
+
+        let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
+            .option("--only", &keys.join(","))
+            .with_stack(diff.name);
+        let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
+        let deploy =
+            SuggestedCommand::deploy(&found.swarm(), flags(stack)).text("-c -").argument(diff.name);
+
+        let names: BTreeSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
+        let variables = (!names.is_empty()).then(|| {
+            format!(
+                "To release only some services, first export the values that your deploy gives {}.",
+                listed(names)
+            )
+        });
+        Some(Self { command: format!("{print} | {watch} -- {deploy}"), variables })
+    }
+
+    /// Adds the command to the help of a finding.
+    pub(super) fn offer(&self, finding: &mut Diagnostic) {
+        let offer = format!("to release only the other services, run `{}`", self.command);
+        let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
+        finding.help(help + &offer).notes.extend(self.variables.clone());
+    }
+}
+
+/// Returns the flags of the stack's deploy, except for `--prune`, which would remove all other services.
+fn flags(stack: &Stack) -> DeployFlags {
+    let deploy = &stack.images.deploy;
+    let resolve_image = if deploy.never_resolves {
+        Some(ResolveImage::Never)
+    } else {
+        deploy.resolves_only_changed.then_some(ResolveImage::Changed)
+    };
+    DeployFlags { prune: None, resolve_image, with_registry_auth: deploy.with_registry_auth }
+}
+
+/// Whether a deploy updates a service, and keeps the tasks of its current version.
+pub(super) fn keeps_version(change: &Change) -> bool {
+    change.object == Object::Service
+        && !matches!(change.outcome, Outcome::Create | Outcome::Delete | Outcome::Fails)
+        && !change
+            .fields
+            .iter()
+            .any(|it| it.outcome == Outcome::Restart || it.path.starts_with("TaskTemplate"))
+}
+
+/// Whether a service is new or edited, and deploying it does not repeat a failing version.
+fn is_released(change: &Change, diff: &Diff) -> bool {
+    let is_edited = change.outcome == Outcome::Create || !change.fields.is_empty();
+    let is_failing = diff.running.services.get(&change.name).is_some_and(|service| {
+        service.is_failing()
+            || service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::lacks_node)
+    });
+    change.object == Object::Service && is_edited && !(is_failing && keeps_version(change))
+}

@@ -1,0 +1,28 @@
+"""An earlier deploy has already made Swarm forget the task. One more does no further harm, so it is not blocked."""
+import copy
+
+from mocks import Engine, put, run, timestamp
+from releases import past_task
+
+STACK = """
+services:
+  front:
+    image: example/front:1.0
+  store:
+    image: example/store:3
+    deploy:
+      placement: {constraints: [node.hostname == cedar]}
+"""
+put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
+put("stack.yml", STACK)
+engine = Engine()
+engine.deploy(STACK, running=False)
+past_task(engine, "shop_front", "running", 3000, 2990)
+engine.node("cedar")["Status"]["State"] = "down"
+past_task(engine, "shop_store", "running", 3000, 2990, desired="shutdown", node="cedar")
+past_task(engine, "shop_store", "pending", 25, 25, node=None,
+          error="no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not available for new tasks)")
+store = engine.service("shop_store")
+store |= {"UpdatedAt": timestamp(10), "PreviousSpec": copy.deepcopy(store["Spec"])}
+put("stack.yml", STACK.replace("front:1.0", "front:1.1"))
+run("diff --live --new --fail-on warning --images=false shop").says("forgotten").exits(0)
