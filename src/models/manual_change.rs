@@ -97,6 +97,7 @@ fn is_filled_in_by_cli(field: &Field) -> bool {
         "UpdateConfig.Parallelism" | "RollbackConfig.Parallelism" => old == 1,
         "UpdateConfig.FailureAction" | "RollbackConfig.FailureAction" => old == "pause",
         "UpdateConfig.Order" | "RollbackConfig.Order" => old == "stop-first",
+        "UpdateConfig.MaxFailureRatio" | "RollbackConfig.MaxFailureRatio" => old == 0.0,
         "TaskTemplate.RestartPolicy.Condition" => old == "any",
         _ => false,
     }

@@ -46,15 +46,16 @@ impl FailingService {
 
     /// Whether going back to a working version might need the object.
     pub(super) fn may_need(&self, object: &Unused) -> bool {
-        // Nobody can read a secret back to create it again, so a wrong guess would be final.
-        if object.object == Object::Secret {
-            return true;
-        }
-
         let Some(good) = &self.last_good else {
-            return object.stack.is_none() || object.stack == self.stack;
+            // Nobody can read a secret back to create it again, so even those of other stacks stay.
+            return object.object == Object::Secret
+                || object.stack.is_none()
+                || object.stack == self.stack;
         };
-        good.container_spec.configs.iter().any(|it| it.id == object.id)
+
+        let container = &good.container_spec;
+        container.secrets.iter().any(|it| it.id == object.id)
+            || container.configs.iter().any(|it| it.id == object.id)
             || good.networks.iter().any(|it| it.target == object.id)
     }
 }

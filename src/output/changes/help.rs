@@ -101,6 +101,15 @@ impl StackDiffContent {
                     && finding.service.as_ref().is_some_and(|it| block.services.contains(it))
             };
 
+            // The plan knows nothing more about a missing image than the finding does.
+            let mut findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
+            if findings.any(|finding| {
+                finding.rule == id::IMAGE_NOT_FOUND
+                    && finding.service.as_ref().is_some_and(|it| block.services.contains(it))
+            }) {
+                continue;
+            }
+
             // If no finding explains the failure, the report has a problem for the plan's first error.
             let is_failure = reviewed.diff.halt.is_none() && block.severity == Severity::Error;
             let reports_it = |problem: &DiffProblem| match &problem.finding {

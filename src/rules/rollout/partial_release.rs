@@ -15,9 +15,8 @@ use crate::rules::rollout::prospect::down_callee;
 
 /// The command that deploys only the changed services that an outage does not affect.
 pub(super) struct PartialRelease {
-    command: String,
-    /// A sentence that names the variables which the command needs, if there are any.
-    variables: Option<String>,
+    /// The line of help that offers it.
+    help: String,
 }
 
 impl PartialRelease {
@@ -40,20 +39,19 @@ impl PartialRelease {
             SuggestedCommand::deploy(&found.swarm(), flags(stack)).text("-c -").argument(diff.name);
 
         let names: BTreeSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
-        let variables = (!names.is_empty()).then(|| {
-            format!(
-                "To release only some services, first export the values that your deploy gives {}.",
-                listed(names)
-            )
-        });
-        Some(Self { command: format!("{print} | {watch} -- {deploy}"), variables })
+        // Without this, the command would silently deploy the default of a variable that a script sets.
+        let export =
+            if names.is_empty() { String::new() } else { format!("export {} and ", listed(names)) };
+        let help = format!(
+            "to release only the other services, {export}run `{print} | {watch} -- {deploy}`"
+        );
+        Some(Self { help })
     }
 
     /// Adds the command to the help of a finding.
     pub(super) fn offer(&self, finding: &mut Diagnostic) {
-        let offer = format!("to release only the other services, run `{}`", self.command);
         let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
-        finding.help(help + &offer).notes.extend(self.variables.clone());
+        finding.help(help + &self.help);
     }
 }
 

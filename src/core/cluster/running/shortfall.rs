@@ -1,5 +1,7 @@
 //! Compares the number of running tasks of a service with the number that it should have.
 
+use std::ptr;
+
 use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::task::most_common_error;
 use crate::cluster::running::{Running, RunningService, RunningTask, VersionState};
@@ -125,9 +127,14 @@ impl RunningService {
         let versions = self.versions();
         let is_own = |task: &&'a RunningTask| versions.is_task_of(task, &self.spec.task_template);
 
-        let start = slot.iter().rposition(|it| it.was_stopped()).unwrap_or(0);
+        let last_served = versions.results(slot).rfind(|it| it.was_stopped());
+        let start = last_served.and_then(|task| slot.iter().position(|it| ptr::eq(*it, task)));
         // A task that waits for a node blocks its slot, whatever its version.
-        slot[start..].iter().copied().filter(|it| is_own(it) || it.lacks_node()).collect()
+        slot[start.unwrap_or(0)..]
+            .iter()
+            .copied()
+            .filter(|it| is_own(it) || it.lacks_node())
+            .collect()
     }
 
     /// Returns the shortfall of a global service that has no task.

@@ -41,9 +41,11 @@ impl RunningService {
     #[doc(hidden)]
     pub fn versions(&self) -> ServiceVersions<'_> {
         let tasks = self.tasks.as_ref().map_or(&[][..], |it| &it.all);
-        // The expectation is slow to compute, and matters only for a task that has exited with 0.
-        let has_exited = tasks.iter().any(|it| it.state == TaskState::Complete);
-        let expectation = if has_exited {
+        // The expectation is slow to compute, and matters only for a task that has exited with 0 or waits to start.
+        let needs_expectation = tasks
+            .iter()
+            .any(|it| it.state == TaskState::Complete || it.desired == TaskState::Ready);
+        let expectation = if needs_expectation {
             TaskExpectation::of_spec(&self.spec)
         } else {
             TaskExpectation::default()
@@ -224,21 +226,28 @@ impl<'a> ServiceVersions<'a> {
         slots
     }
 
+    /// Returns those of the `tasks` that have served, completed or failed.
+    pub(super) fn results<'t>(
+        self,
+        tasks: &[&'t RunningTask],
+    ) -> impl DoubleEndedIterator<Item = &'t RunningTask> {
+        // A restart of the manager can replace the waiting task of a scheduled script, which is no run of it.
+        let is_waiting = self.expectation.is_scheduled()
+            && tasks.iter().any(|it| it.desired == TaskState::Ready);
+        tasks.iter().copied().filter(move |it| {
+            it.state == TaskState::Complete
+                || self.has_failed(it)
+                || it.was_stopped() && !is_waiting
+        })
+    }
+
     /// Judges some of the tasks, which are sorted from the oldest to the newest.
     pub(super) fn state_of_tasks(self, tasks: &[&RunningTask]) -> VersionState {
         if tasks.iter().any(|it| it.serves()) {
             return VersionState::Serves;
         }
 
-        // A restart of the manager can replace the waiting task of a scheduled script, which is no run of it.
-        let is_waiting = self.expectation.is_scheduled()
-            && tasks.iter().any(|it| it.desired == TaskState::Ready);
-        let has_result = |it: &&&RunningTask| {
-            it.state == TaskState::Complete
-                || self.has_failed(it)
-                || it.was_stopped() && !is_waiting
-        };
-        let Some(newest) = tasks.iter().rfind(has_result) else {
+        let Some(newest) = self.results(tasks).next_back() else {
             return VersionState::NotKnownToFail;
         };
 

@@ -11,7 +11,8 @@ pause(engine, "shop_api", times=3)
 put("stack.yml", STACK.replace(":1", ":2"))
 
 run("check --live --images=false").exits(1).says("failing-version-deployed")
-run("diff --live shop --images=false --show steps").exits(1).says("^✗.*shop_api.*example/api:1.*no steps").lacks("--only")
+report = run("diff --live shop --images=false --show steps").exits(1).says("^✗.*shop_api.*example/api:1.*no steps")
+report.says("--only site shop").lacks("--only [a-z,]*api")
 
 put("swarm.json", run("snapshot").exits(0).stdout)
 run("diff --snapshot swarm.json -s shop -c stack.yml").exits(1).says("failing-version-deployed")
