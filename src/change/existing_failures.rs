@@ -1,7 +1,8 @@
 //! Recognizes deploys that fail only for reasons that were there before, which `diff --new` lets pass.
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::cluster::running::VersionState;
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::running::{RunningService, VersionState};
 use swarm_plan_core::plan::diff::{self, Change, Diff, Remark};
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 use swarm_plan_core::swarm::spec::Mode;
@@ -53,6 +54,7 @@ impl<'a> ExistingOutage<'a> {
                 service.shortfall_among(None, Some(diff.running)).is_some()
                     || change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
                     || rules::ended_server(service, diff).is_some()
+                    || is_between_runs(service)
             })
         };
 
@@ -121,4 +123,11 @@ impl<'a> ExistingOutage<'a> {
         matches!(problem.cause, Cause::Pending | Cause::Rejected)
             && plan.services[problem.at].key.is_some_and(|it| self.keys.contains(it))
     }
+}
+
+/// Whether a scheduled script is waiting for its next run. If its node is down, no deploy makes that any worse.
+fn is_between_runs(service: &RunningService) -> bool {
+    let mut tasks = service.tasks.iter().flat_map(|it| &it.all);
+    tasks.any(|it| it.desired == TaskState::Ready)
+        && service.versions().current() == VersionState::Completed
 }

@@ -32,7 +32,7 @@ services:
   app:
     image: "%IMAGE%"
     init: true
-    command: [sh, -c, '[ "$$(cat /run/secrets/key)" = good ] && wget -T 3 -qO /tmp/up "$$DB_URL" && exec sleep 99999']
+    command: [sh, -c, '[ "$$(cat /run/secrets/key)" = good ] && busybox timeout 3 wget -qO /tmp/up "$$DB_URL" && exec sleep 99999']
     environment: {DB_URL: "http://db:5432/bin/sh", RELEASE: "%APP%"}
     secrets: [key]
     healthcheck: {test: "[ -s /tmp/up ]", interval: 4s, timeout: 2m, retries: 30}
