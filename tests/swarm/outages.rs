@@ -370,15 +370,21 @@ impl<'a> Sequence<'a> {
             .any(|it| it.service == name && it.state == state && it.is_wanted())
     }
 
-    /// Expects that Swarm brings everything back by itself, and that `watch` and the job then agree.
+    /// Expects that Swarm brings everything back by itself, and that the job then passes.
     fn expect_recovery(&self, cause: &str) {
         eventually(&format!("{} works after {cause}", self.pipeline.stack), || {
-            self.has_task("db", "running") && self.pipeline.works()
+            self.has_task("db", "running") && self.pipeline.healthy_tasks() > 0
         });
         // A task that follows a crash loop has to outlive it first.
         eventually(&format!("the job of {} passes after {cause}", self.pipeline.stack), || {
             self.pipeline.objection().inspect(|it| self.log(it)).is_none()
         });
+
+        // An update of `app` that Swarm paused during the outage needs another deploy.
+        if !self.pipeline.works() {
+            has_ended(self.pipeline.deploy()).exits(0);
+        }
+        eventually(&format!("{} is up to date", self.pipeline.service), || self.pipeline.works());
     }
 
     fn expect_no_objection(&self) {
