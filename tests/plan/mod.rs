@@ -296,7 +296,7 @@ fn pending_task_has_swarms_message_and_all_reasons() {
         remedies,
         [
             "docker node update --availability active w3",
-            "docker node update --label-add storage=ssd w1"
+            "correct the constraint, or else change the label: docker node update --label-add storage=ssd w1"
         ]
     );
 }

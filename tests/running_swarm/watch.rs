@@ -186,7 +186,7 @@ fn reports_a_deploy_without_progress() {
     assert_eq!(stall("", "1 n1 preparing running", 30), Some(("preparing", false)));
     assert_eq!(stall("", "1 n1 preparing running", 1800), Some(("preparing", true)));
     assert_eq!(
-        stall("restart_policy: {delay: 1h}", "1 n1 ready ready", 1800),
+        stall("restart_policy: {condition: on-failure, delay: 1h}", "1 n1 ready ready", 1800),
         Some(("ready", false))
     );
     assert_eq!(

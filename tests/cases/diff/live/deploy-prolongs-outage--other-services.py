@@ -16,8 +16,9 @@ engine.node("cedar")["Spec"]["Availability"] = "drain"
 past_task(engine, "shop_db", "pending", 25, 25, node=None, error="no suitable node")
 put("stack.yml", STACK.replace("1.0", "1.1"))
 
-for stack in ("shop", "", "-c stack.yml shop"):
+for stack in ("shop", "-c stack.yml shop"):
     report = run(f"diff --live --new --fail-on warning --images=false {stack}").exits(1).says("export .*MODE")
     report.says(r"--only front (-c stack.yml )?shop \| swarm-plan watch -- docker stack deploy --with-registry-auth -c - shop")
 run("config --only front shop").exits(0).says("front:1.1").lacks("example/db")
 run("diff --live --new --images=false shop").exits(0).says("deploy-over-pending-task")
+run("diff --live --new --fail-on warning --images=false").exits(1).says("might forget")
