@@ -32,4 +32,6 @@ for command in ("check --live", "diff --live", "diff --live shop", "plan --live"
 
 expect(f"watch --host {engine.host} shop" in suggested, f"no report suggests `watch`: {suggested}")
 for command in sorted(suggested):
-    run(command).exits(0, 1)
+    # The second command of a pipe deploys, which the mock Engine refuses. The lab runs those.
+    first, pipe, _ = command.partition(" | ")
+    run(first).exits(*((0,) if pipe else (0, 1)))
