@@ -249,7 +249,10 @@ impl MaskingClues {
         if let Some(inventory) = self.possible_inventory(sources) {
             spans.extend(in_inventory(inventory, sources).spans);
         }
-        spans.retain(|it| !self.naming.has_span(*it, &sources.get(it.source).text));
+        spans.retain(|it| {
+            let text = &sources.get(it.source).text;
+            !self.naming.has_span(*it, text) && !is_name_of_variable(it.range(), text)
+        });
 
         // What is masked in one place must not show in another.
         let mut values = self.values.clone();
@@ -278,6 +281,21 @@ impl MaskingClues {
         });
         generated.chain(others).take(MAX_SEARCHED_SECRETS).collect()
     }
+}
+
+/// Whether a part of a file only repeats the name of one of its variables, as in `DB_PASSWORD: DB_PASSWORD`.
+fn is_name_of_variable(range: Range<usize>, text: &str) -> bool {
+    let Some(word) = text.get(range) else { return false };
+    let is_constant =
+        word.contains('_') && word.bytes().all(|it| it.is_ascii_uppercase() || it == b'_');
+    let is_named_at = |at: usize| {
+        let before = &text[..at];
+        let starts_word = !before.ends_with(|it: char| it.is_ascii_alphanumeric() || it == '_');
+        before.ends_with("${") || starts_word && text[at + word.len()..].starts_with([':', '='])
+    };
+    is_constant
+        && secret::is_secret_name(word)
+        && text.match_indices(word).any(|(at, _)| is_named_at(at))
 }
 
 /// Returns the images of a stack and the names of its objects, one per line.

@@ -65,8 +65,12 @@ fn by_option(
 
     // `-password` is a name, but `-pw` may be a group of letters.
     let is_name = is_long || name.len() > 3;
-    let level = level(name);
-    if !is_name || level < NameSensitivity::Secret {
+    // NATS takes a token after `--auth`, and other programs the name of a method, so the value must look random.
+    let (level, is_credential) = match name {
+        "auth" => (NameSensitivity::Evidence, true),
+        _ => (level(name), level(name) >= NameSensitivity::Secret),
+    };
+    if !is_name || !is_credential {
         return false;
     }
 

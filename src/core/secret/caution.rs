@@ -9,6 +9,7 @@ use crate::secret::name::{NameSensitivity, each_keyword, level};
 use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
+use crate::secret::unmistakable::is_odd;
 use crate::secret::written::InterpolatedText;
 use crate::secret::{find_shapes, in_deployed, login};
 
@@ -66,7 +67,12 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
         written_out(text, value)
     };
     let word = &text[value.clone()];
-    if word.len() < SHORTEST || is_reference(word) || reads_file(word) {
+    // In `./secrets:certs`, the name is the source of a mount, and the word is its target.
+    let is_mount = text[..start].ends_with("./") && value.start == end + ":".len() && !is_odd(word);
+    // In `${TOKEN:-${OTHER}}`, the word starts with the operator.
+    let is_default_variable = is_variable && is_reference(word.trim_start_matches('-'));
+    let is_harmless = is_reference(word) || reads_file(word) || is_mount || is_default_variable;
+    if word.len() < SHORTEST || is_harmless {
         return None;
     }
 
@@ -255,8 +261,11 @@ fn suspicious_word(text: &str, start: usize, end: usize) -> Range<usize> {
 
 /// Whether the value is a path or a variable reference.
 fn is_reference(value: &str) -> bool {
-    let name = value.strip_prefix('$').map(|it| it.strip_prefix('{').unwrap_or(it));
+    let name = value.strip_prefix('$').map(|it| it.trim_matches(['{', '}', '(', ')']));
+    let is_relative_path =
+        value.contains('/') && is_path(value) || value.starts_with("run/secrets/");
     value.starts_with('/') && is_path(value)
+        || is_relative_path && !is_odd(value)
         || value.starts_with('.') && (value.contains('/') || !is_random(value))
         || name.is_some_and(is_variable_name)
 }
@@ -288,6 +297,10 @@ mod tests {
             ("DB_PASSWORD: ${DB_PASSWORD:?set DB_PASSWORD in .env}", ""),
             ("DB_PASSWORD: ${DB_PASSWORD:?required}", ""),
             ("DB_PASSWORD_FILE: /run/secrets/db", ""),
+            ("[serve, --secret, keys/jwt.pem]", ""),
+            ("- ./secrets:certs", ""),
+            ("TOKEN: ${TOKEN:-${OTHER_V2_TOKEN}}", ""),
+            ("DB_PASSWORD: $(DB_PASSWORD)", ""),
             ("export DB_PASSWORD=$$(cat /run/secrets/db)", ""),
             ("DB_PASSWORD=\"$(cat /run/secrets/db)\"", ""),
             ("DB_PASSWORD=$(catKx9-vTq27LmW", "$(catKx9-vTq27LmW"),

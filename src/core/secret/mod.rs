@@ -30,6 +30,7 @@ mod reference;
 pub(crate) mod repeated;
 mod segments;
 mod shell;
+mod sql;
 mod strength;
 #[cfg(test)]
 mod tests;
@@ -130,7 +131,7 @@ fn read(value: &str, context: Context) -> InterpolatedText<'_> {
 }
 
 /// Finds the credentials that are recognizable in any context: tokens, hashes, passwords in URLs
-/// and `Authorization` headers.
+/// and in SQL, and `Authorization` headers.
 fn find_shapes(text: &Text, written: &InterpolatedText, found: &mut LeakCollector) {
     if text.value.len() < SHORTEST {
         return;
@@ -142,4 +143,5 @@ fn find_shapes(text: &Text, written: &InterpolatedText, found: &mut LeakCollecto
     }
     url::find(written, found);
     header::find(written, found);
+    sql::find(written, found);
 }

@@ -25,7 +25,7 @@ pub(super) fn find(
     let least = if always { 1 } else { 2 };
     let query = text.find('?').map_or(text.len(), |it| it + 1);
     let ways = [
-        (pieces(text, 0, |it| it == ';'), 2),
+        (settings(text), 2),
         (pieces(text, 0, |it| it == ','), least),
         (pieces(text, query, |it| it == '&'), 1),
         (words(text), least),
@@ -93,9 +93,58 @@ fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-. []'".contains(&it));
     let quoted = value.len() > 1
         && ['"', '\''].iter().any(|it| value.starts_with(*it) && value.ends_with(*it));
+    let quoted = quoted || is_in_odbc_braces(value, text);
     let value =
         if quoted { start + 1..start + value.len() - 1 } else { start..start + value.len() };
     is_name.then_some((name, value))
+}
+
+/// Whether a value of the connection string `text` is quoted as ODBC does, and is no placeholder such as `{password}`.
+fn is_in_odbc_braces(value: &str, text: &str) -> bool {
+    let Some(inner) = value.strip_prefix('{').and_then(|it| it.strip_suffix('}')) else {
+        return false;
+    };
+    let is_name = inner.chars().all(|it| it.is_ascii_alphabetic() || "_.".contains(it));
+    let is_odbc = || ["driver=", "dsn="].iter().any(|it| text.to_ascii_lowercase().contains(it));
+    !inner.starts_with('{') && (!is_name || is_odbc())
+}
+
+/// Splits a connection string at each `;` that is not in the quotes or braces around a value.
+fn settings(text: &str) -> Vec<Range<usize>> {
+    let mut settings = Vec::new();
+    let mut start = 0;
+    while start <= text.len() {
+        let rest = &text[start..];
+        let first = rest.split(';').next().unwrap_or_default();
+        let quoted = first.find('=').and_then(|it| Some(it + 1 + quoted_length(&rest[it + 1..])?));
+        let end = start + quoted.unwrap_or(first.len());
+        settings.push(start..end);
+        start = end + ";".len();
+    }
+    settings
+}
+
+/// Returns the offset of the `;` or the end after the value that starts `text`, if that value is quoted.
+fn quoted_length(text: &str) -> Option<usize> {
+    /// The most bytes of a value that are examined.
+    const LONGEST: usize = 512;
+
+    let open = text.len() - text.trim_start().len();
+    let closer = match text.as_bytes().get(open)? {
+        b'{' => b'}',
+        quote @ (b'"' | b'\'') => *quote,
+        _ => return None,
+    };
+
+    let mut bytes = text.bytes().enumerate().skip(open + 1).take(LONGEST).peekable();
+    while let Some((at, byte)) = bytes.next() {
+        // A doubled closer stands for itself.
+        if byte == closer && bytes.next_if(|(_, next)| *next == closer).is_none() {
+            let rest = text[at + 1..].trim_start();
+            return (rest.is_empty() || rest.starts_with(';')).then(|| text.len() - rest.len());
+        }
+    }
+    None
 }
 
 fn pieces(text: &str, from: usize, separates: impl Fn(char) -> bool) -> Vec<Range<usize>> {
@@ -151,6 +200,9 @@ mod tests {
             "x.PlainLoginModule required username=\"u\" password=\"Harbor17\";",
         ] {
             assert_eq!(values(text, false), ["Harbor17"], "{text}");
+        }
+        for quoted in ["{Harbor;17}", "\"Harbor;17\"", "'Harbor;17'"] {
+            assert_eq!(values(&format!("Server=db;Pwd={quoted};Uid=sa"), false), ["Harbor;17"]);
         }
         assert_eq!(values("password=Harbor17", true), ["Harbor17"]);
         assert_eq!(values("api-key=Harbor17xVeyB3", false), ["Harbor17xVeyB3"]);

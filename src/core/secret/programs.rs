@@ -57,6 +57,7 @@ const PROGRAMS: &[(&[&str], &[Position])] = &[
     (&["influx", "clickhouse-client", "rabbitmqadmin"], &[After(&["-p"])]),
     (&["crane", "skopeo", "oras"], &[After(&["-p"])]),
     (&["docker", "podman", "nerdctl", "helm"], &[AtLogin(&["-p"])]),
+    (&["nats-server"], &[After(&["--auth", "-auth"])]),
     (&["sshpass"], &[Prefix("-p"), After(&["-p"])]),
     (&["sqlcmd", "bcp", "zip", "unzip"], &[After(&["-P"])]),
     (&["mosquitto_pub", "mosquitto_sub", "mosquitto_rr"], &[After(&["-P"])]),
@@ -88,7 +89,12 @@ const ANY: &[Position] = &[
 ];
 
 /// Options that identify a program, each with that program.
-const UNIQUE_OPTIONS: &[(&str, &str)] = &[("--lt-cred-mech", "turnserver")];
+const UNIQUE_OPTIONS: &[(&str, &str)] = &[
+    ("--lt-cred-mech", "turnserver"),
+    ("--cluster_name", "nats-server"),
+    ("--jetstream", "nats-server"),
+    ("-js", "nats-server"),
+];
 
 /// The meaning of a command-line word to a program.
 pub(super) enum WordMeaning<'a> {

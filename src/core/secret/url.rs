@@ -32,6 +32,44 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
         }
     }
     in_connection_strings(written, found);
+    for at in memchr::memchr_iter(b'@', text.as_bytes()) {
+        if let Some(range) = password_without_scheme(text, at) {
+            report(range, written, found);
+        }
+    }
+}
+
+/// Returns the range of the password in a word such as `app:password@db:5432`, whose last `@` is at byte `at`.
+fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
+    /// The most bytes that are examined on each side of the `@`.
+    const MAX_LENGTH: usize = 256;
+    /// Words before a colon that make the rest an address or a package.
+    const SCHEMES: [&str; 7] = ["acct", "jsr", "mailto", "npm", "sip", "sips", "xmpp"];
+
+    let is_boundary = |it: u8| it.is_ascii_whitespace() || b"\"'`".contains(&it);
+    let before = text[..at].bytes().rev().take(MAX_LENGTH);
+    let word = text.get(at - before.take_while(|it| !is_boundary(*it)).count()..at)?;
+    let (start, password) = word.split_once(':')?;
+    let user = start.rsplit(['=', '[', ',']).next()?;
+
+    let is_in_name = |it: u8| it.is_ascii_alphanumeric() || b"_.-".contains(&it);
+    let after = &text[at + 1..];
+    let (host, rest) =
+        after.split_at(after.bytes().take(MAX_LENGTH).take_while(|it| is_in_name(*it)).count());
+    // The digest in `web:1.4@sha256:0a…` is no port.
+    let is_host = !host.is_empty()
+        && !["sha256", "sha384", "sha512"].contains(&host)
+        && !rest.starts_with('@');
+    let has_port =
+        rest.strip_prefix(':').is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
+
+    let is_user = user.starts_with(|it: char| it.is_ascii_alphabetic())
+        && user.bytes().all(is_in_name)
+        && !SCHEMES.contains(&user);
+    // Without a port, `user:ann@example.org` and `key:auth@file` have the same form.
+    let is_password = !password.contains(['/', ':', ',', '=', '(', '{'])
+        && (has_port || is_odd(password) && !password.contains('.'));
+    (is_user && is_host && is_password).then(|| at - password.len()..at)
 }
 
 /// Finds the passwords in the connection strings of Oracle and of Go's drivers, which have no `://`.

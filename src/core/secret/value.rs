@@ -19,6 +19,7 @@ type Test = fn(&str) -> bool;
 const HARMLESS: &[(Test, NameSensitivity)] = &[
     (is_switch, NameSensitivity::Password),
     (is_reference, NameSensitivity::Password),
+    (says_unused, NameSensitivity::Password),
     (is_public, NameSensitivity::Password),
     (is_plain_url, NameSensitivity::Password),
     (is_socket, NameSensitivity::Password),
@@ -86,6 +87,15 @@ fn is_switch(value: &str) -> bool {
         || matches!(value, "~" | "*")
         || words().booleans.contains(lower.as_str())
         || lower.split_whitespace().all(|it| words().enumerations.contains(it))
+}
+
+/// Whether the value only fills a required setting, and says so in words, as `not-in-use-secret-key` does.
+fn says_unused(value: &str) -> bool {
+    let lower = value.to_ascii_lowercase();
+    let words: Vec<&str> = lower.split(['-', '_', ' ']).collect();
+    let starts_so =
+        matches!(words[..], ["unused", ..] | ["not", "used", ..] | ["not", "in", "use", ..]);
+    starts_so && words.iter().all(|it| it.bytes().all(|byte| byte.is_ascii_lowercase()))
 }
 
 /// Whether the value identifies a query in a dashboard of Grafana: `Q-`, a UUID or a time, and a number.
