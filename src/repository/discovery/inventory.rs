@@ -169,7 +169,9 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
 /// Decides whether a file is used as an inventory. Returns `None` if it does not exist.
 fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
     let bytes = files.size(&path).and_then(|_| files.read(&path)).ok()?;
-    let Ok(mut text) = decode(bytes) else { return Some(Err(SkippedInventory::Foreign(path))) };
+    // A wrong encoding does not make it the file of another program. Reading the inventory reports that mistake.
+    let readable_part = |_| String::from_utf8_lossy(&bytes).replace('\0', "");
+    let mut text = decode(bytes.clone()).unwrap_or_else(readable_part);
 
     // A generated file that nobody has edited, like a copy of the example, describes no real nodes.
     let mark = text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));

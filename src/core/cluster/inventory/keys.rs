@@ -110,10 +110,11 @@ pub(super) static CLUSTER: [InventoryKey; 3] = [
     ),
 ];
 
-pub(super) static DEFAULTS: [InventoryKey; 3] = [
+pub(super) static DEFAULTS: [InventoryKey; 4] = [
     key("os", InventoryShape::Text, "The operating system, as Docker reports it (default: linux)."),
     key("arch", InventoryShape::Text, "The architecture, as Docker reports it (default: x86_64)."),
     key("mtu", MTU, "The MTU of the network between the nodes."),
+    key("firewall", InventoryShape::Firewall, "The firewall of each node that has no `firewall`."),
 ];
 
 pub(super) static NODE: [InventoryKey; 24] = [

@@ -26,7 +26,9 @@ use crate::cluster::inventory::documents::InventoryDocuments;
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{Cluster, Defaults, Kind, NodeStatus, Problem, Settings, Twice, inspect};
+use crate::cluster::{
+    Cluster, Defaults, Firewall, Kind, NodeStatus, Problem, Settings, Twice, inspect,
+};
 use crate::source::{SourceId, Span, Spanned};
 use crate::value::shared_paths::SharedPaths;
 use crate::yaml::{self, Value};
@@ -152,9 +154,13 @@ fn existing<T>(
 fn root(reader: &mut InventoryReader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
-    cluster.defaults = defaults(reader, root);
+    let (defaults, default_firewall) = defaults(reader, root);
+    cluster.defaults = defaults;
     for key in std::iter::once("nodes").chain(node::GROUPS.map(|(key, _)| key)) {
         cluster.nodes.extend(node::all(reader, key, root.get(key), &cluster.defaults));
+    }
+    for node in cluster.nodes.iter_mut().filter(|it| it.firewall.is_none()) {
+        node.value.firewall.clone_from(&default_firewall);
     }
 
     read_shared_paths(reader, root, shared);
@@ -193,10 +199,15 @@ fn is_network(reader: &mut InventoryReader, key: &str, text: &Spanned<String>) -
     is
 }
 
-fn defaults(reader: &mut InventoryReader, root: InventoryRecord) -> Defaults {
-    let Some(node) = root.get("defaults") else { return Defaults::default() };
+/// Reads `defaults`. The firewall is separate, because the public [`Defaults`] cannot get another field.
+fn defaults(reader: &mut InventoryReader, root: InventoryRecord) -> (Defaults, Option<Firewall>) {
+    let Some(node) = root.get("defaults") else { return (Defaults::default(), None) };
     let record = reader.record("defaults", node, &keys::DEFAULTS);
-    Defaults { os: os(reader, record), arch: arch(reader, record), mtu: mtu(reader, record) }
+    let defaults =
+        Defaults { os: os(reader, record), arch: arch(reader, record), mtu: mtu(reader, record) };
+    let firewall =
+        record.get("firewall").and_then(|it| reader.whole(|reader| firewall::read(reader, it)));
+    (defaults, firewall)
 }
 
 /// Reads an operating system, and spells it as a node would report it.
