@@ -1,5 +1,4 @@
-//! The SARIF 2.1.0 format for code scanning services, with rule pages, fixes, fingerprints and
-//! suppressions.
+//! The SARIF 2.1.0 format for code scanning services, with rule pages, fixes and fingerprints.
 
 use std::io;
 
@@ -16,11 +15,12 @@ use crate::output::{CheckView, Checked, escaped};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
 use crate::rules::framework::rule::Group;
-use crate::rules::framework::suppression::Silenced;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// Writes a log with one run, which has the reported and the silenced findings of all stacks.
+/// Writes a log with one run, which has the reported findings of all stacks.
+///
+/// Ignored findings are left out. GitHub does not read `suppressions`, and would open an alert for each of them.
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut rules = IndexSet::new();
     let mut results = Vec::new();
@@ -29,12 +29,6 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
         for (finding, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
             let (rule_index, _) = rules.insert_full(finding.rule);
             results.push(Value::Object(result(&mut locator, finding, rule_index, &print)));
-        }
-        for (silenced, print) in stack.silenced.iter().zip(prints.silenced) {
-            let (rule_index, _) = rules.insert_full(silenced.diagnostic.rule);
-            let mut fields = result(&mut locator, &silenced.diagnostic, rule_index, &print);
-            fields.insert("suppressions".to_owned(), suppressions(stack, silenced));
-            results.push(Value::Object(fields));
         }
     }
 
@@ -164,14 +158,6 @@ fn result(
         set("fixes", json!([place.fix(fix)]));
     }
     result
-}
-
-fn suppressions(stack: &Checked, silenced: &Silenced) -> Value {
-    let mut suppression = json!({ "kind": "inSource", "status": "accepted" });
-    if let Some(reason) = stack.reason(silenced) {
-        suppression["justification"] = json!(escaped(reason));
-    }
-    json!([suppression])
 }
 
 impl Locator<'_> {

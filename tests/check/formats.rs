@@ -159,20 +159,19 @@ fn sarif_counts_utf_16_and_escapes_paths() {
 
 #[test]
 fn suppressed_findings_appear_only_in_formats_that_support_them() {
-    let log: Value = serde_json::from_str(&typical().report(CheckFormat::Sarif)).unwrap();
-    let results = log["runs"][0]["results"].as_array().unwrap().clone();
-    let silenced: Vec<_> = results.iter().filter(|it| it["suppressions"].is_array()).collect();
-    let reasons: Vec<_> =
-        silenced.iter().map(|it| it["suppressions"][0]["justification"].as_str()).collect();
-    assert_eq!(reasons, [Some("the old cluster reads it"), None]);
+    assert!(typical().report(CheckFormat::Junit).contains("the old cluster reads it"));
     assert!(
         typical()
             .report(CheckFormat::Human)
             .ends_with(" in stack.yml\n  2 findings are ignored by comments.\n")
     );
-    for format in
-        [CheckFormat::Gitlab, CheckFormat::Github, CheckFormat::Checkstyle, CheckFormat::Short]
-    {
+    for format in [
+        CheckFormat::Gitlab,
+        CheckFormat::Github,
+        CheckFormat::Checkstyle,
+        CheckFormat::Sarif,
+        CheckFormat::Short,
+    ] {
         assert!(!typical().report(format).contains("image-latest-tag"), "{format:?}");
     }
 }
