@@ -5,11 +5,10 @@ use std::path::{Path, PathBuf};
 
 use indexmap::IndexMap;
 use swarm_plan_core::source::{SourceId, Sources};
-use termcolor::{NoColor, WriteColor};
+use termcolor::WriteColor;
 
 use crate::cli::error::shown;
 use crate::deploy;
-use crate::masking::mask::stream;
 use crate::output;
 use crate::repository::disk;
 
@@ -57,14 +56,7 @@ impl FixPatch {
             let name = shown(path);
             let texts = [&*old.text, &*new.text];
             let starred = [&*old.starred, &*new.starred];
-            let plain = |shown: [&str; 2]| {
-                let mut out = NoColor::new(Vec::new());
-                output::write_starred_diff(&name, texts, shown, &mut out)?;
-                io::Result::Ok(String::from_utf8_lossy(out.get_ref()).into_owned())
-            };
-
-            is_masked |= stream::without_secrets(&plain(starred)?) != plain(texts)?;
-            output::write_starred_diff(&name, texts, starred, out)?;
+            is_masked |= output::write_starred_diff(&name, texts, starred, out)?;
         }
         Ok(is_masked)
     }
