@@ -1,5 +1,6 @@
 //! `swarm-plan completions SHELL` and `swarm-plan man`, generated from the argument definitions.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
@@ -67,9 +68,21 @@ fn rule_names() -> impl Iterator<Item = &'static str> {
     rules::ALL.iter().map(|it| it.rule.id)
 }
 
+/// Offers the groups and the rules after `--select` and `--ignore`, if a command has these options.
+fn with_rule_names(command: Command) -> Command {
+    command.mut_args(|argument| {
+        if !matches!(argument.get_long(), Some("select" | "ignore")) {
+            return argument;
+        }
+        let groups: BTreeSet<_> = rules::ALL.iter().map(|it| it.rule.group.word()).collect();
+        argument.value_parser(PossibleValuesParser::new(groups.into_iter().chain(rule_names())))
+    })
+}
+
 /// Returns the command line without hidden commands, and with the names of rules and schemas.
 fn offered(all: &Command) -> Command {
-    let commands = all.get_subcommands().filter(|it| !it.is_hide_set()).cloned();
+    let commands =
+        all.get_subcommands().filter(|it| !it.is_hide_set()).cloned().map(with_rule_names);
     let names = |argument, names: Vec<&'static str>| {
         move |command: Command| {
             command.mut_arg(argument, |it| it.value_parser(PossibleValuesParser::new(names)))

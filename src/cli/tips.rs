@@ -165,6 +165,9 @@ pub(super) fn for_command(typed: &str) -> Option<String> {
     if rules::find(typed).is_some() {
         return Some(format!("`swarm-plan rules {typed}` explains this rule"));
     }
+    if disk::is_yaml(Path::new(typed)) || typed == "." || typed.contains('/') {
+        return Some(format!("to check it, run `swarm-plan check {}`", shell::word(typed)));
+    }
     FOR_COMMANDS.iter().find(|(words, _)| words.contains(&typed)).map(|&(_, tip)| tip.to_owned())
 }
 
