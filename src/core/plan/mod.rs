@@ -83,6 +83,8 @@ pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
 #[doc(hidden)]
 pub use stacks::{DeployedStacks, can_compete, reserves};
+#[doc(hidden)]
+pub use subnet::subnet_size;
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};

@@ -23,6 +23,12 @@ impl SubnetCapacity {
     }
 }
 
+/// Returns the number of assignable addresses in a subnet such as `10.5.0.0/24`, or `None` if it is not valid IPv4.
+#[doc(hidden)]
+pub fn subnet_size(subnet: &str) -> Option<u64> {
+    SubnetCapacity::of(subnet)?.size
+}
+
 /// Returns the configured IPv4 subnets of a network. IPv6 subnets are too large to run out.
 pub(super) fn of_network(network: &NetworkSpec) -> Vec<SubnetCapacity> {
     let ipam = network.ipam.as_ref().and_then(|it| it.config.as_ref());

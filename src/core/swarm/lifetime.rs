@@ -91,12 +91,7 @@ impl<'a> LifetimeClues<'a> {
 
     /// Whether its name or its last command is that of a migration.
     fn migrates(&self) -> bool {
-        let line = CommandLine::of(&self.words());
-        let words = last_command(&line).into_iter().flat_map(|it| &it.words);
-        // A server can have an option such as `--migrate`.
-        let mut words = words.map(|it| it.text.as_str()).filter(|it| !it.starts_with('-'));
-
-        names_migration(self.name) || words.any(|it| names_migration(program_name(it)))
+        names_migration(self.name) || migration_word(&self.words()).is_some()
     }
 
     fn words(&self) -> Vec<&'a str> {
@@ -140,15 +135,53 @@ pub fn is_migration(service: &Named<Service>) -> bool {
         && signs.lifetime(|| false) == Lifetime::OneShot
 }
 
+/// Returns the index of the word that shows that the program of a service ends, among its entrypoint and its command.
+/// The name of the service is no such evidence.
+pub fn ending_word(service: &Named<Service>, is_called: impl FnOnce() -> bool) -> Option<usize> {
+    let signs = LifetimeClues::of_service(service);
+    let words = signs.words();
+    // The entrypoint of a server can migrate first, and then serve.
+    let is_server = || signs.is_expected_to_answer || is_queue_worker(&words) || is_called();
+    one_shot_word(&words).or_else(|| migration_word(&words).filter(|_| !is_server()))
+}
+
+/// Returns the index of the word that names a migration in the container's last command, as in `npm run migrate`.
+fn migration_word(words: &[&str]) -> Option<usize> {
+    const SERVING: [&str; 7] = ["runserver", "serve", "server", "start", "wait", "watch", "worker"];
+
+    let line = CommandLine::of(words);
+    let command = &last_command(&line)?.words;
+    // Whatever precedes `--` only starts the rest, as `wait-for db --` does.
+    let command = command.rsplit(|it| it.text == "--").find(|it| !it.is_empty())?;
+
+    // A server can have an option such as `--migrate`, or `--dir migrations`.
+    let takes_value = |word: &str| {
+        word.starts_with('-') && !word.contains('=') && !["-m", "-s", "--silent"].contains(&word)
+    };
+    let operands: Vec<_> = (0..command.len())
+        .filter(|&at| !command[at].text.starts_with('-'))
+        .filter(|&at| at == 0 || !takes_value(&command[at - 1].text))
+        .map(|at| (program_name(&command[at].text), command[at].item))
+        .collect();
+
+    let serves = |name: &str| name.split(NAME_SEPARATORS).any(|it| SERVING.contains(&it));
+    if operands.iter().any(|(name, _)| serves(name)) {
+        return None;
+    }
+    operands.into_iter().find(|(name, _)| names_migration(name)).map(|(_, item)| item)
+}
+
+/// The characters between the words of a name such as `db:migrate` or `run-migrations.sh`.
+const NAME_SEPARATORS: [char; 4] = ['-', '_', '.', ':'];
+
 /// Whether a name is like `migrate`, `db-migration`, `migrate.sh` or `migration:run`, and unlike `migration-worker`
 /// or `migrate-and-serve.sh`.
 fn names_migration(name: &str) -> bool {
-    const ENDINGS: [&str; 14] = [
-        "database", "db", "deploy", "job", "js", "latest", "php", "py", "rb", "run", "schema",
-        "sh", "ts", "up",
-    ];
+    const ENDINGS: &str = "apply cjs database db deploy dll jar job js latest mjs php prod \
+                           production py rb run schema sh ts up";
 
-    let last = name.rsplit(['-', '_', '.', ':']).find(|it| !ENDINGS.contains(it));
+    let name = name.to_ascii_lowercase();
+    let last = name.rsplit(NAME_SEPARATORS).find(|word| ENDINGS.split(' ').all(|it| it != *word));
     matches!(last, Some("migrate" | "migration" | "migrations" | "migrator"))
 }
 
@@ -235,13 +268,19 @@ fn has_host(setting: &str, host: &str) -> bool {
 
 /// Programs, each with the subcommands that run once and then exit.
 const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
+    ("aerich", &["upgrade"]),
     ("airflow", &["db init", "db migrate", "db upgrade"]),
     ("alembic", &["upgrade"]),
     ("artisan", &["migrate", "db:seed"]),
+    ("dbmate", &["up", "migrate"]),
+    ("dotnet", &["ef database update"]),
+    ("drizzle-kit", &["migrate", "push"]),
     ("flask", &["db upgrade"]),
     ("flyway", &["migrate"]),
+    ("goose", &["up"]),
     ("kafka-topics", &["--create"]),
     ("kafka-topics.sh", &["--create"]),
+    ("liquibase", &["update"]),
     ("manage.py", &["migrate", "collectstatic", "createsuperuser"]),
     ("mc", &["alias set", "anonymous", "config host", "mb", "policy"]),
     ("prisma", &["migrate deploy", "db push", "db seed"]),
@@ -285,8 +324,12 @@ fn is_one_shot(command: &ProgramInvocation) -> bool {
     };
 
     let rest = words[at + 1..].join(" ");
-    // A subcommand must directly follow the program, but an option can appear anywhere after it.
-    tasks.iter().any(|it| rest.starts_with(it) || it.starts_with("--") && rest.contains(it))
+    // Only options can come between the program and its subcommand, as in `alembic -c db.ini upgrade head`.
+    let is_later = |task: &str| {
+        (task.starts_with("--") || rest.starts_with('-'))
+            && format!("{rest} ").contains(&format!(" {task} "))
+    };
+    tasks.iter().any(|it| rest.starts_with(it) || is_later(it))
 }
 
 #[cfg(test)]

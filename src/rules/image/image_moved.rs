@@ -1,4 +1,4 @@
-//! Detects an image that its publisher has moved to a new name.
+//! Detects an image that its publisher has moved to a new name, or has withdrawn.
 //!
 //! ## Why
 //!
@@ -6,6 +6,7 @@
 //!
 //! For example, Bitnami moved its free versioned images from `bitnami` to `bitnamilegacy` in 2025 and stopped
 //! updating them. A service that uses the old name can only start on nodes that already have the image.
+//! The same is true for `minio/minio` and `minio/mc`, which MinIO removed in September 2026.
 //!
 //! ## Example
 //!
@@ -32,8 +33,9 @@
 //!
 //! ## Source
 //!
-//! bitnami/containers#83267; google/cadvisor#3806; the pages of the old names on Docker Hub.
+//! bitnami/containers#83267; google/cadvisor#3806; OpenAEV-Platform/docker#162; the pages of the old names on Docker Hub.
 
+use swarm_plan_core::image::facts::ImageFacts;
 use swarm_plan_core::image::{program, repository};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
@@ -45,10 +47,11 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::shared::built::is_built;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-moved",
-    summary: "image is published under a new name",
+    summary: "image has moved or was withdrawn",
     group: Group::Image,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -60,12 +63,45 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits =
     Traits { can_be_info: true, needs_registry: true, ..Traits::STOPS_NOTHING };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+/// Repositories that can no longer be pulled in any version, each with a maintained fork.
+const WITHDRAWN: [(&str, &str); 4] = [
+    ("minio/mc", "pgsty/mc"),
+    ("minio/minio", "pgsty/silo"),
+    ("quay.io/minio/mc", "pgsty/mc"),
+    ("quay.io/minio/minio", "pgsty/silo"),
+];
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    check_withdrawn(service, stack, found);
+
     let Some((written, image)) = reference(service) else { return };
     if image.domain == "docker.io" {
         check_renamed(written, image, found);
         check_bitnami(written, image, found);
     }
+}
+
+/// Reports an image of [`WITHDRAWN`], even if its tag is unknown. A mirror might still have a copy.
+fn check_withdrawn(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(written) = &service.image else { return };
+    let name = written.value.split([':', '@']).next().unwrap_or_default();
+    let name = name.strip_prefix("docker.io/").unwrap_or(name);
+    let Some((_, fork)) = WITHDRAWN.iter().find(|(withdrawn, _)| *withdrawn == name) else {
+        return;
+    };
+    if is_built(service, stack) || stack.images.facts(service).is_some_and(ImageFacts::exists) {
+        return;
+    }
+
+    let message = format!("{} was withdrawn, so nodes can no longer pull it", code(name));
+    found
+        .report_known_part(written, message)
+        .note("Tasks only start on nodes that already have the image.")
+        .help(format!(
+            "use a version of the maintained fork {}\n\
+             or push the image to your own registry from a node that still has it",
+            code(fork)
+        ));
 }
 
 fn check_renamed(written: &Text, image: &Image, found: &mut Findings) {

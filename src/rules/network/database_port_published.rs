@@ -42,9 +42,10 @@
 //! was closed.
 
 use swarm_plan_core::image::{self, Kind};
-use swarm_plan_core::source::Named;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::{Named, Place, Span};
+use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{command_line, host_port, known, published_at};
@@ -59,7 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &[crate::rules::security::database_without_password::RULE.id],
+    covered_by: &[
+        crate::rules::compose::port_host_ip_ignored::RULE.id,
+        crate::rules::security::database_without_password::RULE.id,
+    ],
     ..Rule::USUAL
 };
 
@@ -84,6 +88,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             place = Place { span: target.span().part(start, start + number.len()), ..target.place };
         }
 
+        // With an address such as `127.0.0.1`, another rule has the same remedy. It covers a finding at its location.
+        if let Some(span) = ignored_address(port, stack) {
+            place.span = span;
+        }
+
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
@@ -97,4 +106,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .note("Published ports bypass `ufw` and `firewalld` rules.")
             .help(help);
     }
+}
+
+/// Returns the location of the problem that Swarm ignores the address of a port.
+fn ignored_address(port: &Port, stack: &Stack) -> Option<Span> {
+    let ignored =
+        stack.problems.iter().filter(|it| matches!(it.fact, Fact::PortAddressIgnored { .. }));
+    ignored.map(|it| it.span).find(|it| port.place.span.contains(*it))
 }

@@ -2,9 +2,10 @@
 //!
 //! ## Why
 //!
-//! The routing mesh publishes a port on every node, even if a node is already using that port. New connections then
-//! go to the container instead of the node. For example, publishing port 22 can lock you out of SSH on all your
-//! nodes.
+//! The routing mesh publishes a port on every node, even if a node is already using that port. Before Docker 29.8, new
+//! connections then go to the container, so publishing port 22 can lock you out of SSH on all your nodes.
+//!
+//! Since Docker 29.8, the node keeps the port. It then publishes none of the service's ports, and only its log says so.
 //!
 //! ## Example
 //!
@@ -28,26 +29,28 @@
 //!
 //! ## Details
 //!
-//! Publishing port 22 through the routing mesh is a warning. The finding is info-level for ports 53 and 111, and
-//! for port 22 with `mode: host`.
+//! Publishing port 22 through the routing mesh is a warning. So is port 53 if your nodes are known to run Docker 29.8 or
+//! newer. Other findings are info-level.
 //!
 //! ## Source
 //!
-//! The usual ports of OpenSSH, systemd-resolved and rpcbind.
+//! The usual ports of OpenSSH, systemd-resolved and rpcbind; moby/moby#39089 and moby/moby#53118.
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::release::Version;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 const SSH_PORT: u32 = 22;
+const DNS_PORT: u32 = 53;
 
 /// Ports that nodes commonly use, each with the program that listens on it.
 const NODE_PORTS: &[(u32, &str)] =
-    &[(SSH_PORT, "the SSH server"), (53, "the name server"), (111, "`rpcbind`")];
+    &[(SSH_PORT, "the SSH server"), (DNS_PORT, "the name server"), (111, "`rpcbind`")];
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-service-port",
@@ -61,34 +64,55 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+/// The first release in which the routing mesh cannot take a port that a program on the node has.
+const BINDS_HOST_PORT: Version = Version(29, 8, 0);
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let node_keeps_port = stack.surroundings.engine.map(|it| it >= BINDS_HOST_PORT);
     for port in &service.ports {
         let Some(published) = &port.published else { continue };
-        let Some((_, what)) = NODE_PORTS.iter().find(|(number, _)| *number == published.value)
+        let Some((number, program)) = NODE_PORTS.iter().find(|(it, _)| *it == published.value)
         else {
             continue;
         };
 
-        if published.value == SSH_PORT && is_tcp_ingress(port) {
-            found
-                .report(published.place, "publishing port 22 will block SSH access to every node")
-                .note("The routing mesh sends new connections on this port to the service, on all nodes.")
-                .help("publish another port, such as 2222, unless SSH on your nodes uses a different one");
-            continue;
-        }
+        let is_ingress = !FieldValue::of(&port.mode).may_be(|it| it == "host");
+        let is_harmful = match *number {
+            SSH_PORT => is_ingress && is_tcp(port),
+            DNS_PORT => is_ingress && node_keeps_port == Some(true),
+            _ => false,
+        };
+        let message = if is_harmful && node_keeps_port == Some(false) {
+            "publishing port 22 will block SSH access to every node".to_owned()
+        } else {
+            format!("port {number} is usually used by {program} of the node")
+        };
+        let example = if *number == SSH_PORT { ", such as 2222" } else { "" };
 
-        let message = format!("port {} is usually used by {what} of the node", published.value);
         found
             .draft()
-            .milder(Severity::Info)
+            .milder_if(!is_harmful, Severity::Info)
             .report(published.place, message)
-            .note("If so, connections to this port go to the container instead.")
-            .help("publish a different port, unless the nodes do not use this one");
+            .note(effect(is_ingress, node_keeps_port))
+            .help(format!("publish another port{example}, unless your nodes do not use this one"));
     }
 }
 
-fn is_tcp_ingress(port: &Port) -> bool {
-    !FieldValue::of(&port.mode).may_be(|it| it == "host")
-        && !FieldValue::of(&port.protocol).is_unknown()
-        && port.transport() == "tcp"
+/// Says what happens on a node that uses the port. `node_keeps_port` is `None` if the version of Docker is unknown.
+fn effect(is_ingress: bool, node_keeps_port: Option<bool>) -> &'static str {
+    match node_keeps_port {
+        _ if !is_ingress => "The task cannot start on a node that uses this port.",
+        Some(true) => "A node that uses this port will publish none of the ports of the service.",
+        Some(false) => {
+            "The routing mesh sends new connections on this port to the service, on all nodes."
+        }
+        None => {
+            "Before Docker 29.8, the service takes the port from the node. Since then, that node \
+             publishes none of the ports of the service."
+        }
+    }
+}
+
+fn is_tcp(port: &Port) -> bool {
+    !FieldValue::of(&port.protocol).is_unknown() && port.transport() == "tcp"
 }

@@ -6,6 +6,8 @@
 //! needs 2 more for the tasks that it replaces. Without an address, a task stays in the state
 //! `New`, and only the log of the manager says why.
 //!
+//! Without an inventory, the rule reports a subnet that is too small even on a single node.
+//!
 //! ## Example
 //!
 //! ```yaml nodes.yml
@@ -48,12 +50,16 @@
 //!
 //! SwarmKit, `manager/allocator/network.go`; moby/moby#37338.
 
-use swarm_plan_core::plan::Cause;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::plan::{Addresses, Cause, subnet_size};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::nodes::SwarmNodes;
+use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{may_skip_virtual_ip, replicas};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::amounts::count;
@@ -65,11 +71,53 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::of(Cause::NoAddresses),
     preset: Preset::Default,
-    check: Check::Cluster(check),
+    check: Check::Several(&[Check::Stack(check_on_any_swarm), Check::Cluster(check)]),
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+
+/// Reports the subnets that are too small for the fewest addresses that their services can need.
+fn check_on_any_swarm(stack: &Stack, found: &mut Findings) {
+    if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
+        return;
+    }
+
+    for network in &stack.networks {
+        let is_overlay = matches!(text(network.driver.as_ref()), "" | "overlay");
+        let subnets = network.subnets.iter().flatten().filter(|it| !it.contains(':'));
+        let Some(first) = subnets.clone().next() else { continue };
+        let Some(size) = subnets.map(|it| subnet_size(it)).sum::<Option<u64>>() else { continue };
+
+        let needs = fewest_addresses(&network.name, stack);
+        if is_overlay && !is_true(&network.external) && needs.used() > size {
+            let message = format!(
+                "network {} has {}, but needs at least {}",
+                code(&network.name),
+                addresses(size),
+                needs.used()
+            );
+            explain(found.report(first.place, message), &needs);
+        }
+    }
+}
+
+/// Counts the addresses on the network with this key if all tasks run on one node.
+fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
+    let joins = |service: &&Named<Service>| {
+        service.networks.iter().any(|it| it.name.value == network)
+            || network == "default" && service.networks.is_empty()
+    };
+
+    let mut needs = Addresses::default();
+    for service in stack.services.iter().filter(joins) {
+        let tasks = replicas(service).unwrap_or(u64::from(service.is_global()));
+        needs.tasks += tasks.min(u32::MAX.into());
+        needs.services_with_address += u64::from(!may_skip_virtual_ip(service));
+    }
+    needs.nodes = needs.tasks.min(1);
+    needs
+}
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(usage) = found.simulation.map(SimulationView::addresses) else { return };
@@ -85,23 +133,32 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             (network.used() + network.surge, " during an update")
         };
 
-        let addresses = if size == 1 { "address" } else { "addresses" };
         let message = format!(
-            "network {} has {size} {addresses}, but needs {wanted}{when}",
-            code(&network.name)
+            "network {} has {}, but needs {wanted}{when}",
+            code(&network.name),
+            addresses(size)
         );
         let finding = found
             .draft()
             .milder_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
             .report(place, message);
-        finding.note(format!(
-            "It needs 1 IP address for each of {}, {} and {}.",
-            count(network.tasks, "task"),
-            count(network.services_with_address, "service"),
-            count(network.nodes, "node")
-        ));
-        finding.help(SuggestedAction::EditNetwork.advise("use a larger subnet"));
+        explain(finding, network);
     }
+}
+
+fn addresses(size: u64) -> String {
+    format!("{size} {}", if size == 1 { "address" } else { "addresses" })
+}
+
+/// Adds what the addresses are needed for, and the help.
+fn explain(finding: &mut Diagnostic, needs: &Addresses) {
+    finding.note(format!(
+        "It needs 1 IP address for each of {}, {} and {}.",
+        count(needs.tasks, "task"),
+        count(needs.services_with_address, "service"),
+        count(needs.nodes, "node")
+    ));
+    finding.help(SuggestedAction::EditNetwork.advise("use a larger subnet"));
 }
 
 /// Returns the location of the network's subnet or declaration, or else of the first service that

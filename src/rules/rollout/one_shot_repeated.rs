@@ -38,13 +38,13 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::swarm::lifetime::one_shot_word;
+use swarm_plan_core::swarm::lifetime::ending_word;
 
 use crate::models::services::{command_line, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::lifetime::{JobRecipe, awaited, policy};
+use crate::rules::shared::lifetime::{JobRecipe, awaited, is_called, policy};
 
 pub(crate) const RULE: Rule = Rule {
     id: "one-shot-repeated",
@@ -62,14 +62,14 @@ fn check(stack: &Stack, found: &mut Findings) {
     let awaited = awaited(stack);
     for service in stack.services.iter().filter(|it| !may_be_job(it) && is_repeated(it)) {
         let is_awaited = awaited.contains(service.name.value.as_str());
-        check_repeated(service, is_awaited, found);
+        check_repeated(service, is_awaited, stack, found);
     }
 }
 
 /// Reports a restarted service that is meant to end, as its command, its `restart` or another service shows.
-fn check_repeated(service: &Named<Service>, is_awaited: bool, found: &mut Findings) {
-    let words: Vec<&str> = command_line(service).map(|it| it.value.as_str()).collect();
-    let command = one_shot_word(&words).and_then(|index| command_line(service).nth(index));
+fn check_repeated(service: &Named<Service>, is_awaited: bool, stack: &Stack, found: &mut Findings) {
+    let ending = ending_word(service, || is_called(service, stack, found));
+    let command = ending.and_then(|index| command_line(service).nth(index));
     // With a policy, another rule reports that `restart` has no effect.
     let never = service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
     let evidence = never.or(command).map(|it| it.place);

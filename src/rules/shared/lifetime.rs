@@ -26,7 +26,7 @@ pub(crate) fn of(service: &Named<Service>, stack: &Stack, found: &Findings) -> L
 }
 
 /// Whether another service of the swarm connects to a service.
-fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool {
+pub(crate) fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool {
     let is_it = |it: &ServiceId| {
         it.service == service.name.value && it.stack == stack.surroundings.stack_name
     };

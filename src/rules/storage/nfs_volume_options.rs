@@ -7,6 +7,7 @@
 //! server is slow, and many programs ignore that.
 //!
 //! - `soft` is only info if no service can write to the volume.
+//! - With `type: nfs4`, `addr` must be an IP address. Docker looks up a host name only for `type: nfs`.
 //! - `credentials=FILE` does not work for CIFS. Only the program `mount.cifs` reads it, and Docker does not run that.
 //!
 //! ## Example
@@ -40,7 +41,8 @@
 //!
 //! ## Source
 //!
-//! The Engine's `local` driver (`volume/local/local_unix.go`); the manual page nfs(5). Reported in docker/cli#2802.
+//! The Engine's `local` driver (`volume/local/local_unix.go`); the manual page nfs(5). Reported in docker/cli#2802
+//! and moby/moby#31365.
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::Volume;
@@ -104,20 +106,40 @@ fn check(stack: &Stack, found: &mut Findings) {
 fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findings) {
     let no_server =
         || format!("no node can mount the volume {name}, because it has no server address");
+    let resolves_names = kind.value == "nfs";
+    let server = if resolves_names { "SERVER" } else { "IP_ADDRESS" };
     let Some(options) = options else {
-        found
-            .report(kind.place, no_server())
-            .help(SuggestedAction::EditVolume.advise("add `o: addr=SERVER,nfsvers=4.2`"));
+        let help = format!("add `o: addr={server},nfsvers=4.2`");
+        found.report(kind.place, no_server()).help(SuggestedAction::EditVolume.advise(help));
         return;
     };
-
-    let mut words = options.value.split(',');
-    let is_known = !FieldValue::of(options).is_unknown();
-    if is_known && !words.any(|it| it.starts_with("addr=")) {
-        found
-            .report(options.place, no_server())
-            .help(SuggestedAction::EditVolume.advise("add `addr=SERVER` to `o`"));
+    if FieldValue::of(options).is_unknown() {
+        return;
     }
+
+    match options.value.split(',').find_map(|it| it.strip_prefix("addr=")) {
+        None => {
+            let help = format!("add `addr={server}` to `o`");
+            found.report(options.place, no_server()).help(SuggestedAction::EditVolume.advise(help));
+        }
+        Some(address) if !resolves_names && is_host_name(address) => {
+            let has_version = options.value.contains("vers=");
+            let version = if has_version { "" } else { ", and add `nfsvers=4` to `o`" };
+            let message = format!(
+                "no node can mount the volume {name}, because Docker does not look up {} for `nfs4`",
+                code(address)
+            );
+            found
+                .report(kind.place, message)
+                .help(SuggestedAction::EditVolume.advise(format!("use `type: nfs`{version}")));
+        }
+        Some(_) => {}
+    }
+}
+
+/// Whether the address of a server is a name. An IPv6 address has colons.
+fn is_host_name(address: &str) -> bool {
+    address.contains(char::is_alphabetic) && !address.contains([':', '{'])
 }
 
 /// Reports `soft` among the `options` of an NFS volume.
