@@ -16,7 +16,7 @@ use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::change::debug_log;
-use crate::change::reach::{DeployUnknowns, ScriptedReloads};
+use crate::change::reach::{DeployUnknowns, ReloadKind, ScriptedReloads};
 use crate::change::read;
 use crate::deploy::DeployInputs;
 use crate::deploy_tools::jinja;
@@ -98,14 +98,20 @@ impl DeployInputs {
                 let shown = self.shown_path(path.clone());
                 let uptake = file.uptake(stack);
                 let name = &service.name.value;
+                let applies_edit = |reload| match reload {
+                    ReloadKind::Restart => true,
+                    // Git replaces a file, but a container keeps the old one if it mounts that file alone.
+                    ReloadKind::Signal => !file.is_alone,
+                    ReloadKind::Request => !file.is_alone && file.accepts_reload_request(stack),
+                };
                 // The tasks pick up the edit themselves, or a script runs `docker service update --force shop_web`.
-                if uptake == ConfigUptake::Applied || reloads.services.contains(name) {
+                if uptake == ConfigUptake::Applied || reloads.of(name).any(applies_edit) {
                     continue;
                 }
 
                 // A command such as `docker restart "$id"` might restart any service.
-                let is_certainly_stale =
-                    uptake == ConfigUptake::Stale && !reloads.has_unknown_service;
+                let is_certainly_stale = uptake == ConfigUptake::Stale
+                    && !reloads.of_unknown_service().any(applies_edit);
                 if is_certainly_stale {
                     facts.stale_configs.entry(name.clone()).or_default().push(shown);
                 } else {
@@ -177,8 +183,7 @@ impl DeployInputs {
         let Some(reach) = &self.deploy.change_context().reach else {
             return ScriptedReloads::default();
         };
-        let keys: Vec<_> = stack.services.iter().map(|it| it.name.value.as_str()).collect();
-        reach.reloads(&self.deploy_commands(), &self.name, &keys)
+        reach.reloads(&self.deploy_commands(), &self.name, stack)
     }
 
     /// Returns where the commands are that really deploy the stack. An example in a document is not traced.
@@ -340,8 +345,24 @@ impl DeployInputs {
         let parts: Vec<_> = path.iter().collect();
         let starts = (1..parts.len().saturating_sub(1)).take(MAX_DEPTH);
         let mut ends = starts.map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
-        ends.find(|it| !old.committed(it).is_empty())
+        let before = ends.clone().find(|it| !old.committed(it).is_empty())?;
+
+        // If the change moves the files to another suffix, the node still has the same ones.
+        let is_moved =
+            ends.any(|after| after != before && is_moved(&before, &after, old, self.tree()));
+        (!is_moved).then_some(before)
     }
+}
+
+/// Whether all files at or below `before` in the tree `old` are at `after` in the tree `new` instead, with the same content.
+fn is_moved(before: &Path, after: &Path, old: &dyn Files, new: &dyn Files) -> bool {
+    old.committed(before).iter().all(|file| {
+        let below = file.strip_prefix(before).unwrap_or(file);
+        let moved: PathBuf = after.iter().chain(below).collect();
+        new.size(file).is_err()
+            && new.size(&moved).is_ok()
+            && read::bytes(old, file) == read::bytes(new, &moved)
+    })
 }
 
 /// Whether a service is known to keep its running tasks, apart from those that scaling removes.

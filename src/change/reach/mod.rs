@@ -33,7 +33,7 @@ mod trace;
 mod versions;
 
 pub(super) use outline::command::deploy_start;
-pub(super) use reloads::ScriptedReloads;
+pub(super) use reloads::{ReloadKind, ScriptedReloads};
 
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher, Hash};

@@ -2,28 +2,43 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::change::reach::names::{referenced_variables, words};
 use crate::change::reach::outline::command::ParsedCommand;
 use crate::change::reach::outline::{ScriptOutline, Statement};
 use crate::change::reach::{ChangeReach, DeployUnknowns};
 
+/// A way to make a service read its mounted files again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::change) enum ReloadKind {
+    /// The container is replaced or restarted, and so mounts its files again.
+    Restart,
+    /// The running program gets a signal or a command, as with `nginx -s reload`.
+    Signal,
+    /// The running program gets a request to `/-/reload`.
+    Request,
+}
+
 /// The services that the scripts of one deploy restart or reload.
 #[derive(Debug, Default)]
 pub(in crate::change) struct ScriptedReloads {
-    /// Their keys in the stack file.
-    pub services: BTreeSet<String>,
-    /// Whether one such command finds its service only when it runs.
-    pub has_unknown_service: bool,
+    /// The key of each service in the stack file, with a way in which it is reloaded.
+    named: BTreeSet<(String, ReloadKind)>,
+    /// The kinds of the commands that find their service only when they run.
+    unnamed: BTreeSet<ReloadKind>,
 }
 
 impl ChangeReach {
     /// Returns the services that the scripts of a deploy restart or reload, as `docker service update --force shop_web`
-    /// does. `service_keys` lists the services as the stack file names them, such as `web`.
+    /// does.
     pub(in crate::change) fn reloads(
         &self,
         deploy: &DeployUnknowns,
         stack_name: &str,
-        service_keys: &[&str],
+        stack: &Stack,
     ) -> ScriptedReloads {
         let mut reloads = ScriptedReloads::default();
         let chain = self.call_chain(&self.entry_points(deploy));
@@ -35,8 +50,10 @@ impl ChangeReach {
 
             let new_outline = versions.outline();
             let run_by_deploy = new_outline.statements.iter().filter(|it| usage.includes(it));
-            for reload in run_by_deploy.filter(|it| it.commands.iter().any(is_reload)) {
-                reloads.add_targets(reload, new_outline, stack_name, service_keys);
+            for statement in run_by_deploy {
+                for kind in statement.commands.iter().filter_map(|it| reload_kind(it, statement)) {
+                    reloads.add_targets(statement, kind, new_outline, stack_name, stack);
+                }
             }
         }
         reloads
@@ -44,13 +61,24 @@ impl ChangeReach {
 }
 
 impl ScriptedReloads {
+    /// Returns the ways in which the service with this key is reloaded.
+    pub(in crate::change) fn of(&self, service: &str) -> impl Iterator<Item = ReloadKind> {
+        self.named.iter().filter(move |(key, _)| key == service).map(|(_, kind)| *kind)
+    }
+
+    /// Returns the ways in which any service might be reloaded.
+    pub(in crate::change) fn of_unknown_service(&self) -> impl Iterator<Item = ReloadKind> {
+        self.unnamed.iter().copied()
+    }
+
     /// Adds the services that the statement `reload` of `script` names, or records that its service is unknown.
     fn add_targets(
         &mut self,
         reload: &Statement,
+        kind: ReloadKind,
         script: &ScriptOutline,
         stack_name: &str,
-        service_keys: &[&str],
+        stack: &Stack,
     ) {
         // The service can be named in the command or in the value of one of its variables, as in
         // `for name in web api; do docker service update --force "shop_$name"; done`.
@@ -61,15 +89,26 @@ impl ScriptedReloads {
         let named_services: Vec<_> = assignments
             .chain([reload])
             .flat_map(|it| words(&it.text))
-            .map(|(_, word)| without_stack_prefix(word, stack_name))
-            .filter(|key| service_keys.contains(key))
+            .filter_map(|(_, word)| {
+                let by_port = || publisher(word, stack).filter(|_| kind == ReloadKind::Request);
+                stack.service(without_stack_prefix(word, stack_name)).or_else(by_port)
+            })
             .collect();
 
         // `docker restart "$1"` and `docker ps -q | xargs docker restart` could restart any service.
         let is_target_computed = !variables.is_empty() || reload.runs("xargs");
-        self.has_unknown_service |= named_services.is_empty() && is_target_computed;
-        self.services.extend(named_services.into_iter().map(str::to_owned));
+        if named_services.is_empty() && is_target_computed {
+            self.unnamed.insert(kind);
+        }
+        self.named.extend(named_services.into_iter().map(|it| (it.name.value.clone(), kind)));
     }
+}
+
+/// Returns the service that publishes a port, such as the `9090` of `localhost:9090`.
+fn publisher<'s>(word: &str, stack: &'s Stack) -> Option<&'s Named<Service>> {
+    let number: u32 = word.parse().ok()?;
+    let is_it = |port: &Port| port.published.as_ref().is_some_and(|it| it.value == number);
+    stack.services.iter().find(|service| service.ports.iter().any(is_it))
 }
 
 /// Returns `web` for `shop_web`, and for the `_web` that follows `${STACK}`.
@@ -77,18 +116,35 @@ fn without_stack_prefix<'a>(word: &'a str, stack: &str) -> &'a str {
     word.strip_prefix(stack).unwrap_or(word).strip_prefix('_').unwrap_or(word)
 }
 
-/// Whether a command replaces the tasks of a service, or tells a container to reload its configuration.
-fn is_reload(command: &ParsedCommand) -> bool {
+/// Returns how a command of a `statement` makes a service read its files again, if it does.
+fn reload_kind(command: &ParsedCommand, statement: &Statement) -> Option<ReloadKind> {
     let has = |wanted: &[&str]| command.has_argument(wanted);
+    if command.is_message() {
+        return None;
+    }
     // This is the endpoint of Prometheus, Alertmanager and Alloy.
     if command.arguments().iter().any(|word| word.contains("/-/reload")) {
-        return !command.is_message();
+        return Some(ReloadKind::Request);
+    }
+    if !command.runs_docker() {
+        return None;
+    }
+    // As in `docker service update --force shop_web`.
+    if has(&["service"]) && has(&["--force", "--force=true", "rm"]) {
+        return Some(ReloadKind::Restart);
     }
 
-    // As in `docker service update --force shop_web`.
-    let replaces_tasks = has(&["service"]) && has(&["--force", "--force=true", "rm"]);
+    // The container of a task has a random name, so `docker restart shop_web` finds none, and neither does Compose.
+    let looks_up_container = statement.text.contains(['$', '`']) || statement.runs("xargs");
+    if !looks_up_container || has(&["compose"]) || command.program() == "docker-compose" {
+        return None;
+    }
+
     // As in `docker kill -s HUP "$id"` and `docker exec "$id" nginx -s reload`.
-    let signals_container =
-        has(&["kill", "restart"]) || has(&["exec"]) && has(&["reload", "graceful"]);
-    command.runs_docker() && !command.is_message() && (replaces_tasks || signals_container)
+    let names_signal =
+        command.arguments().iter().any(|it| it.starts_with("-s") || it.starts_with("--signal"));
+    if has(&["kill"]) && names_signal || has(&["exec"]) && has(&["kill", "reload", "graceful"]) {
+        return Some(ReloadKind::Signal);
+    }
+    has(&["kill", "restart"]).then_some(ReloadKind::Restart)
 }

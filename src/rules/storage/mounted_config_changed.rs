@@ -6,6 +6,9 @@
 //! start, and the edit takes effect at some later restart. The rule skips an application that is known to reload the file,
 //! and a service that the deploy script restarts or reloads, for example with `docker service update --force`.
 //!
+//! A reload is not enough for a file that is mounted without its directory. Git replaces the file, but the container keeps
+//! the old one until it restarts. Prometheus also refuses a request to `/-/reload` unless it has `--web.enable-lifecycle`.
+//!
 //! ## Example
 //!
 //! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
@@ -34,7 +37,7 @@
 //!
 //! ## Fix
 //!
-//! Reload or restart the service after the deploy. With a config that gets a new name for each version, the deploy does that:
+//! Restart the service after the deploy. With a config that gets a new name for each version, the deploy does that:
 //!
 //! ```yaml good
 //! services:
@@ -54,16 +57,20 @@ use std::path::Path;
 use swarm_plan_core::image::program::Reload;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Files, Named, SourceId, decode};
+use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml;
 
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::mounts::ending;
-use crate::models::services::{command_line, named, replicas};
+use crate::models::services::{command_line, guessed_stack, named, replicas};
 use crate::models::traefik::proxy_of;
 use crate::models::words::{path, together};
+use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::shared::built::known_or_base;
+use crate::rules::shared::built::{is_built, known_or_base};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mounted-config-changed",
@@ -84,7 +91,8 @@ const SETTINGS: [&str; 9] =
 /// The endings of files that hold settings or any other data.
 const DATA: [&str; 8] = ["config", "env", "json", "template", "toml", "xml", "yaml", "yml"];
 
-fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let swarm = found.swarm();
     let change = found.change();
     for (key, files) in &change.stale_configs {
         let Some(service) = deployment.stack.service(key) else { continue };
@@ -100,8 +108,25 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding =
             found.report_known_part(service.key("volumes").unwrap_or(service.name.place), message);
         finding.service = Some(key.clone());
-        finding.help("reload the service after the deploy\nor use a config with a new name");
+        if files.iter().any(|it| is_mounted_alone(it, service)) {
+            finding
+                .note("A reload is not enough, because the file is mounted without its directory.");
+        }
+
+        let guessed_stack = guessed_stack(diff, deployment.stack);
+        let restart = SuggestedCommand::docker(&swarm, "service update --force")
+            .service(&Namespace(deployment.name).name_of(key), guessed_stack);
+        let hint = stack_placeholder_hint(guessed_stack);
+        let help = SuggestedAction::Restart(Workload::of(service, deployment.stack))
+            .advise(format!("run `{restart}` after the deploy{hint}"));
+        finding.help(format!("{help}\nor use a config with a new name"));
     }
+}
+
+/// Whether a service has a mount whose source is this file.
+fn is_mounted_alone(file: &str, service: &Service) -> bool {
+    let mut sources = service.volumes.iter().flat_map(|it| &it.source);
+    sources.any(|it| Path::new(&it.value).file_name() == Path::new(file).file_name())
 }
 
 /// A file that a service gets through a bind mount.
@@ -143,6 +168,17 @@ impl MountedFile<'_> {
         // A tag that only the deploy knows is probably new each time.
         let may_restart = self.service.image.iter().any(|it| it.place.is_unset());
         if may_restart { ConfigUptake::Unknown } else { ConfigUptake::Stale }
+    }
+
+    /// Whether the program obeys a request to `/-/reload`. Prometheus needs an option for that.
+    pub(crate) fn accepts_reload_request(&self, stack: &Stack) -> bool {
+        let is_prometheus = known_or_base(self.service, stack)
+            .is_some_and(|it| it.name().rsplit('/').next() == Some("prometheus"));
+        // An image that is built here can have the option in its Dockerfile.
+        let may_have_option = is_built(self.service, stack)
+            || command_line(self.service)
+                .any(|it| it.contains("--web.enable-lifecycle") || could_be_anything(it));
+        !is_prometheus || may_have_option
     }
 
     /// Returns the uptake if the program may read the file again by itself.
