@@ -25,6 +25,7 @@ use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt, clearance, defaults};
+use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::models::calls::{self, ServiceCalls};
@@ -263,7 +264,7 @@ fn certain_verdict(
 fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
-    if loads_ignored_dotenv(stack, context) {
+    if may_load_dotenv(stack, context) {
         stack.beside.dotenv.clear();
     }
     stack.surroundings.routing =
@@ -282,12 +283,20 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         builds: context.method.builds.clone(),
         engine: super::engine::newest(request.cluster, request.levels.engine),
         marked_configs,
+        // The loader of the deploy has recorded these two.
+        refused_commands: stack.surroundings.refused_commands.clone(),
+        has_working_command: stack.surroundings.has_working_command,
+        is_deployed_by_powershell: context.method.is_in_powershell,
         config_targets: stack.surroundings.config_targets.clone(),
         routing: stack.surroundings.routing.clone(),
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
 
+    if !context.method.builds.unpushed.is_empty() {
+        stack.surroundings.given_variables =
+            request.environment.given().names.iter().cloned().collect();
+    }
     if stack.variables.iter().any(|it| !it.is_set) {
         stack.surroundings.set_variables = request.environment.keys().cloned().collect();
     }
@@ -426,11 +435,20 @@ pub fn refusal(stack: &Stack) -> Option<Verdict> {
     stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
 }
 
-/// Whether the deploy script loads the `.env` next to the stack, whose values we leave unknown because Git ignores it.
-fn loads_ignored_dotenv(stack: &Stack, context: &DeployContext) -> bool {
+/// Whether the deploy might load the `.env` next to the stack although we have no values from it: Git ignores the file, or
+/// the script exports variables whose names it computes.
+fn may_load_dotenv(stack: &Stack, context: &DeployContext) -> bool {
+    let method = context.method;
+    let has_computed_exports = method.tool == Some(Tool::Docker)
+        && context.request.environment.given().others
+        && method.absent_env_files.is_empty();
+    if has_computed_exports {
+        return true;
+    }
+
     let (Some(root), Some(dotenv)) = (&stack.unknown.files.repository, beside::dotenv_path(stack))
     else {
         return false;
     };
-    context.method.absent_env_files.iter().any(|file| root.join(file) == dotenv)
+    method.absent_env_files.iter().any(|file| root.join(file) == dotenv)
 }

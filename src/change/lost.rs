@@ -319,6 +319,14 @@ fn lost_files(
 
 /// Whether a deploy loads an env file only if that exists.
 fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
+    let is_among = |files: &[String]| files.iter().any(|it| deploy.root.join(it) == file);
+    let pipeline = deploy.method.pipeline.as_ref();
+    let is_default_of_compose =
+        pipeline.is_some_and(|it| !it.names_env_files && is_among(&it.absent_env_files));
+    if is_default_of_compose && !is_among(&deploy.method.absent_env_files) {
+        return true;
+    }
+
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let callers = deploy.routes.iter().filter_map(|it| it.run.split(' ').next());
     let libraries = deploy.method.loaded.files.iter().map(|it| it.path.as_str());

@@ -56,7 +56,7 @@ use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::repository::discovery::{
     DeployEvidence, DeployId, DeployRoute, Deployment, Inventories, Origin, Project,
     ProjectSettings, ScriptReads, SettingsFile, SkippedInventory, default_stack_name, deployed_by,
-    label,
+    label, path,
 };
 use crate::repository::disk;
 
@@ -218,7 +218,21 @@ impl StackDeploy {
             };
             deploy.listed_nodes = overrides.nodes.map(|path| ListedNodes(inventory_path(path)));
         }
+        deploy.add_dotenv_of_compose(project, stack);
         deploy
+    }
+
+    /// Adds the `.env` that Compose reads by default, if only the settings say that Compose renders the stack.
+    fn add_dotenv_of_compose(&mut self, project: &Project, stack: &Deployment) {
+        let is_declared = self.method.is_rendered_by_compose() && self.method.pipeline.is_none();
+        if !is_declared || self.all_env_files().next().is_some() {
+            return;
+        }
+
+        let dotenv = path::join(stack.files.first().map_or("", |it| path::folder(it)), ".env");
+        if project.overview.files.contains(&dotenv) {
+            self.sourced.push(project.path(&dotenv));
+        }
     }
 
     /// Returns this deploy, whose paths are absolute, with the settings and the inventory of another tree. Fails if

@@ -54,7 +54,10 @@ pub(super) fn of_deploy(
     // Without a deploy command, we only guess that the `.env` next to the stack is sourced. The variables that
     // would be unset without it are marked as assumed.
     let has_no_deploy_command = deploy.from == Some(Origin::Look);
-    if has_no_deploy_command && !deploy.sourced.is_empty() {
+    if has_no_deploy_command
+        && !deploy.sourced.is_empty()
+        && !deploy.method.is_rendered_by_compose()
+    {
         let certain_variables = merge_variables(&[], deploy, workspace, &mut Vec::new())?;
         environment = environment.assuming_more_than(&certain_variables);
     }
@@ -234,7 +237,7 @@ impl DeployInputs {
         let text = script_text(path, self.tree())
             .inspect_err(|error| error.log("values are not traced to an env file"))
             .unwrap_or_default();
-        let is_of_compose = self.deploy.method.pipeline.is_some();
+        let is_of_compose = self.deploy.method.is_rendered_by_compose();
         let parsed =
             if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
         let values = parsed.values(|name, earlier| earlier.or(self.environment.get(name)).cloned());
@@ -413,7 +416,7 @@ impl Reader<'_> {
         };
 
         // In `docker compose config | docker stack deploy -c -`, Compose reads the file, with its own syntax.
-        let is_read_by_compose = deploy.method.pipeline.is_some();
+        let is_read_by_compose = deploy.method.is_rendered_by_compose();
         let file =
             if is_read_by_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
         let unparsed_lines = &file.given_up;

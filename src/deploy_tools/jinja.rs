@@ -38,6 +38,33 @@ pub(crate) fn unread_parts(text: &str) -> Vec<&str> {
     parts
 }
 
+/// Whether a template has statements, and none of them adds or removes a key or a list item. That holds for `raw`, and for
+/// blocks that start and end in one value.
+pub(crate) fn is_structure_fixed(text: &str) -> bool {
+    let mut statements = tags(text);
+    statements.retain(|it| !it.keyword.is_empty());
+
+    let mut open_blocks = 0_usize;
+    let mut line_start = 0;
+    for tag in statements.iter().filter(|it| !matches!(it.keyword, "raw" | "endraw")) {
+        let start = text[..tag.range.start].rfind('\n').map_or(0, |it| it + 1);
+        let before = &text[start..tag.range.start];
+        let is_in_value = before.contains(": ") || before.trim_start().starts_with("- ");
+        if !is_in_value || open_blocks > 0 && start != line_start {
+            return false;
+        }
+
+        line_start = start;
+        match tag.keyword {
+            "if" | "for" => open_blocks += 1,
+            "endif" | "endfor" => open_blocks = open_blocks.saturating_sub(1),
+            "elif" | "else" => {}
+            _ => return false,
+        }
+    }
+    !statements.is_empty()
+}
+
 /// Returns the lines from the first statement to the last, in which the effect of an edit depends on the rendering.
 pub(crate) fn controlled_lines(text: &str) -> Vec<&str> {
     let mut statements = tags(text);

@@ -13,6 +13,7 @@ pub(crate) mod jinja;
 pub(crate) mod loaded;
 mod login;
 pub(crate) mod names;
+pub(crate) mod refused;
 pub(crate) mod shell_file;
 mod source_code;
 mod table;
@@ -167,6 +168,9 @@ pub(crate) struct DeployMethod {
     pub(crate) absent_env_files: Vec<String>,
     /// The scripts with an unfinished merge, by their absolute paths, each with the index of its first such line.
     pub(crate) conflicts: BTreeMap<PathBuf, usize>,
+    pub(crate) refused: refused::RefusedCommands,
+    /// Whether the deploy command is in a PowerShell script.
+    pub(crate) is_in_powershell: bool,
     /// Whether Compose runs the stack files too.
     pub(crate) compose_use: ComposeUse,
     /// The images that scripts of the repository build.
@@ -184,6 +188,11 @@ impl DeployMethod {
     /// Returns the tool, which is Docker unless there is evidence of another.
     pub(crate) fn tool(&self) -> Tool {
         self.tool.unwrap_or(Tool::Docker)
+    }
+
+    /// Whether Compose replaces the variables, and so reads the env files with its own syntax.
+    pub(crate) fn is_rendered_by_compose(&self) -> bool {
+        self.pipeline.is_some() || self.tool() == Tool::ComposeConfig
     }
 
     /// Returns the flags of the deploy, including the defaults of the tool.
@@ -260,6 +269,7 @@ impl DeployMethod {
 
         let is_plain = self.lost_variables.is_empty()
             && misread.is_empty()
+            && self.refused.commands.is_empty()
             && !self.interpolates_twice
             && !self.waits_for_tasks
             && self.compose_use == ComposeUse::No;
@@ -313,6 +323,11 @@ impl StackLoader for ToolLoader {
         for file in &self.misread {
             file.record(sources, input.environment, &mut stack.tool);
         }
+
+        let refused = &self.method.refused;
+        stack.surroundings.refused_commands =
+            refused.commands.iter().map(|it| it.locate(sources)).collect();
+        stack.surroundings.has_working_command = refused.has_alternative;
 
         let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));

@@ -87,6 +87,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(security::database_without_password),
     entry!(network::default_network_used),
     refusal!(DEPENDS_ON_LONG_FORM),
+    entry!(references::deploy_command_refused),
     entry!(rollout::deploy_destination_changed),
     entry!(references::deploy_input_missing),
     entry!(rollout::deploy_over_pending_task),

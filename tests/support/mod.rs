@@ -416,7 +416,8 @@ impl Findings {
     }
 
     /// Returns the findings that the files expect, in the form of `places`. `#~ rule other` marks
-    /// its own line, and `#~^ rule` the line above.
+    /// its own line, and `#~^ rule` the line above. `#~ rule@deploy.sh:1` marks a line of a file of
+    /// which the sources have only an excerpt.
     pub fn marked(&self) -> Vec<(String, usize, String)> {
         let mut marked = Vec::new();
         for (_, source) in self.sources.all() {
@@ -427,7 +428,13 @@ impl Findings {
                     None => (at + 1, mark),
                 };
                 for id in ids.split_whitespace() {
-                    marked.push((file_name(&source.name), line, id.to_owned()));
+                    let (id, place) = id.split_once('@').unwrap_or((id, ""));
+                    marked.push(match place.split_once(':') {
+                        Some((file, line)) => {
+                            (file.to_owned(), line.parse().unwrap(), id.to_owned())
+                        }
+                        None => (file_name(&source.name), line, id.to_owned()),
+                    });
                 }
             }
         }

@@ -1,4 +1,4 @@
-//! Chooses a stack list that is safe to uncomment: it adds no error, and loses nothing that scripts say.
+//! Chooses a stack list that is safe to uncomment: it adds no error or warning, and loses nothing that scripts say.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -26,11 +26,11 @@ pub(super) struct SettingsTrial {
     errors: Vec<(StackPaths, TrialError)>,
 }
 
-/// Identifies an error across trials.
+/// Identifies an error or a warning across trials.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum TrialError {
     Unreadable(StackPaths),
-    Finding { rule: &'static str, file: String, offset: usize },
+    Finding { rule: &'static str, severity: Severity, file: String, offset: usize },
 }
 
 impl SettingsTrial {
@@ -66,16 +66,20 @@ impl SettingsTrial {
         }
         for stack in report.stacks {
             let (paths, _) = &self.deploys[stack.index];
-            for finding in stack.findings.iter().filter(|it| it.severity == Severity::Error) {
+            for finding in stack.findings.iter().filter(|it| it.severity >= Severity::Warning) {
                 let file = stack.sources.get(finding.span.source).name.clone();
-                let error =
-                    TrialError::Finding { rule: finding.rule, file, offset: finding.span.start() };
+                let error = TrialError::Finding {
+                    rule: finding.rule,
+                    severity: finding.severity,
+                    file,
+                    offset: finding.span.start(),
+                };
                 self.errors.push((paths.clone(), error));
             }
         }
     }
 
-    /// Returns the stacks that have an error which they did not have `before`, or that have lost a fact from a script.
+    /// Returns the stacks that have an error or a warning which they did not have `before`, or that have lost a fact from a script.
     pub(super) fn worse_than<'a>(&'a self, before: &'a Self) -> BTreeSet<&'a StackPaths> {
         let known: BTreeSet<_> = before.errors.iter().map(|(_, it)| it).collect();
         let failing =

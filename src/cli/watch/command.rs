@@ -4,6 +4,8 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use swarm_plan_core::shell::deploy::DeployArguments;
+
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
 use crate::remote::engine::ClientOptions;
@@ -51,16 +53,10 @@ impl WatchedCommand {
 
         // Skip to `deploy` or its alias. After it, `-c` names a file instead of a context.
         arguments.find(|word| matches!(*word, "deploy" | "up"))?;
-        while let Some((name, value)) = option(&mut arguments) {
-            match name {
-                "-c" | "--compose-file" => {
-                    command.files.extend(value?.split(',').map(PathBuf::from));
-                }
-                "--detach" | "-d" => command.waits = value == Some("false"),
-                _ if name.starts_with('-') => {}
-                _ => command.name = Some(name.to_owned()),
-            }
-        }
+        let arguments = DeployArguments::read(arguments);
+        command.files = arguments.files().into_iter().map(PathBuf::from).collect();
+        command.waits = arguments.switch("--detach") == Some(false);
+        command.name = arguments.names().last().map(|it| (*it).to_owned());
         Some(command)
     }
 
@@ -92,14 +88,12 @@ impl WatchedCommand {
     }
 }
 
-/// The options that take a value.
-const WITH_VALUE: [&str; 12] = [
+/// The global options of `docker` that take a value.
+const WITH_VALUE: [&str; 10] = [
     "-H",
     "--host",
     "-c",
     "--context",
-    "--compose-file",
-    "--resolve-image",
     "--config",
     "-l",
     "--log-level",

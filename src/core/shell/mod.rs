@@ -2,6 +2,7 @@
 
 pub mod command;
 mod compound;
+pub mod deploy;
 mod line;
 mod parse;
 mod pieces;

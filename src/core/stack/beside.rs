@@ -9,6 +9,7 @@ use indexmap::IndexSet;
 
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
+use crate::shell::deploy::CommandRefusal;
 use crate::source::{Files, Named, Span};
 use crate::stack::derived::DerivedCache;
 use crate::stack::exposure::secret_file;
@@ -81,6 +82,14 @@ pub struct StackContext {
     pub routing: DerivedCache,
     /// The first marker of an unfinished merge in each input that has one.
     pub conflicts: Vec<Span>,
+    /// The commands that are meant to deploy the stack, but that Docker refuses.
+    pub refused_commands: Vec<(Span, CommandRefusal)>,
+    /// Whether another command or a deploy tool deploys the stack in spite of those.
+    pub has_working_command: bool,
+    /// Whether the deploy command is in a PowerShell script.
+    pub is_deployed_by_powershell: bool,
+    /// The variables to which the deploy gives a value that the repository does not have. Empty unless it builds an image.
+    pub given_variables: Vec<String>,
 }
 
 impl StackContext {

@@ -116,6 +116,8 @@ pub enum VariableLoss {
     },
     /// `sudo` starts Docker with a new environment.
     Sudo,
+    /// Only `sudo -E` passes it on, and sudo-rs ignores that option.
+    SudoRs,
 }
 
 /// Whether `docker compose` also runs the files of a stack, and so needs the keys that Swarm ignores.

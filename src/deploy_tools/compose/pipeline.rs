@@ -74,6 +74,8 @@ pub(crate) struct ComposePipeline {
     pub(crate) profiles: Vec<String>,
     /// The env files that Compose would read, but that the repository lacks, relative to its root.
     pub(crate) absent_env_files: Vec<String>,
+    /// Whether `--env-file` names the env files. Otherwise, Compose reads `.env` only if that exists.
+    pub(crate) names_env_files: bool,
     /// False with `--no-normalize`, which leaves objects without names.
     pub(crate) normalizes: bool,
     /// Whether the output can have other forms than those of Compose 2 and later, as with `docker-compose`,
@@ -94,6 +96,7 @@ impl Default for ComposePipeline {
             project_directory: None,
             profiles: Vec::new(),
             absent_env_files: Vec::new(),
+            names_env_files: false,
             normalizes: true,
             has_unknown_format: false,
             is_saved: false,

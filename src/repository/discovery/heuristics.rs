@@ -10,11 +10,11 @@ use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::discovery::marks::without_template_ending;
-use crate::repository::discovery::path;
 use crate::repository::discovery::purpose::{PathPurposes, PathWordMeaning, is_vendored, means};
 use crate::repository::discovery::role::{FileRole, needs_swarm};
-use crate::repository::discovery::stack_file::StackFile;
+use crate::repository::discovery::stack_file::{StackFile, is_true};
 use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::{path, script};
 use crate::repository::disk::discover::{Kind, kind_of};
 
 /// The facts about the repository that the heuristics use.
@@ -61,7 +61,7 @@ pub(super) fn skip_reason(
         return Some(Reason::Override);
     }
 
-    if has_enough_signs(file, stack_file, context) {
+    if has_enough_signs(world, file, stack_file, context) {
         return None;
     }
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
@@ -81,7 +81,12 @@ fn is_skipped_template(file: &str, stack_file: &StackFile, context: &RepositoryC
 }
 
 /// Whether the content, the name or the directory of a file shows that it is a stack.
-fn has_enough_signs(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
+fn has_enough_signs(
+    world: &DiscoveryFiles,
+    file: &str,
+    stack_file: &StackFile,
+    context: &RepositoryContext,
+) -> bool {
     // Require more evidence if the repository has deployed stacks but none in this directory.
     let folder = path::folder(file);
     let is_likely_place = context.folders.contains(folder)
@@ -90,10 +95,30 @@ fn has_enough_signs(file: &str, stack_file: &StackFile, context: &RepositoryCont
     let needed_signs = if is_likely_place { 1 } else { 2 };
     let is_in_collection = context.collections.contains(folder) && !stack_file.is_unreadable;
 
-    stack_file.is_for_swarm
-        || stack_file.signs >= needed_signs
-        || is_called_stack(file)
-        || is_in_collection
+    if stack_file.is_for_swarm || is_called_stack(file) || is_in_collection {
+        return true;
+    }
+
+    // Compose accepts an external secret as long as no service uses it.
+    let false_signs =
+        || if stack_file.has_swarm_object { unused_external_objects(world, file) } else { 0 };
+    stack_file.signs >= needed_signs && stack_file.signs >= needed_signs + false_signs()
+}
+
+/// Counts the external secrets and configs of a file that none of its services uses.
+fn unused_external_objects(world: &DiscoveryFiles, file: &str) -> usize {
+    let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
+    let unused = |kind: &str| {
+        let services = script::entries(root.get("services")).iter();
+        let references = services.filter_map(|it| it.node.get(kind)?.as_list()).flatten();
+        let used: Vec<&str> =
+            references.filter_map(|it| it.get("source").unwrap_or(it).as_text()).collect();
+
+        let objects = script::entries(root.get(kind)).iter();
+        let external = objects.filter(|it| is_true(it.node.get("external")));
+        external.filter(|it| !used.contains(&it.key.text.as_str())).count()
+    };
+    unused("secrets") + unused("configs")
 }
 
 /// Returns the directories for [`RepositoryContext::collections`].

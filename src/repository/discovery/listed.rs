@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::stack::unknown::{Doubt, Unknown};
 
 use crate::deploy_tools::DeployMethod;
 use crate::deploy_tools::command::SwarmSelection;
@@ -179,9 +179,15 @@ fn like_others<'a>(
         deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
 
         if deploy.facts.method.tool.is_none() {
-            let DeployMethod { variables, loaded, lost_variables, .. } = DeployMethod::default();
-            deploy.facts.method =
-                DeployMethod { variables, lost_variables, loaded, ..other.facts.method.clone() };
+            let DeployMethod { variables, loaded, lost_variables, refused, .. } =
+                DeployMethod::default();
+            deploy.facts.method = DeployMethod {
+                variables,
+                lost_variables,
+                loaded,
+                refused,
+                ..other.facts.method.clone()
+            };
         }
         // The command for production does not say how to reach the swarm of an entry for staging.
         if other.facts.routes.iter().any(|it| it.target.selects_swarm()) {
@@ -198,14 +204,24 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
     deploy.facts.method.clone_from(&command.facts.method);
     deploy.facts.routes.clone_from(&command.facts.routes);
     deploy.facts.parts.clone_from(&command.facts.parts);
-    if command.stack.from != Origin::Look {
+    deploy.facts.unknown = Unknown { name: false, ..command.facts.unknown.clone() };
+
+    let unknown = &mut deploy.facts.unknown;
+    if command.stack.from == Origin::Look {
+        // The entry says which files form the stack, and its `env-files` and `given` say which variables are set. It
+        // does not say what happens to those files, so the other doubts remain.
+        unknown.variables = false;
+        unknown.partial = None;
+        unknown.candidates = None;
+        unknown.doubt.take_if(|it| *it == Doubt::GuessedMerge);
+    } else {
         deploy.facts.sourced.clone_from(&command.stack.env_files);
-        deploy.facts.unknown = Unknown { name: false, ..command.facts.unknown.clone() };
-        // With `rewritten-by`, the settings say how the stack is deployed, even if only a document has its command.
-        let has_rewriter =
-            entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
-        deploy.facts.unknown.is_undeployed &= !has_rewriter;
     }
+
+    // With `rewritten-by`, the settings say how the stack is deployed, even if only a document has its command.
+    let has_rewriter =
+        entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
+    unknown.is_undeployed &= !has_rewriter;
     deploy
 }
 

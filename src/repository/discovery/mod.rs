@@ -48,6 +48,7 @@ mod placeholder;
 pub(crate) mod programs;
 mod purpose;
 mod read;
+mod refused;
 mod refuted;
 mod resolve;
 mod role;
@@ -175,6 +176,7 @@ fn discover(
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     conflicts::record(tree, &all_scripts, &mut stacks);
+    refused::record(tree, &facts, &mut stacks);
     forgotten::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);

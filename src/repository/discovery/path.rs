@@ -3,6 +3,10 @@
 //! Paths inside the tree are relative to its root, and paths outside it start with `/` or `..`. In
 //! scripts, `//` denotes the root of the tree, so that a script can refer to its own directory.
 
+use std::hash::{BuildHasher, Hash};
+
+use rustc_hash::FxBuildHasher;
+
 const ROOT: &str = "//";
 
 /// The root of the tree as [`rooted`] writes it.
@@ -64,9 +68,9 @@ pub(crate) fn ancestors(folder: &str) -> Vec<String> {
 /// The start of the paths that `mktemp` prints.
 const TEMPORARY: &str = "/tmp/tmp.";
 
-/// Returns the path that the `mktemp` at the byte offset `at` of a script prints.
-pub(super) fn temporary(at: usize) -> String {
-    format!("{TEMPORARY}{at}")
+/// Returns the path that `mktemp` prints. `call` tells this call from all others.
+pub(super) fn temporary(call: impl Hash) -> String {
+    format!("{TEMPORARY}{:08x}", FxBuildHasher.hash_one(call) >> 32)
 }
 
 /// Returns whether a path is one that `mktemp` printed, or is below one.

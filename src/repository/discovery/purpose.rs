@@ -72,7 +72,7 @@ fn meanings(word: &str) -> &'static [PathWordMeaning] {
         }
         "examples" | "samples" | "fixtures" | "docs" => &[SampleDirectory, Illustration],
         "template" => &[SampleDirectory, SampleFile],
-        "templates" | "demos" | "backup" => &[SampleDirectory],
+        "templates" | "demos" | "drafts" | "backup" => &[SampleDirectory],
         "changelog" | "cookiecutter" | "doc" | "readme" => &[Illustration],
 
         "bak" => &[Retired, Illustration],

@@ -76,7 +76,7 @@ fn service_names(world: &DiscoveryFiles, file: &str) -> BTreeSet<String> {
 }
 
 /// Whether Docker refuses a file, and only for what Compose accepts.
-fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
+pub(super) fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
     let text = world.stack_text(file);
     if !rules::may_need_compose(&text) {
         return false;

@@ -177,6 +177,10 @@ impl Resolver<'_, '_> {
             return Vec::new();
         }
 
+        if let Some(path) = self.sent_file(source, wanted) {
+            return vec![PathMatch { path, values: Vec::new() }];
+        }
+
         let mut found = self.find(source, wanted, SearchAmong::StackFiles);
         if let [only] = &found[..]
             && self.is_of_other_stack(source, wanted, &only.path)
@@ -200,6 +204,29 @@ impl Resolver<'_, '_> {
         }
 
         if found.is_empty() { self.other(source, wanted) } else { found }
+    }
+
+    /// Returns the stack file that the script probably sends to the path `wanted` in a way that was not followed, such as
+    /// in a variable. It is the only one of that name which the script mentions.
+    fn sent_file(&self, source: &ScriptPath, wanted: &str) -> Option<String> {
+        let name = path::name(wanted);
+        let target = likely_path(source, wanted);
+        let writes_target = |made: &GeneratedFile| {
+            made.by == self.deploy.path
+                && made.file.path.ends_with(name)
+                && likely_path(&made.file, &made.file.path) == target
+        };
+        if !self.facts.made.iter().any(writes_target) {
+            return None;
+        }
+
+        let script = self.world.tree.text(&self.deploy.path)?;
+        let words = script.split(|it: char| it.is_whitespace() || "\"'`()<>=,;".contains(it));
+        let mut mentioned = words
+            .map(|it| it.trim_start_matches("./"))
+            .filter(|it| path::name(it) == name && self.world.stack_files.contains_key(*it));
+        let first = mentioned.next()?;
+        mentioned.all(|it| it == first).then(|| first.to_owned())
     }
 
     /// Returns whether a file only has the name of the one that a command deploys: it is retired, or is in a
@@ -592,7 +619,8 @@ impl Resolver<'_, '_> {
         }
 
         let is_passed = |variable: &LostVariable| {
-            variable.cause == VariableLoss::Sudo && !reading.renderings.is_empty()
+            matches!(variable.cause, VariableLoss::Sudo | VariableLoss::SudoRs)
+                && !reading.renderings.is_empty()
                 || variable.cause == VariableLoss::NotExported && given.holds(&variable.name)
         };
         self.deploy.method.lost_variables.iter().filter(|it| !is_passed(it)).cloned().collect()

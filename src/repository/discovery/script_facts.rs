@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
+use swarm_plan_core::shell::deploy::CommandRefusal;
 use swarm_plan_core::stack::Object;
 
 use crate::analysis::not_checked::UnreadFilePart;
@@ -41,6 +42,8 @@ pub(super) struct ScriptFacts {
     first_of_run: usize,
     /// The number of undecided conditions so far in the current run.
     pub(super) conditions: usize,
+    /// The number of calls of `mktemp` so far.
+    temporary_paths: usize,
     /// The scripts and Make targets that the run has called and that have not returned yet.
     pub(super) calls: Vec<String>,
     /// Whether the file that is being read is documentation.
@@ -101,6 +104,8 @@ pub(super) struct DeployCommand {
     pub(super) method: DeployMethod,
     /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
     pub(super) partial: Option<String>,
+    /// Why Docker refuses its arguments.
+    pub(super) refusal: Option<CommandRefusal>,
     pub(super) run: String,
     pub(super) position: usize,
     pub(super) trail: RunState,
@@ -134,7 +139,7 @@ pub(super) struct GeneratedFile {
     pub(super) by: String,
     pub(super) file: ScriptPath,
     pub(super) from: ProgramOutput,
-    /// When the file is written, if its variables are replaced.
+    /// When the file is written, if a command generates it from other files.
     pub(super) moment: Option<RunMoment>,
 }
 
@@ -280,6 +285,12 @@ impl ScriptFacts {
         self.conditions
     }
 
+    /// Returns the output of `mktemp`, which differs for each call.
+    pub(super) fn new_temporary_path(&mut self) -> String {
+        self.temporary_paths += 1;
+        path::temporary((&self.run, self.temporary_paths))
+    }
+
     /// Drops what a script or target would deploy without its parameters, if a caller supplies them.
     fn drop_uncalled(&mut self) {
         let (mut called, mut rest): (Vec<_>, Vec<_>) =
@@ -314,13 +325,14 @@ impl ScriptFacts {
         last: &'f GeneratedFile,
         deploy: &DeployCommand,
     ) -> Vec<&'f ProgramOutput> {
-        if last.moment.is_none() {
-            return vec![&last.from];
+        if last.moment.is_none() || last.from.renderings.is_empty() {
+            return vec![&self.latest_write(last, deploy).from];
         }
 
         let is_same = |made: &&GeneratedFile| {
             made.file.path == last.file.path
                 && made.moment.is_some()
+                && !made.from.renderings.is_empty()
                 && !made.from.sources.is_empty()
         };
         let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(is_same).collect();
@@ -346,6 +358,21 @@ impl ScriptFacts {
         writes.into_iter().skip(excess).map(|it| &it.from).collect()
     }
 
+    /// Returns the write of a file that `deploy` sees. A script can reuse one path for several stacks, so that need not be
+    /// the `last` one.
+    fn latest_write<'f>(
+        &'f self,
+        last: &'f GeneratedFile,
+        deploy: &DeployCommand,
+    ) -> &'f GeneratedFile {
+        let is_seen = |made: &&GeneratedFile| {
+            made.file == last.file
+                && made.moment.as_ref().is_some_and(|it| it.before(deploy).is_some())
+                && !made.from.sources.contains(&made.file)
+        };
+        self.made.iter().rfind(is_seen).unwrap_or(last)
+    }
+
     /// Like [`Self::made`], for a command that runs in `state`.
     pub(super) fn wrote(
         &mut self,
@@ -356,7 +383,11 @@ impl ScriptFacts {
     ) {
         let count = self.made.len();
         self.made(place, state.source(path), from);
-        if self.made.get(count).is_some_and(|it| !it.from.renderings.is_empty()) {
+        if self
+            .made
+            .get(count)
+            .is_some_and(|it| !it.from.renderings.is_empty() || !it.from.sources.is_empty())
+        {
             self.made[count].moment = Some(self.moment(state));
         }
     }
@@ -463,6 +494,7 @@ impl ScriptFacts {
             has_unread_list: self.unread_loops > 0,
             method,
             partial: None,
+            refusal: None,
         });
 
         let deploy = self.deploys.last_mut()?;

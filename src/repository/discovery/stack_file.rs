@@ -3,19 +3,21 @@
 use std::collections::BTreeSet;
 
 use memchr::memmem;
+use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
 use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
+use crate::deploy_tools::jinja;
 use crate::models::words::nearest;
 use crate::repository::discovery::marks::{marks, template_marks};
 use crate::repository::discovery::resolve::is_stack_name;
 use crate::repository::discovery::role::is_named_for_swarm;
 use crate::repository::discovery::scan::scan;
 use crate::repository::discovery::script;
-use crate::repository::discovery::shell::{options, positionals, used};
+use crate::repository::discovery::shell::used;
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.
@@ -67,12 +69,10 @@ impl CommentedDeploy {
     fn read(text: &str, line: usize) -> Option<Self> {
         let (_, arguments) = text.trim_start().strip_prefix('#')?.split_once("stack deploy ")?;
         let arguments = arguments.split(['`', '#']).next()?.split_whitespace();
-        let words: Vec<String> = arguments.map(str::to_owned).collect();
-        let [name] = positionals(&words, &["-c", "--compose-file", "--resolve-image"])[..] else {
-            return None;
-        };
-        let files = options(&words, &["-c", "--compose-file"]);
-        is_stack_name(name).then(|| Self { line, files, name: name.clone() })
+        let arguments = DeployArguments::read(arguments);
+        let [name] = *arguments.names() else { return None };
+        let files = arguments.files().into_iter().map(str::to_owned).collect();
+        is_stack_name(name).then(|| Self { line, files, name: name.to_owned() })
     }
 }
 
@@ -146,10 +146,11 @@ impl StackFile {
 
         // A template can become valid YAML if its placeholders are taken for words.
         let mut document = yaml::parse(SourceId::default(), text);
-        let placeholders =
+        let mut placeholders =
             if document.errors.is_empty() { Vec::new() } else { template_marks(text) };
         let needs_marks = !placeholders.is_empty();
         if needs_marks {
+            placeholders.extend(jinja::unread_parts(text).into_iter().map(str::to_owned));
             document =
                 swarm_plan_core::stack::marks::parse(SourceId::default(), text, &placeholders);
         }
@@ -327,10 +328,16 @@ fn is_template(text: &str) -> bool {
     let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
     let is_directive =
         |line: &str| line.starts_with("{{") && line.ends_with("}}") && marks(line).next().is_some();
-    has("{%")
+    has("{%") && !has_only_statements_in_values(text)
         || has("{# ") && has(" #}")
         || has("<%")
         || has("{{") && text.lines().map(str::trim).any(is_directive)
+}
+
+/// Whether the Jinja statements of a template leave its keys and lists as they are, so that the rest can be checked.
+fn has_only_statements_in_values(text: &str) -> bool {
+    // Without a placeholder, nothing later shows that the file is rendered.
+    jinja::is_structure_fixed(text) && !template_marks(text).is_empty()
 }
 
 fn signs(service: &Map) -> usize {
@@ -352,7 +359,8 @@ fn entries<'n>(root: &'n Map, kind: &str) -> impl Iterator<Item = &'n Map> {
     all.iter().filter_map(|it| it.node.as_map())
 }
 
-fn is_true(node: Option<&Node>) -> bool {
+/// Whether the value of `external` is true, or is a mapping with a name.
+pub(super) fn is_true(node: Option<&Node>) -> bool {
     node.is_some_and(|it| it.as_bool() == Some(true) || it.as_map().is_some())
 }
 

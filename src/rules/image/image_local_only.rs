@@ -33,7 +33,8 @@
 //! `library`. Reported in moby/moby#31357.
 
 use swarm_plan_core::image::facts::ImageFacts;
-use swarm_plan_core::image::{is_official, repository};
+use swarm_plan_core::image::{is_official, repository, tag};
+use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
@@ -99,12 +100,39 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Whether the deploy builds the image under a fixed tag, and nothing else replaces the tasks.
 fn stays_on_old_build(service: &Named<Service>, image: &Text, stack: &Stack) -> bool {
-    // A value that the deploy sets, such as the time of the build, can change the service.
-    let is_in_service = |it: &VariableUse| it.path.get(1) == Some(&service.name.value);
+    let changes_service = |it: &VariableUse| {
+        it.path.get(1) == Some(&service.name.value) && may_differ_per_build(&it.name, stack)
+    };
+    // A version in a variable is probably raised for each release.
+    let is_fixed = !image.place.is_interpolated() || tag(image).is_none_or(|it| it == "latest");
     stack.surroundings.builds.misses(image, &service.name)
-        && !image.place.is_interpolated()
+        && is_fixed
         && !may_be_job(service)
-        && !stack.unknown_uses().any(is_in_service)
+        && !stack.unknown_uses().any(changes_service)
+}
+
+/// Whether a variable might get a new value with each build, as its time or its commit does. Swarm then replaces the tasks.
+fn may_differ_per_build(variable: &str, stack: &Stack) -> bool {
+    const OF_BUILD: [&str; 12] = [
+        "BUILD",
+        "BUILT",
+        "COMMIT",
+        "DATE",
+        "DEPLOY",
+        "HASH",
+        "RELEASE",
+        "REVISION",
+        "SHA",
+        "TAG",
+        "TIMESTAMP",
+        "VERSION",
+    ];
+    const OF_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
+
+    let is_computed = stack.surroundings.given_variables.iter().any(|it| it == variable)
+        && !OF_SHELL.contains(&variable);
+    !is_secret_name(variable)
+        && (is_computed || variable.split('_').any(|it| OF_BUILD.contains(&it)))
 }
 
 /// Returns whether an image name has no variable before its tag. Such a variable could add a

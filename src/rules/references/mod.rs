@@ -4,6 +4,7 @@ pub(super) mod called_port_closed;
 pub(super) mod called_service_removed;
 pub(super) mod config_must_be_writable;
 pub(super) mod config_path_not_read;
+pub(super) mod deploy_command_refused;
 pub(super) mod deploy_input_missing;
 pub(super) mod localhost_for_service;
 pub(super) mod merge_conflict;

@@ -54,6 +54,11 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
 
+/// The commands that export the variables of `.env`.
+const IN_SHELL: &str = "set -a; . ./.env; set +a";
+const IN_POWERSHELL: &str =
+    r#"switch -Regex -File .env { '^(\w+)=(.*)' { Set-Item "env:$($Matches[1])" $Matches[2] } }"#;
+
 fn check(stack: &Stack, found: &mut Findings) {
     let is_lost = |variable: &&VariableUse| {
         stack.assumed.contains(&variable.name)
@@ -69,8 +74,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         others => format!("{} and {others} more variables are", code(&first.name)),
     };
     let message = format!("{names} set only in `.env`, which `docker stack deploy` does not read");
-    found.report(Place { span: first.span, ..first.place }, message).help(
-        "run `set -a; . ./.env; set +a` before the deploy\n\
-         pass `--env-file .env` to swarm-plan to check with these values",
-    );
+    let load = if stack.surroundings.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
+    found.report(Place { span: first.span, ..first.place }, message).help(format!(
+        "run `{load}` before the deploy\n\
+         pass `--env-file .env` to swarm-plan to check with these values"
+    ));
 }

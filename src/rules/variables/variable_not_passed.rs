@@ -28,8 +28,9 @@
 //! docker stack deploy -c stack.yml shop
 //! ```
 //!
-//! With `sudo`, name each variable, as in `sudo --preserve-env=TAG,PORT`. Avoid `sudo -E`, because sudo-rs, the
-//! default since Ubuntu 25.10, ignores it.
+//! With `sudo`, name each variable, as in `sudo --preserve-env=TAG,PORT`. If sudoers only allows you certain
+//! commands, their rule needs the tag `SETENV:` for that. Avoid `sudo -E`, because sudo-rs, the default since
+//! Ubuntu 25.10, ignores it. A variable that relies on it gets an info-level finding.
 //!
 //! ## Details
 //!
@@ -64,13 +65,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { loses_variable: true, can_be_info: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     // A line that the shell misreads has its own finding.
     let mut reported: BTreeSet<&str> =
         stack.tool.misread_lines.iter().map(|it| it.name.as_str()).collect();
     let mut dropped = Vec::new();
+    let mut at_risk = Vec::new();
     for lost in &stack.tool.lost_variables {
         if matches!(lost.cause, VariableLoss::NotLoaded { .. }) || !reported.insert(&lost.name) {
             continue;
@@ -80,12 +83,14 @@ fn check(stack: &Stack, found: &mut Findings) {
         match lost.cause {
             VariableLoss::NotExported => not_exported(lost, used, found),
             VariableLoss::Sudo => dropped.push((lost, used)),
+            VariableLoss::SudoRs => at_risk.push((lost, used)),
             VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, found),
             VariableLoss::NotLoaded { .. } => {}
         }
     }
 
     dropped_by_sudo(&dropped, found);
+    dropped_by_sudo_rs(&at_risk, found);
     not_loaded(stack, &reported, found);
 }
 
@@ -119,8 +124,30 @@ fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], found: &mut Findin
             .caused_by(cause)
             .report(Place { span: used.span, ..used.place }, message)
             .note(consequence(lost))
+            .note(NEEDS_SETENV)
             .help(format!("add `--preserve-env={}` after `sudo`", names.join(",")));
     }
+}
+
+/// Without the tag, `sudo` refuses to run the command at all.
+const NEEDS_SETENV: &str = "Unless sudoers allows you `ALL` commands, `--preserve-env` needs the tag \
+                            `SETENV:` in the rule for `docker`.";
+
+/// Reports the variables that only `sudo -E` passes on, at the first of them.
+fn dropped_by_sudo_rs(at_risk: &[(&LostVariable, &VariableUse)], found: &mut Findings) {
+    let Some((lost, used)) = at_risk.first() else { return };
+    let names: Vec<_> = at_risk.iter().map(|(lost, _)| lost.name.as_str()).collect();
+    let message = format!("`sudo -E` might not pass {} to Docker", listed(names.iter().copied()));
+    found
+        .draft()
+        .milder(Severity::Info)
+        .report(Place { span: used.span, ..used.place }, message)
+        .note("sudo-rs, the default since Ubuntu 25.10, ignores `-E`.")
+        .help(format!(
+            "replace `-E` with `--preserve-env={}` at {}",
+            names.join(","),
+            location(lost)
+        ));
 }
 
 fn location(lost: &LostVariable) -> String {

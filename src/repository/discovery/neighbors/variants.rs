@@ -27,7 +27,8 @@ pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> Pat
 }
 
 /// Words that mark a file as a variant of another file.
-const VARIANTS: &[&str] = &["alternative", "backup", "base", "copy", "new", "old", "override"];
+const VARIANTS: &[&str] =
+    &["alternative", "backup", "base", "copy", "draft", "new", "old", "override", "wip"];
 
 /// Gives equal texts the same number, which is faster to compare.
 #[derive(Default)]
@@ -47,6 +48,8 @@ pub(super) struct StackTraits {
     files: Vec<usize>,
     /// The script that deploys it.
     by: Option<usize>,
+    /// Whether neither a script nor the user says that it is deployed.
+    is_guessed: bool,
     /// The environments that its name and path mention.
     environments: EnvironmentSet,
     /// The words of its path.
@@ -114,6 +117,7 @@ impl StackTraits {
             name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
             files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
             by: home.by.as_ref().map(|it| numbers.of(&it.to_string_lossy())),
+            is_guessed: home.by.is_none() && !home.is_named,
             environments,
             words: all_words,
             own_words: numbers.of(&words.join(" ")),
@@ -139,8 +143,17 @@ impl StackTraits {
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path
+            || self.is_draft_of(other)
             || self.is_like(other, tie)
             || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
+    }
+
+    /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.
+    fn is_draft_of(&self, other: &Self) -> bool {
+        self.is_guessed
+            && other.is_guessed
+            && !self.services.is_empty()
+            && self.services == other.services
     }
 
     /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.

@@ -8,6 +8,7 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::deploy_tools::loaded::EnvFileSyntax;
 use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::path;
+use crate::repository::discovery::refuted::needs_compose;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, scalar};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
@@ -51,14 +52,20 @@ fn deployments_with_lines(
     found
 }
 
-/// Records the deployments of a file, if one of them is for a swarm.
+/// Records the deployments of a file, unless they are Compose projects.
 fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let found = deployments_with_lines(world, &script.text, &facts.budget);
 
     // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
     let is_for_swarm =
         |file: &String| world.stack_files.get(file).is_some_and(|it| it.signs > 0 || it.is_unread);
-    if !found.iter().any(|(_, deployment)| deployment.files.iter().any(is_for_swarm)) {
+    let is_for_compose = |file: &String| {
+        world.stack_files.get(file).is_some_and(|it| it.builds)
+            || world.stack_text(file).contains("container_name:")
+            || needs_compose(world, file)
+    };
+    let files = || found.iter().flat_map(|(_, deployment)| &deployment.files);
+    if !files().any(is_for_swarm) && files().any(is_for_compose) {
         return;
     }
 

@@ -450,6 +450,7 @@ fn as_export(words: &[String]) -> Option<String> {
     let mut arguments = arguments.iter().map(|it| it.replace('"', ""));
     let name = match command.to_ascii_lowercase().as_str() {
         "::setenvironmentvariable" => arguments.next()?,
+        "invoke-expression" | "iex" => arguments.find(|it| it.contains("env:"))?,
         "set-item" | "si" | "new-item" | "ni" | "set-content" => arguments.find_map(|path| {
             let (drive, name) = path.split_once(':')?;
             drive.eq_ignore_ascii_case("env").then(|| name.trim_start_matches('/').to_owned())

@@ -46,6 +46,7 @@ impl ShellInterpreter<'_, '_> {
                 }
                 print(&mut state, found.join("\n"));
             }
+            "mktemp" => print(&mut state, self.facts.new_temporary_path()),
             "true" => {}
             _ => {
                 let text = self.known_output(&state, name, words)?;
@@ -68,7 +69,6 @@ impl ShellInterpreter<'_, '_> {
             }
             "git" if words.iter().any(|it| it == "--show-toplevel") => path::rooted(""),
             "ls" => self.listed(state, words).join("\n"),
-            "mktemp" => path::temporary(self.at),
             _ => return None,
         })
     }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use swarm_plan_core::image::facts::Expiry;
+use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::shell::{is_name, without_wrappers};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
@@ -18,7 +19,7 @@ use crate::repository::discovery::shell::client::{DockerCall, limit_logins};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::{ProgramOutput, ScriptPath, ShellState};
-use crate::repository::discovery::shell::sudo::may_pass_variables;
+use crate::repository::discovery::shell::sudo::{kept_only_by_option, may_pass_variables};
 
 /// The commands of Compose that end its global options.
 const COMPOSE_COMMANDS: [&str; 12] = [
@@ -141,27 +142,38 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets `docker stack deploy`, whose arguments start at the index `at`.
     fn deploy(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
-        let (before, arguments) = words.split_at(at);
-        let paths = options(arguments, &["-c", "--compose-file"]);
+        let (before, after) = words.split_at(at);
+        // A variable can hold an option by default, as `${FLAGS:---prune}` does.
+        let is_default_option = |word: &str| {
+            !word.starts_with('-')
+                && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
+        };
+        let arguments = DeployArguments::read(after.iter().map(String::as_str));
+        let refusal = arguments.refusal(placeholder::is_known).filter(|_| runs_docker(before));
+
+        let mut paths = arguments.files();
+        if paths.is_empty() && refusal.is_some() && !self.place.is_document {
+            paths = arguments.meant_files();
+        }
         if paths.is_empty() {
             return state.clone();
         }
 
-        let files = paths
-            .iter()
-            .flat_map(|it| it.split(','))
-            .map(|it| self.deployed_file(state, it))
-            .collect();
-        let name = stack_name(arguments);
+        let files = paths.iter().map(|it| self.deployed_file(state, it)).collect();
+        // Other words without an option can be variables that hold flags.
+        let mut names = arguments.names().iter().copied().filter(|it| !is_default_option(it));
+        let name = names.clone().find(|it| placeholder::is_known(it)).or(names.next_back());
         let mut method = DeployMethod {
-            flags: deploy_flags(arguments),
-            waits_for_tasks: waits_for_tasks(arguments),
+            flags: deploy_flags(after),
+            waits_for_tasks: arguments.switch("--detach") == Some(false),
             lost_variables: self.lost_variables(state, before),
+            is_in_powershell: self.place.path.rsplit('.').next() == Some("ps1"),
             ..DeployMethod::default()
         };
 
         // An unknown word that is neither a file nor the name can contain any flag.
-        let has_hidden_flags = count_unknown(arguments) > count_unknown(paths.iter().chain(&name));
+        let has_hidden_flags = count_unknown(after.iter().map(String::as_str))
+            > count_unknown(paths.iter().copied().chain(name));
         if !has_hidden_flags {
             method.flags = method.flags.or(DeployFlags::DOCKER);
         }
@@ -175,7 +187,9 @@ impl ShellInterpreter<'_, '_> {
 
         let machine = client.machine();
         let inner = behind_wrappers(client.aimed(), before);
+        let name = name.map(str::to_owned);
         if let Some(deploy) = self.facts.deploy(self.place, self.at, &inner, name, files, method) {
+            deploy.refusal = refusal;
             limit_logins(&mut deploy.method.logins, machine.as_deref());
         }
         state.clone()
@@ -198,7 +212,8 @@ impl ShellInterpreter<'_, '_> {
     fn lost_variables(&self, state: &ShellState, words: &[String]) -> Vec<LostVariable> {
         // An unknown word, as in `env $SETTINGS docker …`, might pass any variable.
         let has_unknown_word = words.iter().any(|it| may_pass_variables(it));
-        let count = state.unexported.len() + state.dropped_by_sudo.len();
+        let at_risk = kept_only_by_option(state, words);
+        let count = state.unexported.len() + state.dropped_by_sudo.len() + at_risk.len();
         if self.facts.is_example || has_unknown_word || count == 0 {
             return Vec::new();
         }
@@ -215,6 +230,8 @@ impl ShellInterpreter<'_, '_> {
             let dropped = state.dropped_by_sudo.iter().filter(|it| !state.given.contains(it));
             lost.extend(dropped.map(|it| (it, VariableLoss::Sudo)));
         }
+
+        lost.extend(at_risk.into_iter().map(|it| (it, VariableLoss::SudoRs)));
 
         let assignments = words.iter().filter_map(|it| it.split_once('='));
         lost.retain(|(name, _)| assignments.clone().all(|(assigned, _)| assigned != *name));
@@ -283,6 +300,7 @@ impl ShellInterpreter<'_, '_> {
     ) {
         let mut wanted = options(global, &["--env-file"]);
         let is_named = !wanted.is_empty();
+        pipeline.names_env_files = is_named;
         if !is_named {
             let directory = options(global, &["--project-directory"]).pop();
             let of_first_file = printed.sources.first().map_or("", |it| path::folder(&it.path));
@@ -364,24 +382,19 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-fn count_unknown<'w>(words: impl IntoIterator<Item = &'w String>) -> usize {
+fn count_unknown<'w>(words: impl IntoIterator<Item = &'w str>) -> usize {
     words.into_iter().filter(|it| !placeholder::is_known(it)).count()
 }
 
-/// Whether the arguments of a deploy have `--detach=false`.
-fn waits_for_tasks(words: &[String]) -> bool {
-    let detach = words
-        .iter()
-        .rev()
-        .find_map(|it| it.strip_prefix("--detach=").or_else(|| it.strip_prefix("-d=")));
-    detach.is_some_and(|it| it.eq_ignore_ascii_case("false") || it == "0")
+/// Whether a command that starts with `words` certainly passes its arguments to Docker.
+fn runs_docker(words: &[String]) -> bool {
+    let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
+    matches!(ProgramAction::of(program), ProgramAction::Docker | ProgramAction::RunsRemotely)
 }
 
 /// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
 fn behind_wrappers(mut state: ShellState, words: &[String]) -> ShellState {
-    let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
-    state.is_opaque |=
-        !matches!(ProgramAction::of(program), ProgramAction::Docker | ProgramAction::RunsRemotely);
+    state.is_opaque |= !runs_docker(words);
 
     if ssh_destination(words).is_some() {
         for name in state.given.clone().iter() {
@@ -451,19 +464,11 @@ pub(in crate::repository::discovery) fn deploy_flags(words: &[String]) -> Deploy
         .iter()
         .map(|it| placeholder::settled(it).map_or_else(|| it.clone(), Into::into))
         .collect();
-    let switch = |name: &str| {
-        match words.iter().rev().find_map(|it| it.strip_prefix(name))? {
-            "=false" | "=False" | "=FALSE" | "=f" | "=F" | "=0" => Some(false),
-            // An unknown value can be true.
-            _ => Some(true),
-        }
-    };
-
-    let resolve_image = options(&words, &["--resolve-image"]).pop();
+    let arguments = DeployArguments::read(words.iter().map(String::as_str));
     DeployFlags {
-        prune: switch("--prune"),
-        resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
-        with_registry_auth: switch("--with-registry-auth"),
+        prune: arguments.switch("--prune"),
+        resolve_image: arguments.value("--resolve-image").and_then(ResolveImage::from_name),
+        with_registry_auth: arguments.switch("--with-registry-auth"),
     }
 }
 
@@ -475,23 +480,6 @@ fn login(words: &[String], input: &ProgramOutput) -> DockerLogin {
     let password = options(words, &["-p", "--password"]).pop().or_else(|| input.text.clone());
 
     DockerLogin::new(registry, user, &password.unwrap_or_default())
-}
-
-/// Returns the name of the stack. Other words without an option can be variables that hold flags.
-fn stack_name(words: &[String]) -> Option<String> {
-    let with_value = [
-        "-c",
-        "--compose-file",
-        "--resolve-image",
-        "--orchestrator",
-        "--namespace",
-        "--kubeconfig",
-        "--bundle-file",
-    ];
-
-    let mut names = positionals(words, &with_value);
-    names.retain(|word| placeholder::settled(word).is_none_or(|it| !it.starts_with('-')));
-    names.iter().find(|it| placeholder::is_known(it)).or(names.last()).map(|it| (*it).clone())
 }
 
 /// Returns the words that belong to no option. `with_value` lists the options that take a value.

@@ -126,7 +126,7 @@ impl ShellInterpreter<'_, '_> {
             } else {
                 format!("{}/{name}", target.trim_end_matches('/'))
             };
-            self.facts.made(self.place, state.source(&copy), from);
+            self.facts.wrote(self.place, state, &copy, from);
         }
     }
 

@@ -26,7 +26,7 @@ mod trail;
 mod turns;
 
 pub(super) use client::bind_selection;
-pub(super) use docker::{deploy_flags, options, positionals};
+pub(super) use docker::{deploy_flags, options};
 pub(super) use exported::{ExportedEnvironment, RenderCommand};
 pub(super) use filter::{SedSubstitution, substitutions};
 pub(super) use parsed::ParsedScripts;

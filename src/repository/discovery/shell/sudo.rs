@@ -1,6 +1,8 @@
 //! Works out which variables reach a command behind `sudo`, assuming the default setting `env_reset`.
 
-use swarm_plan_core::shell::{UnwrappedCommand, WrapperEnvironment, is_assignment};
+use swarm_plan_core::shell::{
+    UnwrappedCommand, WrapperEnvironment, is_assignment, without_wrappers,
+};
 
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::shell::state::ShellState;
@@ -52,6 +54,18 @@ pub(super) fn state_behind_sudo(
         }
     }
     Some(state)
+}
+
+/// Returns the variables that reach a command which starts with `words` only if `sudo` obeys `-E`.
+pub(super) fn kept_only_by_option<'s>(state: &'s ShellState, words: &[String]) -> Vec<&'s str> {
+    let wrappers = without_wrappers(words).wrappers;
+    if !wrappers.iter().any(|it| it.name == "sudo" && it.variables == WrapperEnvironment::Kept) {
+        return Vec::new();
+    }
+
+    let lists = words.iter().filter_map(|it| it.strip_prefix("--preserve-env="));
+    let safe: Vec<&str> = lists.flat_map(|it| it.split(',')).chain(SET_BY_SUDO).collect();
+    state.given.iter().filter(|it| !safe.contains(it)).collect()
 }
 
 /// Whether a word before a program might expand to assignments of unknown variables.

@@ -1,0 +1,73 @@
+//! Finds the deploy commands whose arguments Docker refuses.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::shell::deploy::CommandRefusal;
+
+use crate::deploy_tools::refused::RefusedCommand;
+use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
+use crate::repository::discovery::{DeployEvidence, DeployRoute, Tree};
+
+/// Gives each stack those of its commands that Docker refuses.
+pub(super) fn record(tree: &Tree, facts: &ScriptFacts, stacks: &mut [DiscoveredStack]) {
+    if facts.deploys.iter().all(|it| it.refusal.is_none()) {
+        return;
+    }
+
+    let mut ways_by_place: BTreeMap<_, Vec<&DeployCommand>> = BTreeMap::new();
+    for deploy in facts.deploys.iter().filter(|it| it.evidence == DeployEvidence::Deployed) {
+        ways_by_place.entry((&deploy.path, deploy.line)).or_default().push(deploy);
+    }
+    let refused: Vec<_> = ways_by_place
+        .values()
+        .filter_map(|ways| Some((certain_refusal(tree, ways)?, ways)))
+        .collect();
+
+    for DiscoveredStack { facts, .. } in stacks {
+        let leads_to = |route: &DeployRoute, ways: &[&DeployCommand]| {
+            ways.iter().any(|it| it.run == route.run && it.position == route.position)
+        };
+        let own =
+            refused.iter().filter(|(_, ways)| facts.routes.iter().any(|it| leads_to(it, ways)));
+        facts.method.refused.commands = own.map(|(command, _)| command.clone()).collect();
+
+        let works = |route: &DeployRoute| refused.iter().all(|(_, ways)| !leads_to(route, ways));
+        facts.method.refused.has_alternative =
+            !facts.method.refused.commands.is_empty() && facts.routes.iter().any(works);
+    }
+}
+
+/// Returns a command if Docker refuses it on all `ways` to it, and the text of its script confirms that.
+fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedCommand> {
+    let DeployCommand { path, line, refusal, .. } = ways.first()?;
+    let refusal = refusal.clone().filter(|_| ways.iter().all(|it| it.refusal.is_some()))?;
+
+    // Other languages are only translated approximately, which can add or lose a word.
+    let is_translated = kind(path) == Some(ScriptFormat::Code)
+        || matches!(path.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
+    let is_long_option =
+        matches!(&refusal, CommandRefusal::UnknownOption(it) if it.starts_with("--"));
+    if is_translated && !is_long_option {
+        return None;
+    }
+
+    let text = tree.text(path)?;
+    let lines: Vec<&str> = text.lines().skip(line.saturating_sub(1)).collect();
+    let length = lines.iter().position(|it| !it.trim_end().ends_with('\\'))? + 1;
+    let mut command_lines = lines[..length].iter();
+    let is_confirmed = match &refusal {
+        // A variable or a template can supply the word in a way that was not followed.
+        CommandRefusal::NoName | CommandRefusal::MissingValue(_) => {
+            !command_lines.any(|it| it.contains(['$', '{', '%', '`']))
+        }
+        CommandRefusal::SecondName(word) => command_lines.any(|it| it.contains(word)),
+        _ => true,
+    };
+
+    // Programs put punctuation around the words of a command.
+    let is_plain = |word: &str| word.chars().all(|it| it.is_alphanumeric() || "-_./".contains(it));
+    (is_confirmed && refusal.word().is_none_or(is_plain))
+        .then(|| RefusedCommand::new(tree.path(path), &text, *line, refusal))
+}

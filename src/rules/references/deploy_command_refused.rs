@@ -1,0 +1,133 @@
+//! Detects a `docker stack deploy` command with arguments that Docker rejects.
+//!
+//! ## Why
+//!
+//! `docker stack deploy` takes one stack name, and has far fewer options than `docker compose`. For example, it has no
+//! `--env-file`, and stack files follow `-c` instead of `-f`. With a wrong argument, Docker deploys nothing.
+//!
+//! ## Example
+//!
+//! ```yaml stack.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//! ```
+//!
+//! ```sh deploy.sh bad
+//! docker stack deploy --env-file live.env -c stack.yml shop
+//! ```
+//!
+//! ## Fix
+//!
+//! Use only the options that `docker stack deploy --help` lists. To use an env file, export its variables first:
+//!
+//! ```sh deploy.sh good
+//! set -a; . ./live.env; set +a
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ## Details
+//!
+//! The finding is a warning if another command deploys the same stack. Commands in documentation aren't checked.
+//!
+//! ## Source
+//!
+//! Docker CLI 28.2.2: `docker stack deploy` with each kind of mistake.
+
+use swarm_plan_core::shell::deploy::{CommandRefusal, option_names};
+use swarm_plan_core::stack::Stack;
+
+use crate::models::words::{code, nearest};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "deploy-command-refused",
+    summary: "Docker rejects the arguments of the deploy command",
+    group: Group::References,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
+
+fn check(stack: &Stack, found: &mut Findings) {
+    for (span, refusal) in &stack.surroundings.refused_commands {
+        let (reason, help) = describe(refusal, stack);
+        found
+            .draft()
+            .milder_if(stack.surroundings.has_working_command, Severity::Warning)
+            .report_known_part(*span, format!("Docker will reject this command, because {reason}"))
+            .help(help);
+    }
+}
+
+/// Returns the reason as a clause, and the help.
+fn describe(refusal: &CommandRefusal, stack: &Stack) -> (String, String) {
+    match refusal {
+        CommandRefusal::UnknownOption(option) => {
+            (format!("it has no option {}", code(option)), help_for_option(option, stack))
+        }
+        CommandRefusal::MissingValue(option) => {
+            (format!("{} has no value", code(option)), format!("add {}", values_of(option)))
+        }
+        CommandRefusal::InvalidValue(option) => (
+            format!("the value of {} is invalid", code(option)),
+            format!("use {}", values_of(option)),
+        ),
+        CommandRefusal::SeparateValue(option) => (
+            format!("it takes the word after {} for a stack name", code(option)),
+            format!("replace the space after {} with `=`", code(option)),
+        ),
+        CommandRefusal::FileWithoutOption(file) => (
+            format!("it takes {} for a stack name", code(file)),
+            "add `-c` before each stack file".to_owned(),
+        ),
+        CommandRefusal::SecondName(name) => (
+            format!("{} is a second stack name", code(name)),
+            "pass one stack name; the command always deploys all services of its files".to_owned(),
+        ),
+        CommandRefusal::NoName => {
+            ("it has no stack name".to_owned(), "add the name at the end".to_owned())
+        }
+    }
+}
+
+fn values_of(option: &str) -> &'static str {
+    match option {
+        "--resolve-image" => "`always`, `changed` or `never`",
+        "--compose-file" => "the path of the stack file",
+        "--orchestrator" => "`swarm`",
+        _ => "`true` or `false`",
+    }
+}
+
+/// Says how to get the effect of an option that the command does not have. Most are those of Compose.
+fn help_for_option(option: &str, stack: &Stack) -> String {
+    let name = code(option);
+    match option {
+        "--env-file" if stack.surroundings.is_deployed_by_powershell => {
+            "remove the option, and set the variables of that file in `$env:` first".to_owned()
+        }
+        "--env-file" => {
+            "remove the option, and load that file first with `set -a; . ./FILE; set +a`".to_owned()
+        }
+        "-e" | "--env" => "remove the option, and export the variable first".to_owned(),
+        "-f" | "--file" | "--compose" => format!("replace {name} with `-c`"),
+        "--remove-orphans" => format!("replace {name} with `--prune`"),
+        "--wait" => format!("replace {name} with `--detach=false`"),
+        "--build" => "remove the option, and build and push the images first".to_owned(),
+        "-p" | "--project-name" | "--name" | "--stack" => {
+            format!("remove {name}, and pass only the stack name")
+        }
+        "-H" | "--host" | "--context" | "--config" | "-D" | "--debug" | "--log-level" => {
+            format!("move {name} between `docker` and `stack`")
+        }
+        _ => match nearest(option, option_names()) {
+            Some(known) => format!("replace {name} with {}", code(known)),
+            None => format!("remove {name}"),
+        },
+    }
+}
