@@ -297,6 +297,16 @@ impl DeployStatus {
         steps.fold(least, Ord::max)
     }
 
+    /// The sign of a deploy that `watch` has followed to its end. A note can say that it left a risk behind.
+    pub(crate) fn of_watched(has_succeeded: bool, has_risk: bool) -> Self {
+        if has_succeeded { Self::of_survey(has_risk) } else { Self::Fails }
+    }
+
+    /// The sign of a report that only lists what it finds, such as that of `unused`, and that never fails.
+    pub(crate) fn of_survey(needs_attention: bool) -> Self {
+        if needs_attention { Self::Risk } else { Self::Works }
+    }
+
     /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
     pub(crate) fn of_concern(breaks: bool) -> Self {
         if breaks { Self::Fails } else { Self::Risk }

@@ -7,6 +7,7 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::TerminalPage;
 #[cfg(test)]
@@ -157,18 +158,19 @@ impl UnusedReport<'_> {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut TerminalPage { out, width };
+        let sign = Sign::from(DeployStatus::of_survey(!self.unused.is_empty() || kept.is_some()));
         if self.unused.is_empty() {
             if let Some(kept) = kept {
-                page.verdict(Sign::Risk, kept)?;
+                page.verdict(sign, kept)?;
             } else {
                 let seen: Vec<_> =
                     KINDS.into_iter().map(list).filter(|it| !self.unknown.contains(it)).collect();
-                page.verdict(Sign::Works, &format!("no unused {}", either(&seen)))?;
+                page.verdict(sign, &format!("no unused {}", either(&seen)))?;
             }
         } else {
             let counts = count_by_kind(&Vec::from_iter(self.unused));
             let verb = if self.unused.len() == 1 { "is" } else { "are" };
-            page.verdict(Sign::Risk, &format!("{counts} {verb} unused"))?;
+            page.verdict(sign, &format!("{counts} {verb} unused"))?;
             kept.iter().try_for_each(|it| page.line(2, &format!("Another {it}.")))?;
 
             page.blank()?;

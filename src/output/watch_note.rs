@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::moved::MovedTask;
 
-use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 
 /// A remark that does not change the exit code.
@@ -30,11 +29,9 @@ pub(crate) enum WatchNote {
 }
 
 impl WatchNote {
-    /// Returns the sign of a deploy with these notes.
-    pub(super) fn sign(notes: &[Self]) -> Sign {
-        let is_risk =
-            |it: &Self| matches!(it, Self::Moved(_) | Self::Ended(..) | Self::LostManagers(_));
-        if notes.iter().any(is_risk) { Sign::Risk } else { Sign::Works }
+    /// Whether it says that the deploy has left a risk behind.
+    pub(super) fn is_risk(&self) -> bool {
+        matches!(self, Self::Moved(_) | Self::Ended(..) | Self::LostManagers(_))
     }
 
     /// Returns the note as sentences. `nodes` has the host names by id.

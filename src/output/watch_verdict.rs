@@ -7,6 +7,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::watch::{Progress, State};
 
+use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
 use crate::output::plan::TerminalPage;
@@ -31,19 +32,17 @@ impl WatchVerdict<'_> {
     pub(super) fn write(&self, page: &mut TerminalPage) -> io::Result<()> {
         let all_run = self.all_run();
         let took = self.took();
-        let good = WatchNote::sign(self.notes);
 
         match self.end {
             WatchEnd::AsDeclared { with_networks } => {
                 self.running(
-                    good,
                     &format!("{all_run} as specified in the stack files (took {took})"),
                     page,
                 )?;
                 if *with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
             }
             WatchEnd::Converged => {
-                self.running(good, &format!("{all_run} (took {took})"), page)?;
+                self.running(&format!("{all_run} (took {took})"), page)?;
                 if self.is_partial() {
                     return Ok(());
                 }
@@ -54,7 +53,6 @@ impl WatchVerdict<'_> {
             }
             WatchEnd::Differs(keys) => {
                 self.running(
-                    Sign::Fails,
                     &format!("{all_run}, but the swarm differs from the stack files"),
                     page,
                 )?;
@@ -88,14 +86,16 @@ impl WatchVerdict<'_> {
     }
 
     /// Writes the first line, and the notes below it.
-    fn headline(&self, sign: Sign, text: &str, page: &mut TerminalPage) -> io::Result<()> {
+    fn headline(&self, text: &str, page: &mut TerminalPage) -> io::Result<()> {
+        let has_risk = self.notes.iter().any(WatchNote::is_risk);
+        let sign = Sign::from(DeployStatus::of_watched(self.end.is_good(), has_risk));
         page.verdict(sign, &format!("{}: {text}", self.view.name))?;
         self.notes.iter().try_for_each(|it| page.line(2, &it.text(&self.view.nodes)))
     }
 
     /// Writes the headline of a deploy that has converged, and what its services run.
-    fn running(&self, sign: Sign, text: &str, page: &mut TerminalPage) -> io::Result<()> {
-        self.headline(sign, text, page)?;
+    fn running(&self, text: &str, page: &mut TerminalPage) -> io::Result<()> {
+        self.headline(text, page)?;
         page.items(2, &self.rows(&[]), usize::MAX)
     }
 
@@ -136,7 +136,7 @@ impl WatchVerdict<'_> {
             (WatchEnd::TimedOut(_), _) => format!("are not ready after {}", self.took()),
             _ => "failed to deploy".to_owned(),
         };
-        self.headline(Sign::Fails, &format!("{which} {verb}"), page)?;
+        self.headline(&format!("{which} {verb}"), page)?;
 
         page.blank()?;
         page.items(0, &self.rows(&unconverged), usize::MAX)?;

@@ -390,6 +390,8 @@ impl<'a> StepBuilder<'_, 'a> {
         let is_scaled = change.outcome == diff::Outcome::Scale;
         let remarks = change.remarks.iter().filter(|remark| match remark {
             diff::Remark::UsedBy { .. } => false,
+            // A task that is only starting says nothing about an unchanged service.
+            diff::Remark::NotRunning { error: None, .. } => is_changed,
             diff::Remark::RollbackLost { .. } => is_changed && !is_scaled,
             _ => true,
         });

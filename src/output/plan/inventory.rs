@@ -10,6 +10,7 @@ use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::value::constraint::Role;
 use termcolor::WriteColor;
 
+use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words;
 use crate::output::status_symbols::Sign;
@@ -29,7 +30,10 @@ pub fn write_nodes(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let page = &mut TerminalPage { out, width };
-    page.verdict(Sign::Works, &format!("{name}: no problems found"))?;
+    page.verdict(
+        Sign::from(DeployStatus::of_survey(false)),
+        &format!("{name}: no problems found"),
+    )?;
     if cluster.nodes.is_empty() {
         return Ok(());
     }

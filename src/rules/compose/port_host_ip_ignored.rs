@@ -65,7 +65,7 @@ fn check(problem: &Problem, found: &mut Findings) {
         || firewall.to_owned(),
         |port| {
             SuggestedAction::ClosePort(port, found)
-                .advise(format!("remove the port, or {firewall}"))
+                .in_help(format!("remove the port, or {firewall}"))
         },
     );
 

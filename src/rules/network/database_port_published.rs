@@ -96,7 +96,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
-        let help = SuggestedAction::ClosePort(port, found).advise("remove the port");
+        let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");
         let message = format!("anyone who can reach {node} can connect to {}", product.speaks);
         found
             .draft()

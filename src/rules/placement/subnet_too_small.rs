@@ -158,7 +158,7 @@ fn explain(finding: &mut Diagnostic, needs: &Addresses) {
         count(needs.services_with_address, "service"),
         count(needs.nodes, "node")
     ));
-    finding.help(SuggestedAction::EditNetwork.advise("use a larger subnet"));
+    finding.help(SuggestedAction::EditNetwork.in_help("use a larger subnet"));
 }
 
 /// Returns the location of the network's subnet or declaration, or else of the first service that

@@ -108,7 +108,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let (message, when) = describe(&named(service), task, up == slots);
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
-        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).advise(
+        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(
             format!("{when}, run `{}`", SuggestedCommand::restart_service(&swarm, &change.name)),
         ));
         if up > 0 {

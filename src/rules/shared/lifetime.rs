@@ -106,6 +106,6 @@ impl JobRecipe {
     }
 
     pub(crate) fn add_to(self, finding: &mut Diagnostic) {
-        finding.help(SuggestedAction::ChangeMode.advise(self.help)).fix(self.fix);
+        finding.help(SuggestedAction::ChangeMode.in_help(self.help)).fix(self.fix);
     }
 }

@@ -85,7 +85,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             let message =
                 format!("no node can mount the volume {name}, because `device` is missing");
             found.report(kind.place, message).help(
-                SuggestedAction::EditVolume.advise("add `device`, such as `device: \":/data\"`"),
+                SuggestedAction::EditVolume.in_help("add `device`, such as `device: \":/data\"`"),
             );
         }
 
@@ -110,7 +110,7 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
     let server = if resolves_names { "SERVER" } else { "IP_ADDRESS" };
     let Some(options) = options else {
         let help = format!("add `o: addr={server},nfsvers=4.2`");
-        found.report(kind.place, no_server()).help(SuggestedAction::EditVolume.advise(help));
+        found.report(kind.place, no_server()).help(SuggestedAction::EditVolume.in_help(help));
         return;
     };
     if FieldValue::of(options).is_unknown() {
@@ -120,7 +120,9 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
     match options.value.split(',').find_map(|it| it.strip_prefix("addr=")) {
         None => {
             let help = format!("add `addr={server}` to `o`");
-            found.report(options.place, no_server()).help(SuggestedAction::EditVolume.advise(help));
+            found
+                .report(options.place, no_server())
+                .help(SuggestedAction::EditVolume.in_help(help));
         }
         Some(address) if !resolves_names && is_host_name(address) => {
             let has_version = options.value.contains("vers=");
@@ -131,7 +133,7 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
             );
             found
                 .report(kind.place, message)
-                .help(SuggestedAction::EditVolume.advise(format!("use `type: nfs`{version}")));
+                .help(SuggestedAction::EditVolume.in_help(format!("use `type: nfs`{version}")));
         }
         Some(_) => {}
     }
@@ -172,7 +174,7 @@ fn check_soft(options: &Text, volume: &str, stack: &Stack, found: &mut Findings)
         })
         .report_known_part(options.place, message(&format!("the volume {}", code(volume))))
         .note(note)
-        .help(SuggestedAction::EditVolume.advise("replace `soft` with `hard`"))
+        .help(SuggestedAction::EditVolume.in_help("replace `soft` with `hard`"))
         .fix(Patch::risky(with_hard(options), "use `hard`"));
 }
 
@@ -209,7 +211,7 @@ fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
     found
         .report(options, message)
         .note("Only `mount.cifs` reads that file, and Docker does not run it.")
-        .help(SuggestedAction::EditVolume.advise(
+        .help(SuggestedAction::EditVolume.in_help(
             "use `username=USER,password=${PASSWORD}`, or mount the share on each node (see \
              `swarm-plan rules secret-in-driver-option`)",
         ));

@@ -20,4 +20,4 @@ for files in (
     workflow("    steps:\n      - uses: example/ship@v1\n        with: {path: stack.yml}\n        env: {REPLICAS: COUNT}"),
 ):
     report, edited = after_edit(files), next(path for path, text in files.items() if "COUNT" in text)
-    assert report.startswith("?") and edited in report, (files, report)
+    assert "\n? " in report and edited in report, (files, report)

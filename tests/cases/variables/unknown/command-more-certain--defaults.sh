@@ -15,6 +15,6 @@ services:
 END
 commit
 for command in check ports plan 'diff HEAD'; do run $command; exits 0; done
-says '^!'
+run plan; verdict '!'
 sed -i 's/${MEMORY:-9G}/9G/' stack.yml
 for command in check plan 'diff HEAD'; do run $command; exits 1; done
