@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::mounts::{could_mount, holds, volume};
-use crate::models::services::{head, known, variable};
+use crate::models::services::{head, known, replicas, variable};
 use crate::models::words::{advice, code};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
@@ -174,8 +174,14 @@ fn help(service: &Named<Service>, target: &str, stack: &Stack) -> String {
     // Such a mount often only makes the image's files writable, and a name would keep them after an upgrade.
     let condition =
         if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };
+    // Replicas on one node would share a volume that they each had for themselves.
+    let per_task = if replicas(service).is_some_and(|it| it > 1) {
+        format!(" with {}", advice(&format!("name: '{name}-{{{{.Task.Slot}}}}'")))
+    } else {
+        String::new()
+    };
     SuggestedAction::AddVolume(service, stack).in_help(format!(
-        "name the volume{condition}, such as {}, and add it to the top-level `volumes`",
+        "name the volume{condition}, such as {}, and add it to the top-level `volumes`{per_task}",
         advice(&format!("{name}:{target}"))
     ))
 }

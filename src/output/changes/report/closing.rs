@@ -3,7 +3,7 @@
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::{count, plural};
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::output::changes::report::effect::EffectKind;
 use crate::output::changes::report::problems::Problem;
 use crate::output::changes::report::stack::{ComparedStack, StackState};
@@ -22,13 +22,10 @@ const MAX_DOUBTS: usize = 4;
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
     let all: NotChecked = stacks.iter().map(|it| &it.needs).collect();
     // Stacks share their networks, so one that another stack has already used exists.
-    let is_in_use = |kind, gap| {
+    let is_in_use = |kind, gap: &Gap| {
+        let has = |gaps: &NotChecked| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
         kind == GapKind::ExternalNetworks
-            && stacks.iter().any(|it| {
-                it.all_gaps.has(kind, gap)
-                    && !it.needs.has(kind, gap)
-                    && it.state != StackState::New
-            })
+            && stacks.iter().any(|it| has(&it.all_gaps) && !has(&it.needs) && it.state != StackState::New)
     };
     let is_in_object_name = |variable: &str| {
         let used = format!("${{{variable}}}");
