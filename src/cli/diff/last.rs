@@ -125,6 +125,6 @@ fn why_fewer(found: usize, searched: usize, root: &Path) -> String {
             count(searched, "commit")
         )
     } else {
-        format!("No {other}commit after the first one changes a stack.")
+        format!("The history has no {other}commit that changes a stack, except its first one.")
     }
 }

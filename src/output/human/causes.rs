@@ -10,7 +10,7 @@ use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
 use crate::output::CheckExtras;
-use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold, repetitions};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold, group_by_remedy, repetitions};
 use crate::output::human::{count, files};
 use crate::output::mark::{RankedFinding, ranked};
 use crate::output::style::Style;
@@ -109,14 +109,21 @@ fn section(
         }
     }
 
+    // One habit can cause a warning in every stack, so those with the same remedy share a block.
+    let (warnings, others): (Vec<RankedFinding>, Vec<_>) = listed
+        .iter()
+        .partition(|it| it.finding.severity == Severity::Warning && it.only_in.is_none());
+    let warnings = group_by_remedy(warnings.into_iter().map(|it| it.compact_block()), false);
+    let others = others.into_iter().map(|it| (it.only_in, it.compact_block()));
+
     let mut explained_rules = FxHashSet::default();
-    let blocks = listed.iter().map(|ranked| {
-        let mut block = ranked.compact_block();
+    let blocks = others.chain(warnings.into_iter().map(|it| (None, it)));
+    let blocks = blocks.map(|(only_in, mut block)| {
         // Only the first finding of each rule shows its help.
-        if !explained_rules.insert(ranked.finding.rule) {
+        if !explained_rules.insert(block.rule) {
             block.help.clear();
         }
-        (ranked.only_in, block)
+        (only_in, block)
     });
     fold(blocks).iter().try_for_each(|(_, block)| block.write(report.width, out))?;
     causes(report, &counted, out)
