@@ -377,10 +377,18 @@ impl Finding {
         self.stops == Stops::Deploy && (self.is_certain || is_certain_as_written)
     }
 
-    /// Whether it can make the new tasks of its service fail, stall or lose data.
+    /// Whether it can make an update stall or lose data, although the old tasks have it too. A doubt about whether the
+    /// program starts is no such risk, because those have started.
     pub(crate) fn harms_new_tasks(&self) -> bool {
         let traits = rules::traits(self.rule);
-        self.stops == Stops::Tasks || traits.is_of_restart || traits.depends_on_capacity
+        self.keeps_tasks_pending() || traits.is_of_restart || traits.depends_on_capacity
+    }
+
+    /// Whether it says that tasks will get no node.
+    pub(crate) fn keeps_tasks_pending(&self) -> bool {
+        let is_of_placement =
+            rules::find(self.rule).is_some_and(|it| it.rule.group == Group::Placement);
+        self.stops == Stops::Tasks && (is_of_placement || rules::traits(self.rule).is_in_plan)
     }
 
     /// Whether it can keep a deploy from getting a tick.

@@ -109,7 +109,16 @@ impl Scale {
             findings.push((finding, weight));
         }
 
-        let failure = unexplained_failure(outcome, diff, &findings);
+        let mut failure = unexplained_failure(outcome, diff, &findings);
+        // A service that the deploy leaves alone still makes it fail if its tasks find no node.
+        let mut all = outcome.report.findings.iter();
+        if failure == Some(Effect::Breaks)
+            && let Some(cause) = all.find(|it| it.fails_deploy() && it.keeps_tasks_pending())
+        {
+            failure = None;
+            findings.retain(|(it, _)| !std::ptr::eq(*it, cause));
+            findings.insert(0, (cause, Weight::in_deploy(cause, DeployStatus::Fails, existing)));
+        }
         WeighedDeploy {
             findings,
             unexplained: failure.map(|it| Weight::without_finding(it, existing)),

@@ -61,8 +61,7 @@ fn many_fields_and_many_stacks_show_each_edit_once() {
     }
     let (text, shown) = comment(&folder, "");
     assert!(
-        shown.contains("**s1 (s1.yml)**<br>**s2 (s2.yml)**")
-            && shown.matches("1.4 → 1.5").count() == 1,
+        shown.contains("**s1 (s1.yml), s2 (s2.yml),") && shown.matches("1.4 → 1.5").count() == 1,
         "{text}"
     );
 }

@@ -45,7 +45,11 @@ const TILES: [(&[EffectKind], &str, &str); 9] = [
     (&[EffectKind::Removed, EffectKind::Stops], "will stop", "doubtful"),
     (&[EffectKind::Updated], "will be updated without a restart", ""),
     (&[EffectKind::Created], "will be created", ""),
-    (&[EffectKind::Changed, EffectKind::New, EffectKind::Dropped], "with edits", ""),
+    (
+        &[EffectKind::Deployed, EffectKind::Changed, EffectKind::New, EffectKind::Dropped],
+        "with edits",
+        "",
+    ),
 ];
 
 /// The plan of one stack, as the JSON that the script reads.
@@ -199,8 +203,7 @@ fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
 }
 
 fn section(section: &Section, page: &mut String) -> fmt::Result {
-    let headings: Vec<_> = section.headings.iter().map(|it| shown(it)).collect();
-    writeln!(page, "<h2>{}</h2>", headings.join("<br>"))?;
+    writeln!(page, "<h2>{}</h2>", shown(&section.heading))?;
     section.rows.iter().try_for_each(|it| row(it, page))?;
     section
         .omitted

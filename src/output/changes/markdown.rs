@@ -43,19 +43,17 @@ fn paragraphs(sentences: &[impl AsRef<str>]) -> String {
 
 /// Adds as many lines of a section as fit, and returns whether all did.
 fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
-    let headings: Vec<_> = section.headings.iter().map(|it| format!("**{}**", plain(it))).collect();
-    let headings = headings.join("<br>");
+    let heading = format!("**{}**", plain(&section.heading));
     let mut lines: Vec<_> = section.rows.iter().flat_map(row_lines).collect();
     lines.extend(section.omitted.iter().map(|it| format!("  {it}")));
 
     if lines.is_empty() {
-        return comment.add(&format!("\n{headings}\n"));
+        return comment.add(&format!("\n{heading}\n"));
     }
 
     let mut shown = lines.len();
     while shown > 0
-        && !comment
-            .add(&format!("\n{headings}\n\n{}", block_of("diff", &lines[..shown].join("\n"))))
+        && !comment.add(&format!("\n{heading}\n\n{}", block_of("diff", &lines[..shown].join("\n"))))
     {
         shown /= 2;
     }

@@ -84,9 +84,7 @@ impl<'a> Printer<'a> {
 
     fn section(&mut self, section: &Section) -> io::Result<()> {
         self.paragraph()?;
-        for heading in &section.headings {
-            Style::Strong.write_line(&self.wrap(heading, 0, EDIT), self.out)?;
-        }
+        Style::Strong.write_line(&self.wrap(&section.heading, 0, EDIT), self.out)?;
         section.rows.iter().try_for_each(|it| self.row(it))?;
         section.omitted.iter().try_for_each(|it| self.indented(it, ROW, Style::Dim))
     }

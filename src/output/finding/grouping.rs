@@ -34,9 +34,10 @@ impl FoldKey {
             block.help.iter().map(|it| it.text.clone() + &it.commands.concat()).collect();
         // The reader cannot derive a spelling suggestion from the first finding, so it must be the same.
         let help = TextPattern::of(&help.join("\n")).keeping(|code| is_guess.then_some(code));
-        // Without a help, only the message can tell whether the remedy is the same.
-        let message = if block.help.is_empty() { block.message.as_str() } else { "" };
-        let message = TextPattern::of(message).keeping(|_| None);
+        // `also:` only has room for a subject, so the rest of the message must be the same.
+        let words = block.message.split(" (").next().unwrap_or_default().split(' ');
+        let words: Vec<_> = words.filter(|it| !is_address(it)).collect();
+        let message = TextPattern::of(&words.join(" ")).keeping(|_| None);
         Self { rule: block.rule, severity: block.severity, message, help: Some(help) }
     }
 
@@ -62,6 +63,13 @@ impl FoldKey {
             help,
         }
     }
+}
+
+/// Whether a word of a message is the address of a route, which has no backticks.
+fn is_address(word: &str) -> bool {
+    word.trim_end_matches('.').contains('.')
+        && !word.contains('`')
+        && word.contains(char::is_alphabetic)
 }
 
 /// Groups items by their keys, in order of first appearance. Each group is its first item and the rest.
@@ -162,7 +170,9 @@ impl FindingBlock {
     /// Returns the location of an `other` finding, and what tells it from this one.
     fn mention_of(&self, other: &Self) -> Option<String> {
         let codes = |block: &Self| {
-            block.message.split('`').skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>()
+            let addresses = block.message.split(' ').filter(|it| is_address(it));
+            let quoted = block.message.split('`').skip(1).step_by(2);
+            quoted.chain(addresses).map(str::to_owned).collect::<Vec<_>>()
         };
         let known = codes(self);
         let mut subjects: IndexSet<_> =

@@ -10,7 +10,9 @@ use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
 use crate::output::CheckExtras;
-use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold, group_by_remedy, repetitions};
+use crate::output::finding::{
+    FindingBlock, FindingLocation, HelpLine, fold, group_by_remedy, repetitions,
+};
 use crate::output::human::{count, files};
 use crate::output::mark::{RankedFinding, ranked};
 use crate::output::style::Style;

@@ -152,7 +152,7 @@ fn review(
         asides: status_findings::asides(outcome, named),
         not_checked: gaps,
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
-        new_variables: new_variables(&prepared.stack, old),
+        new_variables: new_variables(&prepared.stack, sources, old),
         written,
         text_edits,
         unshown_edits: change.unshown_edits.clone(),
@@ -186,20 +186,29 @@ fn written_versions(
     (versions, text_edits.unwrap_or_default())
 }
 
-/// Returns the variables of a stack that its old files don't mention. A swarm has no files to tell.
-fn new_variables(stack: &Stack, old: &OldState) -> BTreeSet<String> {
+/// Returns the variables that a stack uses without a default, and that its old files don't mention. A swarm has no files
+/// to tell.
+fn new_variables(stack: &Stack, sources: &Sources, old: &OldState) -> BTreeSet<String> {
     let Some(old) = &old.stack else { return BTreeSet::new() };
-    let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
-    let uses = old.sources.all().flat_map(|(_, source)| source.text.split('$').skip(1));
-    let known: BTreeSet<_> = uses
-        .filter_map(|it| it.trim_start_matches('{').split(|it| !is_of_name(it)).next())
-        .collect();
-    stack
-        .variables
-        .iter()
-        .filter(|it| !known.contains(&*it.name))
-        .map(|it| it.name.clone())
-        .collect()
+    let known: BTreeSet<_> = variable_uses(&old.sources).map(|(name, _)| name).collect();
+    // Even an empty default, as in `${LEVEL:-}`, says that the variable is optional.
+    let required = variable_uses(sources)
+        .filter(|(_, rest)| !rest.trim_start_matches(':').starts_with(['-', '+']));
+    let required: BTreeSet<_> = required.map(|(name, _)| name).collect();
+
+    let names = stack.variables.iter().map(|it| it.name.as_str());
+    names.filter(|it| required.contains(it) && !known.contains(it)).map(str::to_owned).collect()
+}
+
+/// Returns the name after each `$` in some files, and what follows that name inside its braces.
+fn variable_uses(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
+    let uses = sources.all().flat_map(|(_, source)| source.text.split('$').skip(1));
+    uses.map(|text| {
+        let inner = text.trim_start_matches('{');
+        let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');
+        let (name, rest) = inner.split_at(end.unwrap_or(inner.len()));
+        (name, if text.starts_with('{') { rest } else { "" })
+    })
 }
 
 /// Describes stack files that Docker cannot load, after the state `old`. `dockers_error` is the reason if no finding

@@ -11,6 +11,6 @@ for pair in gitlab:-/blob github:blob; do
     # shellcheck disable=SC2034  # The assertions read it.
     out=$(cat "$HOME/reports/comment.md")
     says 'Docker will reject wiki because'; lacks '\(:[0-9]'
-    once "[stack.yml:8]($CI_PROJECT_URL/${pair#*:}/$(git rev-parse HEAD)/stack.yml#L8)"
-    says 'error: .*stack.yml#L30\) .config-content-changed'; says 'Other findings.*nodes.yml#L'
+    once "stack.yml:30:24\`]($CI_PROJECT_URL/${pair#*:}/$(git rev-parse HEAD)/stack.yml#L30)"
+    says 'stack.yml#L30\) .config-content-changed'; says 'Other findings.*nodes.yml#L'
 done

@@ -2,6 +2,6 @@
 . "$LIB/lib.sh"
 printf 'services:\n  web:\n    image: example/web:1.4\n' > stack.yml
 printf '# B\xfcro\nnodes:\n  m1: {role: manager, memory: 1GiB}\n' > nodes.yml
-run plan; exits 2; says 'nodes.yml.*UTF-8'
+attempt plan; exits 2; says 'nodes.yml.*UTF-8'
 printf '# B\xfcro\nall:\n  hosts: {m1: }\n' > nodes.yml
 run plan; exits 0

@@ -36,4 +36,4 @@ services:
         - traefik.http.routers.api.rule=PathPrefix(`/hook/${DB_PASSWORD}`)
         - traefik.http.services.api.loadbalancer.server.port=80
 END
-DB_PASSWORD=estimates run diff HEAD -v; says 'hook/\*'; lacks hook/estimates
+DB_PASSWORD=estimates run diff HEAD -v; says 'hook/..DB_PASSWORD'; lacks hook/estimates

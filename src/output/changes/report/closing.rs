@@ -23,9 +23,12 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
     let all: NotChecked = stacks.iter().map(|it| &it.needs).collect();
     // Stacks share their networks, so one that another stack has already used exists.
     let is_in_use = |kind, gap: &Gap| {
-        let has = |gaps: &NotChecked| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
+        let has =
+            |gaps: &NotChecked| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
         kind == GapKind::ExternalNetworks
-            && stacks.iter().any(|it| has(&it.all_gaps) && !has(&it.needs) && it.state != StackState::New)
+            && stacks
+                .iter()
+                .any(|it| has(&it.all_gaps) && !has(&it.needs) && it.state != StackState::New)
     };
     let is_in_object_name = |variable: &str| {
         let used = format!("${{{variable}}}");
@@ -78,7 +81,7 @@ impl Doubts {
     ) -> Self {
         let has_rows = |path: &String| {
             let mut owners = stacks.iter().filter(|it| it.about.files.contains(path));
-            owners.any(|it| it.service_effects().next().is_some())
+            owners.any(|it| !it.rows.is_empty())
         };
         let mut effects = stacks.iter().flat_map(ComparedStack::service_effects);
         let has_doubtful_row = effects.any(|it| it == EffectKind::MightRestart);

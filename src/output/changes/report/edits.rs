@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plan::diff::{self, Change, FieldNote, Object, Outcome};
 use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::plural::count;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
@@ -18,6 +19,12 @@ use crate::output::text::listed;
 
 /// The keys whose items refer to a top-level declaration.
 const DECLARED: [&str; 4] = ["volumes", "secrets", "configs", "networks"];
+
+/// The remark for an edit that changes no spec.
+pub(super) const NO_EFFECT: &str = "no effect";
+
+/// The most variables that are listed for an env file that a service gets or loses.
+const MAX_FROM_ENV_FILE: usize = 5;
 
 /// The stack as it is written on both sides. A swarm has no files, so it has no old version.
 #[derive(Clone, Debug, Default)]
@@ -75,7 +82,7 @@ impl<'a> EditWriter<'a> {
         if !fields.iter().all(|(_, it)| is_implied(it)) {
             fields.retain(|(_, it)| !is_implied(it));
         }
-        let unwritten: Vec<_> = fields
+        let mut unwritten: Vec<_> = fields
             .iter()
             .filter(|(field, shown)| !edits.iter().any(|it| explains(it, field, shown)))
             .collect();
@@ -88,8 +95,19 @@ impl<'a> EditWriter<'a> {
                 lines.extend(self.written_lines(edit));
             } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
                 // Another spelling of the same value is left out, but a key that Swarm ignores is worth knowing about.
-                lines.extend(with_remark(self.written_lines(edit), Some("no effect".to_owned())));
+                lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
             }
+        }
+
+        // The edit of `env_file` already stands for the variables in that file.
+        let is_variable = |it: &FieldChangeJson| resolved::key_and_item(it).0 == "environment";
+        let variables = unwritten.iter().filter(|(_, it)| is_variable(it)).count();
+        if let Some(line) = lines.iter_mut().rfind(|it| it.key == "env_file")
+            && variables > MAX_FROM_ENV_FILE
+            && !self.shows_locations
+        {
+            line.remarks.push(format!("changes {}; -v lists them", count(variables, "variable")));
+            unwritten.retain(|(_, it)| !is_variable(it));
         }
 
         for (field, shown) in unwritten {

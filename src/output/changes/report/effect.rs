@@ -31,6 +31,8 @@ pub(crate) enum EffectKind {
     RunsAgain,
     Updated,
     Created,
+    /// Docker rejected the previous version, so it is not known whether an older one runs.
+    Deployed,
     /// Docker rejects the stack or ignores the edit, so we claim no effect.
     Changed,
     New,
@@ -60,7 +62,7 @@ impl EffectKind {
             | Self::RunsAgain => Sign::Restart,
             Self::Removed | Self::Dropped => Sign::Remove,
             Self::MightRestart => Sign::Unknown,
-            Self::Stops | Self::Updated | Self::Changed => Sign::Update,
+            Self::Stops | Self::Updated | Self::Deployed | Self::Changed => Sign::Update,
             Self::Created | Self::New => Sign::Create,
             Self::Noted => Sign::Risk,
         }
@@ -113,7 +115,7 @@ impl ReviewedComparison<'_> {
     pub(super) fn effect(&self, change: &Change) -> Effect {
         let exists = change.outcome != Outcome::Create
             && (change.outcome != Outcome::Fails || self.exists(change));
-        if !self.diff.succeeds() && change.outcome != Outcome::None {
+        if self.might_be_rejected() && change.outcome != Outcome::None {
             return Effect::without_claim(exists, change.outcome != Outcome::Delete);
         }
 
@@ -148,6 +150,12 @@ impl ReviewedComparison<'_> {
                 }
             }
         }
+    }
+
+    /// Whether Docker rejects the deploy, or would if it got the files as they are written.
+    pub(super) fn might_be_rejected(&self) -> bool {
+        !self.diff.succeeds()
+            || self.review.concerns.iter().any(|it| it.is_new() && it.is_rejection())
     }
 
     fn exists(&self, change: &Change) -> bool {

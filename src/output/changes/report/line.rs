@@ -74,13 +74,9 @@ impl EditLine {
         Self { mark, key: key.to_owned(), value: None, whole_value: None, remarks: Vec::new() }
     }
 
-    /// Returns the line with nothing left out, or `None` if an earlier line then has its part of the value.
-    pub(super) fn in_full(&self) -> Option<Self> {
-        match &self.whole_value {
-            None => Some(self.clone()),
-            Some(whole) if whole.is_empty() => None,
-            Some(whole) => Some(Self { value: Some(whole.clone()), ..self.clone() }),
-        }
+    /// Returns the line with nothing left out.
+    pub(super) fn in_full(&self) -> Self {
+        Self { value: self.whole_value.clone().or_else(|| self.value.clone()), ..self.clone() }
     }
 
     /// Returns the line without its mark and its remarks.
@@ -153,7 +149,8 @@ impl Slot<'_> {
 
     /// Describes a command whose words are replaced.
     pub(super) fn command(self, old: &[&str], new: &[&str]) -> Vec<EditLine> {
-        let [before, after] = [old, new].map(|it| format!("[{}]", it.join(", ")));
+        let [before, after] =
+            [old, new].map(|it| format!("[{}]", it.join(", ").replace('\n', " ")));
         // A flag makes sense on a line of its own, but a single word such as `-c` does not.
         let is_whole_flag = |word: &str| word.starts_with("--") && !word.contains(' ');
         let steps = operations(old, new);
@@ -185,25 +182,22 @@ impl Slot<'_> {
         lines
     }
 
-    /// Returns an old and a new line for each run of changed words, with some words around it.
+    /// Returns an old and a new line that have each run of changed words, with some words around it.
     fn words(self, old: &str, new: &str) -> Vec<EditLine> {
-        let wholes = [self.line(Mark::Removed, old), self.line(Mark::Added, new)];
-        let [old, new] = [old, new].map(split_words);
-        let hunks = similar::group_diff_ops(operations(&old, &new), CONTEXT);
-        let ends = hunks.iter().filter_map(|it| it.first().zip(it.last()));
-        let excerpts = ends.flat_map(|(first, last)| {
-            let old = excerpt(&old, first.old_range().start..last.old_range().end);
-            let new = excerpt(&new, first.new_range().start..last.new_range().end);
-            [self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
-        });
+        let [old_words, new_words] = [old, new].map(split_words);
+        let hunks = similar::group_diff_ops(operations(&old_words, &new_words), CONTEXT);
+        let ends = || hunks.iter().filter_map(|it| it.first().zip(it.last()));
+        let old_ranges = ends().map(|(first, last)| first.old_range().start..last.old_range().end);
+        let new_ranges = ends().map(|(first, last)| first.new_range().start..last.new_range().end);
 
-        // The first pair stands for the whole values, and the others for nothing more.
-        let mut lines: Vec<_> = excerpts.collect();
-        let mut wholes = wholes.into_iter().map(|it| it.value);
-        for line in &mut lines {
-            line.whole_value = wholes.next().flatten().or_else(|| Some(String::new()));
-        }
-        lines
+        let line = |mark, whole, excerpt: String| EditLine {
+            whole_value: self.line(mark, whole).value,
+            ..self.line(mark, &excerpt)
+        };
+        vec![
+            line(Mark::Removed, old, excerpt(&old_words, old_ranges)),
+            line(Mark::Added, new, excerpt(&new_words, new_ranges)),
+        ]
     }
 }
 
@@ -274,11 +268,17 @@ fn operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     vec![DiffOp::Replace { old_index: start, old_len, new_index: start, new_len }]
 }
 
-/// Joins a range of words, with `…` in the place of the others.
-fn excerpt(words: &[&str], range: Range<usize>) -> String {
-    let start = if range.start > 0 { "… " } else { "" };
-    let end = if range.end < words.len() { " …" } else { "" };
-    format!("{start}{}{end}", words[range].concat().trim_end())
+/// Joins some ranges of words, with `…` in the place of the others.
+fn excerpt(words: &[&str], ranges: impl Iterator<Item = Range<usize>>) -> String {
+    let mut parts = Vec::new();
+    let mut end = 0;
+    for range in ranges {
+        parts.extend((range.start > end).then(|| "…".to_owned()));
+        end = range.end;
+        parts.push(words[range].concat());
+    }
+    parts.extend((end < words.len()).then(|| "…".to_owned()));
+    parts.join(" ")
 }
 
 /// Shortens each mask to `***`, which also hides the length of the secret.
@@ -317,10 +317,8 @@ mod tests {
         assert_eq!(
             shown("command", &command("-a", "info"), &command("-b", "debug")),
             [
-                "- command: run -a same same …",
-                "+ command: run -b same same …",
-                "- command: … same same info end",
-                "+ command: … same same debug end"
+                "- command: run -a same same … same same info end",
+                "+ command: run -b same same … same same debug end",
             ]
         );
     }

@@ -6,6 +6,7 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::change::settings::SECTIONS;
 use crate::masking::mask::Mask;
 use crate::models::calls::ServiceId;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
@@ -94,7 +95,8 @@ pub(super) fn of_comparison(
     let writer =
         EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
     if review.is_old_refused || review.is_old_guessed && !review.text_edits.is_empty() {
-        return as_written(writer, &review.text_edits);
+        let rows = as_written(writer, &review.text_edits);
+        return if review.fixes_rejection { of_repair(rows) } else { rows };
     }
 
     let builder =
@@ -104,6 +106,7 @@ pub(super) fn of_comparison(
         changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
     // Each deploy repeats its jobs, so that alone is no change.
     if review.old_gaps.is_some()
+        && !options.view.shows_all()
         && rows.iter().all(|it| it.effect.kind == EffectKind::RunsAgain && it.edits.is_empty())
     {
         rows.clear();
@@ -113,6 +116,16 @@ pub(super) fn of_comparison(
         let declarations = as_written(writer, &[]).into_iter().filter(|it| it.noun != SERVICE);
         rows.retain(|it| it.noun == SERVICE);
         rows.extend(declarations);
+    }
+    if !reviewed.diff.succeeds() {
+        // The specs of a deploy that stops can lack an edit, for example one with an unknown variable.
+        let mut edited = as_written(writer, &[]);
+        edited.retain(|it| {
+            it.noun == SERVICE
+                && it.effect.kind == EffectKind::Changed
+                && !rows.iter().any(|row| row.is_of_service(&it.names[0]))
+        });
+        rows.extend(edited);
     }
     rows.extend(builder.orphaned_services());
     builder.add_unshown_edits(&mut rows);
@@ -149,11 +162,34 @@ pub(super) fn as_written(writer: EditWriter, text_edits: &[WrittenEdit]) -> Vec<
     rows
 }
 
+/// Gives the `rows` of a stack that Docker no longer rejects their effect. What runs before it is not known.
+fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
+    // The edits of the services name the objects that they get or lose.
+    if rows.iter().any(|it| it.noun == SERVICE) {
+        rows.retain(|it| it.noun == SERVICE || it.effect.kind == EffectKind::Changed);
+    }
+    for row in rows.iter_mut().filter(|it| it.noun == SERVICE) {
+        match row.effect.kind {
+            EffectKind::New => row.effect = Effect::new(EffectKind::Created, "{will} be created"),
+            EffectKind::Changed => {
+                let text = "{will} be created, or updated if an older version runs";
+                row.effect = Effect::new(EffectKind::Deployed, text);
+            }
+            _ => {}
+        }
+    }
+    rows
+}
+
 /// Adds an edit that was only compared as text to the row of its service. A new row gets this `effect`.
 fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
     let (noun, name, keys) = match &edit.keys[..] {
         [section, service, keys @ ..] if section == "services" => {
             (SERVICE, mask.text(service), keys)
+        }
+        [section, key, keys @ ..] if !keys.is_empty() && SECTIONS.contains(&section.as_str()) => {
+            let known = SECTIONS.into_iter().find(|it| it == section).unwrap_or_default();
+            (known.trim_end_matches('s'), mask.text(key), keys)
         }
         keys => ("", "the rest of the file".to_owned(), keys),
     };

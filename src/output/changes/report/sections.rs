@@ -1,10 +1,11 @@
 //! Folds the rows of the changed stacks into the sections of a report.
 
 use indexmap::{IndexMap, IndexSet};
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plural::{count, plural};
 
 use crate::output::changes::View;
+use crate::output::changes::report::edits::NO_EFFECT;
 use crate::output::changes::report::line::EditLine;
 use crate::output::changes::report::rows::{Row, SERVICE};
 use crate::output::changes::report::stack::ComparedStack;
@@ -18,7 +19,10 @@ const MAX_NAMES: usize = 12;
 
 /// A report with more sections than the first number shows only the second.
 const MAX_SECTIONS: usize = 20;
-const SECTIONS_OF_LONG_REPORT: usize = 8;
+const SECTIONS_OF_LONG_REPORT: usize = 3;
+
+/// The most stacks that are named in place of their sections.
+const MAX_OMITTED_NAMES: usize = 100;
 
 /// The most routes and callers that a row names.
 const MAX_AFFECTED: usize = 2;
@@ -28,8 +32,8 @@ const MAX_HEADINGS: usize = 4;
 
 /// The rows of one stack, or of several that have the same.
 pub(crate) struct Section {
-    /// A line for each stack.
-    pub headings: Vec<String>,
+    /// Names the stacks and their files.
+    pub heading: String,
     pub rows: Vec<ShownRow>,
     /// Counts the rows that are left out.
     pub omitted: Option<String>,
@@ -67,14 +71,14 @@ pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
         });
     }
 
-    let mut folder = RowFolder { shows_all: view.shows_all(), printed: FxHashMap::default() };
+    let mut folder = RowFolder { shows_all: view.shows_all(), ..RowFolder::default() };
     let sections = alike.iter().map(|((rows, is_hypothetical), stacks)| {
         let shown =
             if folder.shows_all || rows.len() <= MAX_ROWS + 1 { rows.len() } else { MAX_ROWS };
         let (rows, omitted) = rows.split_at(shown);
         let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
         Section {
-            headings: headings(stacks, all, folder.shows_all),
+            heading: heading(stacks, all, folder.shows_all),
             rows: rows
                 .iter()
                 .map(|it| folder.show(it, &stacks[0].label, *is_hypothetical))
@@ -93,12 +97,10 @@ fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
     let edited =
         if keys.is_empty() { String::new() } else { format!(", with edits of {}", few(&keys)) };
 
-    let heading = format!("and {}{edited} (-v lists them)", count(stacks.len(), "more stack"));
-    (!stacks.is_empty()).then(|| Section {
-        headings: vec![heading],
-        rows: Vec::new(),
-        omitted: None,
-    })
+    let heading = format!("and {}{edited} (-v shows them)", count(stacks.len(), "more stack"));
+    let names = Vec::from_iter(stacks.iter().map(|it| &it.about.name).collect::<IndexSet<_>>());
+    let omitted = Some(shortened(&names, MAX_OMITTED_NAMES, "and"));
+    (!stacks.is_empty()).then(|| Section { heading, rows: Vec::new(), omitted })
 }
 
 /// Joins the objects with the same effect and the same edits, and puts the most noticeable rows first.
@@ -122,14 +124,14 @@ fn merged(rows: &[Row]) -> Vec<Row> {
 }
 
 /// Names the stacks that share their rows, and their files. `all` has the other stacks too.
-fn headings(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> Vec<String> {
+fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> String {
     let first = &stacks[0].about;
     let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
     let common =
         first.files.iter().find(|file| stacks.iter().all(|it| it.about.files.contains(file)));
     if let Some(file) = common.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
     {
-        return vec![format!("{} ({} deploys of {file})", first.name, stacks.len())];
+        return format!("{} ({} deploys of {file})", first.name, stacks.len());
     }
 
     let mut by_files: IndexMap<_, IndexSet<_>> = IndexMap::new();
@@ -150,8 +152,9 @@ fn headings(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -
     if !shows_all && headings.len() > MAX_HEADINGS + 1 {
         let others = headings.split_off(MAX_HEADINGS).len();
         headings.push(format!("and {} with the same changes", count(others, "more stack")));
+        return headings.join(", ");
     }
-    headings
+    listed(&headings)
 }
 
 /// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
@@ -176,10 +179,13 @@ fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStac
     }
 }
 
+#[derive(Default)]
 struct RowFolder<'a> {
     shows_all: bool,
     /// The first service and its stack for each list of edits so far.
     printed: FxHashMap<&'a [EditLine], (&'a str, &'a str)>,
+    /// The last edits that were printed for some services, and their stack.
+    by_service: FxHashMap<&'a [String], (FxHashSet<&'a EditLine>, &'a str)>,
 }
 
 impl<'a> RowFolder<'a> {
@@ -222,13 +228,24 @@ impl<'a> RowFolder<'a> {
     /// Returns the edits to print, and a line that stands for the others.
     fn edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
         if self.shows_all {
-            return (row.edits.iter().filter_map(EditLine::in_full).collect(), None);
+            return (row.edits.iter().map(EditLine::in_full).collect(), None);
         }
 
         if let Some((service, other)) = self.printed.get(&row.edits[..]) {
             let place = if *other == stack { String::new() } else { format!(" in {other}") };
             return (Vec::new(), Some(format!("(the same edits as {service}{place})")));
         }
+        // One file can be deployed under several names, so that only the edits with the name of the stack differ.
+        if let Some((earlier, other)) = self.by_service.get(&row.names[..]) {
+            let (same, own): (Vec<_>, Vec<_>) =
+                row.edits.iter().partition(|it| earlier.contains(it));
+            if row.edits.len() == earlier.len() && same.len() > 2 * own.len().max(1) {
+                let note = format!("(otherwise the same edits as in {other})");
+                return (own.into_iter().cloned().collect(), Some(note));
+            }
+        }
+        self.by_service.insert(&row.names, (row.edits.iter().collect(), stack));
+
         if row.edits.len() > 1 {
             self.printed.insert(&row.edits, (&row.names[0], stack));
         }
@@ -237,7 +254,7 @@ impl<'a> RowFolder<'a> {
         }
 
         let mut kept: Vec<_> = row.edits.iter().enumerate().collect();
-        kept.sort_by_key(|(_, it)| importance(&it.key));
+        kept.sort_by_key(|(_, it)| importance(it));
         let omitted = kept.split_off(MAX_EDITS);
         kept.sort_by_key(|(index, _)| *index);
 
@@ -248,9 +265,11 @@ impl<'a> RowFolder<'a> {
     }
 }
 
-/// Ranks the key of an edit. Those with the lowest numbers are the last to be left out.
-fn importance(key: &str) -> u8 {
+/// Ranks an edit. Those with the lowest numbers are the last to be left out.
+fn importance(edit: &EditLine) -> u8 {
+    let key = &edit.key;
     match key.split('.').next().unwrap_or_default() {
+        _ if edit.remarks.iter().any(|it| it == NO_EFFECT) => 3,
         "image" | "volumes" | "networks" | "ports" | "healthcheck" => 0,
         _ if key == "environment" || key.ends_with("labels") => 2,
         _ => 1,

@@ -21,7 +21,7 @@ use crate::output::changes::report::{ReportOptions, verdict};
 use crate::output::changes::{RejectedComparison, ReviewedComparison, View, left, words};
 use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::views::order::CaptionedLines;
-use crate::output::{About, PlanFormat};
+use crate::output::{About, PlanFormat, few};
 
 /// The kinds of inputs that have to exist before the deploy.
 const REQUIRED: [GapKind; 4] = [
@@ -178,11 +178,27 @@ impl ComparedStack {
         Ok(stack)
     }
 
-    /// Returns what would happen if a command deployed the file. Its findings are not reported.
+    /// Returns what would happen if a command deployed the file. Only a new rejection is reported.
     pub(crate) fn into_hypothetical(self) -> Self {
-        let Self { about, label, mut rows, .. } = self;
-        rows.iter_mut().for_each(Row::assume_accepted);
-        Self { rows, is_hypothetical: true, ..Self::new(about, label, StackState::Unchanged) }
+        let Self { about, label, mut rows, problems, .. } = self;
+        let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
+        let mut rejections = rejections.filter(|it| it.is_new() && it.is_rejection());
+        // A new file has all its findings as new ones, even if it is only a part of a stack.
+        let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
+        let notes = rejections.next().filter(|_| is_edited).map(|it| {
+            format!("On its own, Docker would reject {}: {}.", few(&about.files), it.message)
+        });
+        if notes.is_none() {
+            rows.iter_mut().for_each(Row::assume_accepted);
+        }
+
+        let notes = Vec::from_iter(notes);
+        Self {
+            rows,
+            notes,
+            is_hypothetical: true,
+            ..Self::new(about, label, StackState::Unchanged)
+        }
     }
 
     /// Returns its problems, for a verdict.
@@ -253,6 +269,13 @@ impl ComparedStack {
             || diff.changes().any(|it| it.outcome == Outcome::Delete);
         if is_partial && !halt.is_empty() && !diff.running.services.is_empty() {
             self.notes.push(mask.text(&halt.join(" ")));
+        }
+
+        if diff.succeeds() && reviewed.might_be_rejected() {
+            let name = &self.about.name;
+            self.notes.push(format!(
+                "Docker will reject {name}, unless the deploy changes its files first."
+            ));
         }
 
         self.notes

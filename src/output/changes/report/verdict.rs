@@ -46,8 +46,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
 
     let stacks: Vec<_> = counts.stacks.iter().collect();
     let has_effects = stacks.iter().any(|it| {
-        let is_deployed =
-            !it.is_hypothetical && !matches!(it.state, StackState::Fails | StackState::Refused);
+        let is_deployed = !matches!(it.state, StackState::Fails | StackState::Refused);
         let has_rows = it.rows.iter().any(|it| it.effect.kind != EffectKind::Noted);
         it.service_effects().any(|it| it != EffectKind::Noted)
             || is_deployed && has_rows
@@ -156,18 +155,23 @@ fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> Str
         }
         (_, Effect::MightStop) => format!("the deploy of {stacks} might fail"),
         (Blame::Past, Effect::Rejects) => format!("Docker still rejects {stacks}"),
-        (Blame::Past, _) => format!("{stacks} will still not work"),
+        (Blame::Past, _) => {
+            format!("{} will still break {stacks}", count(causes.max(1), "existing error"))
+        }
         (_, Effect::Rejects) => format!("Docker will reject {stacks} because of {errors}"),
         _ => format!("{errors} will break {stacks}"),
     }
 }
 
 impl Counts<'_> {
-    /// Names the stacks with these labels. One that has a section needs only its name, unless another section has that too.
+    /// Names the stacks with these labels. One that has a section needs only its name, unless the report names another stack like that.
     fn stack_names(&self, labels: &[impl AsRef<str>]) -> String {
-        let shown = || self.stacks.iter().filter(|it| !it.rows.is_empty());
+        let is_named = |it: &&ComparedStack| {
+            !it.rows.is_empty() || matches!(it.state, StackState::Refused | StackState::Fails)
+        };
+        let shown = || self.stacks.iter().filter(is_named);
         let name_of = |label: &str| {
-            let name = &shown().find(|it| it.label == label)?.about.name;
+            let name = &shown().find(|it| it.label == label && !it.rows.is_empty())?.about.name;
             (shown().filter(|it| it.about.name == *name).count() == 1).then_some(name.as_str())
         };
         let names: Vec<_> =
@@ -182,14 +186,21 @@ pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
         stacks.iter().partition(|it| it.is_hypothetical);
     let mut parts = Vec::from_iter(service_counts(&real, "will"));
 
-    if let Some(counts) = service_counts(&hypothetical, "would") {
-        let edited: Vec<_> = hypothetical.iter().filter(|it| !it.rows.is_empty()).collect();
+    let edited: Vec<_> = hypothetical.iter().filter(|it| !it.rows.is_empty()).collect();
+    if !edited.is_empty() {
+        let counts = service_counts(&hypothetical, "would");
+        let counts = counts.unwrap_or_else(|| "no service would restart".to_owned());
         let files = if edited.len() == 1 {
             few(&edited[0].about.files)
         } else {
             count(edited.len(), "such file")
         };
-        parts.push(format!("{counts} if you deploy {files}"));
+        let link = if counts.contains("would") || counts.contains("might") {
+            "if you deploy"
+        } else {
+            "in"
+        };
+        parts.push(format!("{counts} {link} {files}"));
     }
 
     let removed = real.iter().filter(|it| it.state == StackState::Gone).count();
@@ -256,6 +267,7 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
         future(Kind::RunsAgain, "run again"),
         future(Kind::Updated, "be updated"),
         future(Kind::Created, "be created"),
+        future(Kind::Deployed, "be deployed"),
         counted(Kind::Changed, "has changed", "have changed"),
         counted(Kind::New, "is new", "are new"),
         counted(Kind::Dropped, "is no longer in the file", "are no longer in the file"),

@@ -138,7 +138,7 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
         SettingValue::Text(text) if settings::is_command(key) => {
             let words: Vec<_> = text.split(' ').collect();
             let starred = masked_words(&words, path, mask).join(" ");
-            with_variables(text, &starred, name, mask).into()
+            with_shell_variables(text, &with_variables(text, &starred, name, mask)).into()
         }
         SettingValue::Text(text) => {
             let name =
@@ -153,7 +153,7 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
             words
                 .iter()
                 .zip(starred)
-                .map(|(word, it)| with_variables(word, &it, "", mask))
+                .map(|(word, it)| with_shell_variables(word, &with_variables(word, &it, "", mask)))
                 .collect()
         }
         SettingValue::List(items) => items.iter().map(|it| masked(it, key, name, mask)).collect(),
@@ -225,6 +225,26 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         }
     }
     shown.into_iter().collect()
+}
+
+/// Shows a masked part of a `command` again if it only refers to a variable of the container, as `$$DB_PASSWORD` does.
+fn with_shell_variables(command: &str, starred: &str) -> String {
+    let is_reference = |text: &str| {
+        let name = text.trim_matches(['\\', '"']).strip_prefix("$$").unwrap_or_default();
+        let name = name.strip_prefix('{').and_then(|it| it.strip_suffix('}')).unwrap_or(name);
+        name.contains('_') && name.chars().all(|it| it.is_ascii_uppercase() || it == '_')
+    };
+    if command.chars().count() != starred.chars().count() {
+        return starred.to_owned();
+    }
+
+    let pairs: Vec<_> = command.chars().zip(starred.chars()).collect();
+    let runs = pairs.chunk_by(|(_, one), (_, next)| (*one == '*') == (*next == '*'));
+    runs.map(|run| {
+        let (original, shown): (String, String) = run.iter().copied().unzip();
+        if is_reference(&original) { original } else { shown }
+    })
+    .collect()
 }
 
 /// Formats a value in YAML's flow style, without quotes.

@@ -33,4 +33,4 @@ past_task(engine, "shop_till", "running", 8900, 8890, slot=1)
 engine.node("birch")["Spec"]["Availability"] = "drain"
 past_task(engine, "shop_till", "running", 8900, 8890, desired="shutdown", slot=2, node="birch")
 past_task(engine, "shop_till", "ready", 1, 1, slot=2, node="cedar")
-run("diff --live --images=false shop").exits(0).says("shop").lacks("non-zero exit|service-not-running")
+run("diff --live --images=false shop").exits(0).says("✓ no changes").lacks("non-zero exit|service-not-running")

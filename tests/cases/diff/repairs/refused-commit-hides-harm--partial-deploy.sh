@@ -8,6 +8,6 @@ commit
 sed -i 's/ #.*//; s/1M/64M/' stack.yml
 run diff HEAD; exits 0; verdict '!'; says 'partway.*PostgreSQL 16'
 sed -i s/16.4/15.8/ stack.yml
-run diff HEAD; exits 0; verdict '!'; says 'partway.*PostgreSQL 15'
+run diff HEAD; exits 0; verdict '!'; says 'if it did, PostgreSQL 15'
 sed -i s/15.8/17.2/ stack.yml
 run diff HEAD; exits 1; lacks partway

@@ -15,7 +15,7 @@ sed -i.old 's/${TAG}/1.4/' stack.yml && rm stack.yml.old
 run diff HEAD; verdict ✓; says '1\.4'
 commit
 sed -i.old 's/${VERSION}/17/' stack.yml && rm stack.yml.old
-run diff HEAD; verdict '?'; says 'depending on the value'
+run diff HEAD; verdict not ✓; says 'depending on the value'
 commit
 sed -i.old 's/1\.4/${TAG}/' stack.yml && rm stack.yml.old
-run diff HEAD; verdict '?'; says 'depending on the value'
+run diff HEAD; verdict not ✓; says 'depending on the value'

@@ -20,6 +20,6 @@ services:
         - traefik.http.routers.shop.tls.certresolver=acme
 END
 run diff HEAD
-says 'restart .* image: example/web:1 → 2 .* deploy.labels: .*traefik.http.routers.shop'
+says 'restart.* image: example/web:1 → 2 .* deploy.labels: .*traefik.http.routers.shop'
 says 'traefik.http.routers.shop\.entrypoints=https'; says 'traefik.http.routers.shop\.priority=7'; says 'traefik.http.routers.shop\.tls.certresolver=acme'
 says 'delay: 10s'; lacks 'failure_action|max_failure_ratio'

@@ -16,4 +16,4 @@ run diff --git HEAD; exits 1; verdict '✗ Docker will reject prod and staging';
 [ "$(grep -c 'help:' <<< "$out")" = 1 ] || fail 'the fix is not printed once'
 run diff --git HEAD --format json; lacks 'name: (prod|staging)_site'
 sed -i 's/source: site/&_v2/; s/^  site:/  site_v2:/' stack.yml
-run diff --git HEAD; exits 0; verdict ✓; says '^prod and staging \(stack.yml\) . web will restart'
+run diff --git HEAD; exits 0; verdict ✓; says '^prod and staging \(stack.yml\) ↻ web will restart'

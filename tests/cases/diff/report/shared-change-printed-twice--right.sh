@@ -11,5 +11,5 @@ END
 commit
 sed -i 's/1.4/1.5/' blog.yml wiki.yml; sed -i 's/old/new/' prod.yml staging.yml
 run diff --git HEAD; exits 0
-for name in prod staging; do says "$name.yml. . web will restart with downtime ~ environment: $name=old → new"; done
-says 'blog \(blog.yml\) wiki \(wiki.yml\) . web will restart'; once '1.4 → 1.5'
+for name in prod staging; do says "$name.yml. ↻ web will restart with downtime ~ environment: $name=old → new"; done
+says 'blog \(blog.yml\) and wiki \(wiki.yml\) ↻ web will restart'; once '1.4 → 1.5'
