@@ -1,12 +1,14 @@
-//! Admin API of Caddy is published.
+//! Detects a Caddy admin API whose port is published outside the swarm.
 //!
 //! ## Why
 //!
-//! The API has no login. Everyone who can reach a node can read and replace the whole configuration.
+//! Caddy's admin API has no authentication. Anyone who can reach one of your nodes can read or replace the proxy's
+//! entire configuration.
 //!
 //! ## Example
 //!
-//! The address comes from the option `admin` of the Caddyfile, or else from a variable:
+//! Here, `CADDY_ADMIN` makes the API listen on all addresses, and its port is published. The `admin` option in a
+//! Caddyfile can have the same effect, and takes precedence over the variable:
 //!
 //! ```yaml bad
 //! services:
@@ -18,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the port. Services on the same network can still use the API:
+//! Remove port 2019 from `ports`. Services on the same network can still use the API:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Caddy and the service do not share a network.
+//! Detects a service that has Caddy labels but doesn't share a network with Caddy.
 //!
 //! ## Why
 //!
-//! `caddy-docker-proxy` replaces `{{upstreams}}` with the addresses of the service on Caddy's own networks,
-//! or on those in `CADDY_INGRESS_NETWORKS`. Without such a network the list is empty, and requests fail
-//! with status 503.
+//! `caddy-docker-proxy` replaces `{{upstreams}}` with the service's addresses on Caddy's own networks, or on the
+//! networks listed in `CADDY_INGRESS_NETWORKS`. If the service isn't on any of those networks, Caddy has nowhere to
+//! send requests, and they fail with status 503.
 //!
 //! ## Example
 //!
@@ -25,7 +25,7 @@
 //!
 //! ## Fix
 //!
-//! Add the service to a network of Caddy:
+//! Add `web` to the `edge` network, which Caddy uses:
 //!
 //! ```yaml good
 //! services:

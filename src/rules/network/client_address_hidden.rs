@@ -1,9 +1,9 @@
-//! Proxy does not see the addresses of its clients.
+//! Detects a reverse proxy that can't see its clients' IP addresses because it is behind the routing mesh.
 //!
 //! ## Why
 //!
-//! Packets that arrive through the routing mesh have an address of the mesh, such as 10.0.0.2.
-//! Access logs, limits per client and lists of allowed addresses do not work.
+//! The routing mesh replaces each client's address with an address from the ingress network, such as 10.0.0.2.
+//! Access logs then show the wrong address, and per-client rate limits and allow lists don't work.
 //!
 //! ## Example
 //!
@@ -16,7 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Publish the port in host mode, on each node that runs the proxy:
+//! Publish the port with `mode: host` to bypass the routing mesh. The port is then only open on nodes that run the
+//! proxy, so run it on every node that clients connect to:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,9 @@
-//! Services share the default network.
+//! Detects services that share the stack's default network.
 //!
 //! ## Why
 //!
-//! A service without `networks` is on the default network of the stack, together with all other
-//! services without `networks`. For example, the web server can connect to the database, although
-//! only the program behind it needs the database.
+//! Docker puts every service without a `networks` key on the same default network, where they can all connect to
+//! each other. For example, a web server can reach the database even if only the API behind it needs that access.
 //!
 //! ## Example
 //!
@@ -18,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! List the networks that each service needs:
+//! List the networks that each service needs. Here, `web` and `db` are on separate networks, and only an `api`
+//! service can reach both:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,13 @@
-//! Address does not lead to the Docker API.
+//! Detects a service that tries to reach the Docker API at an address that doesn't serve it.
 //!
 //! ## Why
 //!
-//! In a container, `127.0.0.1` is the container itself and not its node, unless the service is on the
-//! network `host`. Port 2377 of a manager is for the nodes of the swarm, and does not serve the Docker API.
+//! A service that can't connect to the Docker API can't read or manage the swarm. For example, Traefik finds no
+//! services to route requests to. Two mistakes are common:
+//!
+//! - Port 2377 on a manager is for communication between nodes, and doesn't serve the Docker API.
+//! - Inside a container, `127.0.0.1` is the container itself rather than its node, unless the service uses the
+//!   `host` network.
 //!
 //! ## Example
 //!
@@ -23,7 +27,8 @@
 //!
 //! ## Fix
 //!
-//! Use a socket proxy that runs on a manager, or mount the socket:
+//! In both examples, either mount `/var/run/docker.sock` or connect to a socket proxy that runs on a manager. Here,
+//! the scheduler uses a socket proxy:
 //!
 //! ```yaml good
 //! services:

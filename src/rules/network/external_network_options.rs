@@ -1,9 +1,9 @@
-//! External network has options.
+//! Detects options on an external network, which Docker ignores.
 //!
 //! ## Why
 //!
-//! Docker ignores the options and prints no warning. Somebody else created the network, so `internal: true` does
-//! not isolate it, and `encrypted` does not encrypt it.
+//! An external network already exists when you deploy, so Docker silently ignores the options in your stack file.
+//! For example, `internal: true` doesn't isolate the network, and `encrypted` doesn't encrypt it.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Set the options when you create the network, here with `docker network create -d overlay --internal locked`:
+//! Remove `internal` from the stack file, and set it when you create the network, with
+//! `docker network create -d overlay --internal locked`:
 //!
 //! ```yaml good
 //! services:

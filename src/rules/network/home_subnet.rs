@@ -1,9 +1,9 @@
-//! Network has the usual subnet of homes and offices.
+//! Detects a network whose subnet is also common in homes and offices.
 //!
 //! ## Why
 //!
-//! Containers cannot reach the devices in an office with the same addresses, such as a printer or a file server.
-//! Most routers use `192.168.0.0/24` or `192.168.1.0/24`.
+//! Most home and office routers use `192.168.0.0/24` or `192.168.1.0/24`. If an overlay network uses the same
+//! addresses as your local network, its containers can't reach local devices such as printers or file servers.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the subnet, or choose one that few others use:
+//! Remove the subnet so that Swarm assigns one, or choose a less common range:
 //!
 //! ```yaml good
 //! services:

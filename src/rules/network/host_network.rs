@@ -1,9 +1,9 @@
-//! Service uses the network of its node.
+//! Detects a service that uses its node's `host` network.
 //!
 //! ## Why
 //!
-//! Every port that the service opens is open on the node. Other services cannot find it by name,
-//! and a second task on the same node cannot use the same ports.
+//! Every port that the service listens on is open on the node. In addition, other services can't find it by name,
+//! and two of its tasks can't use the same port on one node.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Publish only the needed ports, in host mode:
+//! Remove the `host` network, and publish only the ports that you need with `mode: host`:
 //!
 //! ```yaml good
 //! services:

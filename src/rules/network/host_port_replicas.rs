@@ -1,9 +1,9 @@
-//! Several replicas need the same port of the same node.
+//! Detects a service whose replicas all need the same host port on a single node.
 //!
 //! ## Why
 //!
-//! A constraint allows only 1 node, and each replica publishes the same port of that node. 1
-//! replica can use the port. The others stay pending forever.
+//! Only one task per node can publish a given port with `mode: host`. If a placement constraint limits the service
+//! to one node, one replica starts and the others stay pending forever.
 //!
 //! ## Example
 //!
@@ -19,7 +19,8 @@
 //!
 //! ## Fix
 //!
-//! Run 1 replica, or allow more nodes:
+//! Run a single replica, or allow enough nodes for all replicas. Here, the service can run on any node with the
+//! label `edge=true`, which you need to add to at least two nodes:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Application rejects a host name with an underscore.
+//! Detects a hostname with an underscore that is used with an application that rejects such names.
 //!
 //! ## Why
 //!
-//! Swarm calls a service `STACK_SERVICE`, and its DNS server resolves that name. But a host name must
-//! not contain `_`. MinIO and Dgraph refuse such addresses, and MinIO and Tomcat answer requests for
+//! Swarm names each service `STACK_SERVICE`, and Docker's DNS resolves that name. However, underscores aren't valid
+//! in hostnames. MinIO and Dgraph reject such addresses in their settings, and MinIO and Tomcat answer requests for
 //! such a host with status 400.
 //!
 //! ## Example
@@ -20,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Use the short name of the service, or a network alias without `_`:
+//! Use the service's short name, `api`. If another stack on the network has a service with that name, use a network
+//! alias without an underscore instead:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Idle connections break after 15m.
+//! Detects a service whose idle connections will be dropped after 15 minutes.
 //!
 //! ## Why
 //!
-//! Docker connects clients to a service through a virtual address. The kernel removes a connection
-//! there after 900s without traffic. Connection pools then contain dead connections, which fail
-//! with "connection reset by peer".
+//! Clients connect to a service through its virtual IP address, where the kernel drops any connection that has been
+//! idle for 900 seconds. Connection pools don't notice this, so the next use of the connection fails with
+//! "connection reset by peer".
 //!
 //! ## Example
 //!
@@ -16,7 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Let clients connect to the tasks directly, or send data more often:
+//! Keep connections alive by setting `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`. Alternatively,
+//! set `endpoint_mode: dnsrr` so that clients connect directly to the tasks:
 //!
 //! ```yaml good
 //! services:

@@ -1,12 +1,14 @@
-//! Clients outside the swarm cannot use a Kafka listener.
+//! Detects a published Kafka listener that advertises an address which outside clients can't use.
 //!
 //! ## Why
 //!
-//! Kafka answers each client with the advertised address of the listener that the client reached. The
-//! client then connects to that address. If a published port leads to a listener for the inside, clients
-//! get the name of a service, which only the swarm can resolve.
+//! When a client first connects, Kafka replies with the listener's advertised address, and the client reconnects to
+//! that address. If a published port leads to an internal listener, outside clients receive a service name that
+//! only resolves inside the swarm.
 //!
 //! ## Example
+//!
+//! Here, the published port 19092 leads to the `INSIDE` listener on port 9094, which advertises `broker:9094`:
 //!
 //! ```yaml bad
 //! services:
@@ -20,7 +22,7 @@
 //!
 //! ## Fix
 //!
-//! Publish the listener that advertises an address for the outside, under the advertised port:
+//! Publish the `OUTSIDE` listener instead, on the same port that it advertises:
 //!
 //! ```yaml good
 //! services:

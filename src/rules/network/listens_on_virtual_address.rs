@@ -1,10 +1,10 @@
-//! Application listens on the virtual address of its service.
+//! Detects an application that tries to listen on its own service name.
 //!
 //! ## Why
 //!
-//! The name of a service resolves to a virtual address, which no container has. A program that listens
-//! on this name fails to start, or gets no connections. With `docker compose`, the same name is the
-//! address of the container.
+//! In a swarm, a service's name resolves to a virtual IP address that doesn't belong to any container. An
+//! application that listens on that name either fails to start or receives no connections. The same setting works
+//! with `docker compose`, where the name resolves to the container's own address.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Listen on all addresses:
+//! Listen on all addresses by replacing the service name with `0.0.0.0`:
 //!
 //! ```yaml good
 //! services:
@@ -26,8 +26,8 @@
 //!     command: [gunicorn, --bind, "0.0.0.0:8000", "app:server"]
 //! ```
 //!
-//! If the program needs the name, as ZooKeeper does, set `hostname` to it. The name then resolves to the
-//! address of the task inside the container.
+//! If the application has to use the name, as ZooKeeper does, set the service's `hostname` to that name. Inside the
+//! container, the name then resolves to the task's own address.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Containers outside the stack can join the network.
+//! Detects a network that standalone containers are allowed to join.
 //!
 //! ## Why
 //!
-//! With `attachable`, everyone who can start a container on a node can connect it to the network
-//! with `docker run --network`. The container can then connect to every service on the network.
+//! If a network is `attachable`, anyone who can start a container on a node can join it with
+//! `docker run --network`. That container can then connect to every service on the network.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove `attachable`, unless containers outside the swarm need the network:
+//! Remove `attachable`, unless standalone containers need the network:
 //!
 //! ```yaml good
 //! services:

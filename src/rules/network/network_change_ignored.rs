@@ -1,8 +1,9 @@
-//! Change of an existing network has no effect.
+//! Detects a change to the settings of an existing network, which Docker ignores.
 //!
 //! ## Why
 //!
-//! Docker creates missing networks, but it never changes an existing one. It prints no warning.
+//! `docker stack deploy` creates missing networks, but never updates existing ones. The deployment succeeds without
+//! a warning, and the network keeps its old settings.
 //!
 //! ## Example
 //!
@@ -26,7 +27,8 @@
 //!
 //! ## Fix
 //!
-//! Use a new name for the network. Its services restart, and other stacks need the new name too:
+//! Rename the network so that Docker creates a new one with the new settings. The services on it will restart, and
+//! any other stack that joins the network needs the new name too:
 //!
 //! ```yaml good
 //! services:

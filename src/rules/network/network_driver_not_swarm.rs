@@ -1,9 +1,9 @@
-//! Network driver does not work across nodes.
+//! Detects a network whose driver only works on a single node, such as `bridge`.
 //!
 //! ## Why
 //!
-//! Docker refuses the service, because a service needs a network that exists on all nodes. The
-//! network itself is already created, on one manager.
+//! Services need networks that span the swarm, so Docker rejects a service that uses a local network. By the time
+//! the deployment fails, Docker has already created the network on one manager.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Remove `driver`. The default is `overlay`:
+//! Remove `driver` to use the default driver, `overlay`:
 //!
 //! ```yaml good
 //! services:

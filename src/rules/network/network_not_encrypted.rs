@@ -1,10 +1,9 @@
-//! Network traffic between nodes is not encrypted.
+//! Detects an overlay network that doesn't encrypt traffic between nodes.
 //!
 //! ## Why
 //!
-//! Everyone who can read the traffic between the nodes can read and change the packets of an
-//! overlay network, unless the programs use TLS. Encryption makes the network slower, and the nodes
-//! must allow the protocol ESP.
+//! Overlay networks are unencrypted by default. Unless your applications use TLS, anyone who can intercept the
+//! traffic between your nodes can read or modify it.
 //!
 //! ## Example
 //!
@@ -19,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Encrypt the network:
+//! Add the `encrypted` driver option. Encryption makes the network slower, and your firewalls must allow the IP
+//! protocol ESP between nodes:
 //!
 //! ```yaml good
 //! services:

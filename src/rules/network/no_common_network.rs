@@ -1,9 +1,9 @@
-//! Service cannot reach a service on a different network.
+//! Detects a service that connects to another service without sharing a network with it.
 //!
 //! ## Why
 //!
-//! Services find each other by name only on a network that both are on. Otherwise the name is
-//! unknown, or it belongs to something else. An alias holds only on the network under which it is written.
+//! A service can only resolve another service's name if both are on the same network. Otherwise, the lookup fails
+//! or finds an unrelated host. Similarly, an alias only works on the network where it is defined.
 //!
 //! ## Example
 //!
@@ -23,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Add both services to the same network:
+//! Add `web` to the `back` network, so that it can reach `cache`:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Any node answers for the agent of a node.
+//! Detects a per-node agent, such as a metrics exporter, whose port is published through the routing mesh.
 //!
 //! ## Why
 //!
-//! A global service that mounts the Docker socket, `/`, `/proc` or `/sys` describes the node of each task.
-//! The routing mesh sends a request for one node to the task of any node, so their answers get mixed.
-//! Reverse proxies and ports that receive logs or traces are not reported.
+//! A global service that mounts the Docker socket, `/`, `/proc` or `/sys` usually reports on the node where each
+//! task runs. The routing mesh forwards requests to any of the tasks, so a request to one node might return another
+//! node's data.
 //!
 //! ## Example
 //!
@@ -19,6 +19,8 @@
 //!
 //! ## Fix
 //!
+//! Publish the port with `mode: host`, so that each node's own task answers its requests:
+//!
 //! ```yaml good
 //! services:
 //!   exporter:
@@ -27,6 +29,10 @@
 //!     volumes: ["/proc:/host/proc:ro"]
 //!     deploy: {mode: global}
 //! ```
+//!
+//! ## Details
+//!
+//! Reverse proxies and ports that receive logs or traces aren't reported.
 //!
 //! ## Source
 //!

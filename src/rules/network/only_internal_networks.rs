@@ -1,9 +1,10 @@
-//! Service has no path to or from the outside.
+//! Detects a service that needs traffic to or from outside the swarm, but is only on internal networks.
 //!
 //! ## Why
 //!
-//! A task whose networks all have `internal: true` gets no gateway. It cannot reach a public address, and Docker does
-//! not open its ports in host mode. The task still runs, and Swarm reports no error.
+//! If all of a service's networks have `internal: true`, its tasks have no gateway. They can't reach public
+//! addresses, and Docker doesn't open the ports that they publish with `mode: host`. The tasks still run, so Swarm
+//! reports no error.
 //!
 //! ## Example
 //!
@@ -19,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Add a network that is not internal:
+//! Add the service to a network that isn't internal, such as `default`:
 //!
 //! ```yaml good
 //! services:
@@ -31,7 +32,8 @@
 //!   inner: {internal: true}
 //! ```
 //!
-//! A port of the routing mesh adds the network `ingress`, and with it a gateway.
+//! Publishing a port through the routing mesh also provides a gateway, because it adds the service to the `ingress`
+//! network.
 //!
 //! ## Source
 //!

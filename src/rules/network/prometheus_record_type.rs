@@ -1,9 +1,9 @@
-//! Scrape job asks for records that Docker does not have.
+//! Detects a Prometheus scrape job that looks up SRV records, which Docker's DNS doesn't provide.
 //!
 //! ## Why
 //!
-//! In Prometheus, `dns_sd_configs` asks for SRV records unless it has a `type`. Docker has only addresses for
-//! its services, so the job has no targets, and no alert says that they are down.
+//! Prometheus's `dns_sd_configs` looks up SRV records by default, but Docker only provides address records for
+//! services. The job finds no targets, so it collects no metrics, and no alert tells you that a target is down.
 //!
 //! ## Example
 //!
@@ -25,6 +25,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Add `type: A` to look up addresses instead. This type also requires a `port`, which the example already has:
 //!
 //! ```yaml prometheus.yml good
 //! scrape_configs:

@@ -1,9 +1,9 @@
-//! Published port has no fixed number.
+//! Detects a port that is published without a fixed port number.
 //!
 //! ## Why
 //!
-//! If a port has no published number, Swarm chooses one from 30000-32767. The number changes when
-//! the service is created again.
+//! If you only specify the container's port, Swarm publishes it on a free port between 30000 and 32767. That port
+//! can change when the service is recreated, so clients can't rely on it.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Choose the published port, or remove `ports`:
+//! Specify the published port, or remove `ports` if only other services need to connect:
 //!
 //! ```yaml good
 //! services:

@@ -1,11 +1,10 @@
-//! Traefik route will no longer be reachable.
+//! Detects a change that makes a Traefik route unreachable.
 //!
 //! ## Why
 //!
-//! Links, bookmarks and other programs still use the old address, and get a 404 or no connection. An address goes away with
-//! its router, with the last task of its service, or with the port that the proxy publishes for it.
-//!
-//! If a mistake takes the address down, the rule for that mistake reports it instead.
+//! Links, bookmarks and other applications that still use the old URL will get a 404 or fail to connect. A URL
+//! stops working if you change or remove its router, remove the last task of its service, or stop publishing the
+//! proxy's port for it.
 //!
 //! ## Example
 //!
@@ -33,7 +32,7 @@
 //!
 //! ## Fix
 //!
-//! Serve both addresses until the old one is no longer used:
+//! Match both hostnames in the router's rule until the old one is no longer used:
 //!
 //! ```yaml good
 //! services:
@@ -46,9 +45,13 @@
 //!         traefik.http.services.shop.loadbalancer.server.port: "8000"
 //! ```
 //!
+//! ## Details
+//!
+//! If the route is lost because of a mistake that another rule detects, only that rule reports it.
+//!
 //! ## Source
 //!
-//! The routing tables of the swarm before and after the change.
+//! swarm-plan compares the swarm's routes before and after the change.
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::value::namespace::Namespace;

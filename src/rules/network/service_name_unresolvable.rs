@@ -1,9 +1,9 @@
-//! Node cannot resolve the name of a service.
+//! Detects a logging driver or volume that uses a service name as its server address.
 //!
 //! ## Why
 //!
-//! Logging drivers and volumes belong to the node, not to the container. The node does not know the names on
-//! overlay networks, so it rejects the tasks or loses their logs.
+//! Logging drivers and volume mounts run on the node, outside the container. Service names only resolve inside
+//! containers, so the node either rejects the task or loses its logs.
 //!
 //! ## Example
 //!
@@ -21,7 +21,8 @@
 //!
 //! ## Fix
 //!
-//! Use an address that every node knows, such as its own one for a published port:
+//! Use an address that every node can reach. The collector's port is published through the routing mesh, so each
+//! node can reach it at `127.0.0.1`:
 //!
 //! ```yaml good
 //! services:

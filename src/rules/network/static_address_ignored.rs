@@ -1,9 +1,10 @@
-//! Task does not get a fixed address.
+//! Detects a static IP address on a service, which Swarm ignores.
 //!
 //! ## Why
 //!
-//! Docker silently ignores `ipv4_address` and `ipv6_address`. Swarm gives each task the next free
-//! address of the network, so the fixed address belongs to a different task, or to none.
+//! `docker stack deploy` silently ignores `ipv4_address` and `ipv6_address`, and Swarm gives each task the next
+//! free address on the network. Clients that use the static address might reach a different task, or nothing at
+//! all.
 //!
 //! ## Example
 //!
@@ -20,7 +21,7 @@
 //!
 //! ## Fix
 //!
-//! Use the name of the service, or an alias:
+//! Remove the address, and have clients connect to the service's name or to an alias:
 //!
 //! ```yaml good
 //! services:

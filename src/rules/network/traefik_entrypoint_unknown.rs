@@ -1,14 +1,13 @@
-//! Traefik does not have the entry point.
+//! Detects a reference to a Traefik entry point that isn't defined.
 //!
 //! ## Why
 //!
-//! Traefik logs an error and ignores the router. Requests to its addresses get 404. If a
-//! certificate needs the entry point, the certificate is never issued.
-//!
-//! - Names are case-sensitive.
-//! - Each missing entry point is reported once, however many routers use it.
+//! If a router's entry point doesn't exist, Traefik logs an error and ignores the router, so requests for that
+//! route return 404. If a certificate challenge needs the missing entry point, the certificate is never issued.
 //!
 //! ## Example
+//!
+//! This router uses the entry point `web`, but Traefik only defines `http`:
 //!
 //! ```yaml bad
 //! services:
@@ -28,7 +27,7 @@
 //!
 //! ## Fix
 //!
-//! Use a name that the options of Traefik define:
+//! Change the label to the name that Traefik's options define:
 //!
 //! ```yaml good
 //! services:
@@ -45,6 +44,10 @@
 //!         traefik.http.routers.shop.entrypoints: http
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! ## Details
+//!
+//! Entry point names are case-sensitive. Each missing entry point is reported once, even if several routers use it.
 //!
 //! ## Source
 //!

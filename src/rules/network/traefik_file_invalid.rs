@@ -1,12 +1,10 @@
-//! Traefik cannot read one of its files.
+//! Detects a Traefik configuration file that Traefik can't load.
 //!
 //! ## Why
 //!
-//! Traefik does not start if its `traefik.yml` has a syntax error, a repeated key or no option. With one such
-//! mistake or an unknown key in a file of routes, it loads no file of that directory.
-//!
-//! - A file of routes is a Go template, also in its comments.
-//! - If a script or the container can rewrite the file, this is at most a warning.
+//! Traefik fails to start if its `traefik.yml` has a syntax error, has a duplicate key, or sets no options. If a
+//! dynamic configuration file has such a mistake or an unknown key, Traefik loads none of the files in that
+//! directory.
 //!
 //! ## Example
 //!
@@ -29,7 +27,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the line that the finding names:
+//! Correct the line that the finding points to. Here, `websecure` needs the same indentation as `web`:
 //!
 //! ```yaml traefik.yml good
 //! entryPoints:
@@ -39,9 +37,15 @@
 //!     address: ":443"
 //! ```
 //!
+//! ## Details
+//!
+//! Traefik treats dynamic configuration files as Go templates, so template syntax counts even inside comments.
+//!
+//! The finding is at most a warning if a script or the container could rewrite the file before Traefik reads it.
+//!
 //! ## Source
 //!
-//! The recorded answers of Traefik 2.11.2 and 3.7.1.
+//! Measured with Traefik 2.11.2 and 3.7.1.
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;

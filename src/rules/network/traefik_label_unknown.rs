@@ -1,9 +1,9 @@
-//! Traefik does not know a label of the service.
+//! Detects a Traefik label that Traefik doesn't recognize.
 //!
 //! ## Why
 //!
-//! One unknown option makes Traefik ignore all labels of the service, so its addresses answer 404. The
-//! log of Traefik shows "field not found". Traefik 2 and 3 also ignore labels of version 1, such as
+//! A single unknown option makes Traefik ignore all of the service's labels. Traefik logs "field not found", and
+//! requests for the service's routes return 404. Traefik 2 and 3 also ignore labels from version 1, such as
 //! `traefik.frontend.rule`.
 //!
 //! ## Example
@@ -21,6 +21,8 @@
 //!
 //! ## Fix
 //!
+//! Correct the label's name. Here, `entrypoint` should be `entrypoints`:
+//!
 //! ```yaml good
 //! services:
 //!   shop:
@@ -34,8 +36,8 @@
 //!
 //! ## Details
 //!
-//! The options up to Traefik 3.7 are known. If Traefik is newer, or its version is not known, an unknown
-//! option is only an info, unless it nearly matches a known one.
+//! swarm-plan knows the options up to Traefik 3.7. If your version is newer or can't be determined, an unknown
+//! option is info-level, unless it closely resembles a known one.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Service has labels for both providers of Traefik.
+//! Detects a service that has both `traefik.docker` and `traefik.swarm` labels.
 //!
 //! ## Why
 //!
-//! Traefik ignores a service with labels of both `traefik.docker` and `traefik.swarm`, and its addresses
-//! answer 404. Its log shows "both Docker and Swarm labels are defined".
+//! Traefik ignores a service that has labels for both providers. It logs "both Docker and Swarm labels are
+//! defined", and requests for the service's routes return 404.
 //!
 //! ## Example
 //!
@@ -23,6 +23,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Use the same prefix for both labels. Here, rename `traefik.docker.network` to `traefik.swarm.network`:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,9 @@
-//! Traefik does not know the port of the service.
+//! Detects a service that has Traefik labels but doesn't tell Traefik which port to use.
 //!
 //! ## Why
 //!
-//! In a swarm, Traefik cannot detect the port of a service. Without the label, it logs "port is
-//! missing" and ignores the service, even if the router uses `api@internal`. It also drops the
-//! middlewares that the service defines, and with them every router that uses one.
+//! In a swarm, Traefik can't detect a service's port. Without a port label, it logs "port is missing" and ignores
+//! the service. It also drops any middlewares that the service defines, which disables every router that uses them.
 //!
 //! ## Example
 //!
@@ -19,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Add a label with the port. For `api@internal`, use any number:
+//! Add a label with the port that the application listens on inside its container:
 //!
 //! ```yaml good
 //! services:
@@ -30,6 +29,8 @@
 //!         traefik.http.routers.shop.rule: Host(`shop.example.com`)
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! The label is required even if the router uses `api@internal`. In that case, any port number works.
 //!
 //! ## Source
 //!

@@ -1,10 +1,12 @@
-//! Traefik might not have a name that the change starts to use.
+//! Detects a change that starts using a Traefik entry point or middleware that might not exist.
 //!
 //! ## Why
 //!
-//! Traefik disables a router whose entry point or middleware does not exist. If its options and files cannot be
-//! read, the names that labels have used so far count as known. This name replaces or resembles one of those, and
-//! occurs nowhere else.
+//! Traefik disables a router whose entry point or middleware doesn't exist, so requests for that route return 404.
+//!
+//! When swarm-plan can't read Traefik's configuration, it assumes that the names your labels already use are valid.
+//! It reports a new name that replaces or resembles one of those and appears nowhere else, because it might be a
+//! typo.
 //!
 //! ## Example
 //!
@@ -32,7 +34,8 @@
 //!
 //! ## Fix
 //!
-//! Correct the name. If it is right, let Traefik define it first. The finding ends with this change.
+//! Correct `wbsecure` to `websecure`. If a new name is intentional, make sure that Traefik defines it before you
+//! deploy:
 //!
 //! ```yaml good
 //! services:
@@ -45,9 +48,13 @@
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
 //!
+//! ## Details
+//!
+//! The finding only appears for the change that introduces the name.
+//!
 //! ## Source
 //!
-//! The recorded answers of Traefik 2.11.2 and 3.7.1.
+//! Measured with Traefik 2.11.2 and 3.7.1.
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};

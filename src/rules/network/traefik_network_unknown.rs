@@ -1,14 +1,14 @@
-//! Traefik label names a network that the service is not on.
+//! Detects a Traefik label or option that names a network which the service isn't on.
 //!
 //! ## Why
 //!
-//! Traefik needs the name of the network in the swarm, which is `STACK_NETWORK`, unless the network has a `name`.
-//! If Traefik does not find the network, it chooses a different one. If it is not on that network itself,
-//! requests fail with `504 Gateway Timeout`.
-//!
-//! - This is info if there is only one to choose.
+//! Traefik needs the network's full name in the swarm, which is `STACK_NETWORK` unless the network sets its own
+//! `name`. If Traefik can't find the network, it picks another of the service's networks. Requests then fail with
+//! `504 Gateway Timeout` if Traefik isn't attached to that network.
 //!
 //! ## Example
+//!
+//! In a stack named `shop`, this network's full name is `shop_public`, but the label says `public`:
 //!
 //! ```yaml bad
 //! services:
@@ -24,7 +24,7 @@
 //!
 //! ## Fix
 //!
-//! Add `name` to the network, or write the name with the name of the stack:
+//! Use the full name in the label, or set the network's `name` to match the label:
 //!
 //! ```yaml good
 //! services:
@@ -38,6 +38,10 @@
 //!   public:
 //!     name: public
 //! ```
+//!
+//! ## Details
+//!
+//! The finding is info-level if Traefik has only one network to choose from.
 //!
 //! ## Source
 //!

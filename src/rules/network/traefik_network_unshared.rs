@@ -1,10 +1,10 @@
-//! Traefik and the service do not share a network.
+//! Detects a service that has a Traefik route but doesn't share a network with Traefik.
 //!
 //! ## Why
 //!
-//! Traefik finds the service through Docker and sends requests to it, but the requests never
-//! arrive. The browser gets `504 Gateway Timeout`. The same happens if they share a network, but a label
-//! or an option makes Traefik use another one.
+//! Traefik discovers the service through the Docker API and creates its route, but can't connect to its tasks.
+//! Requests fail with `504 Gateway Timeout`. The same happens if they do share a network, but a label or option
+//! tells Traefik to use a different one.
 //!
 //! ## Example
 //!
@@ -30,7 +30,7 @@
 //!
 //! ## Fix
 //!
-//! Add the service to a network of Traefik:
+//! Put `shop` on the `public` network, which Traefik uses:
 //!
 //! ```yaml good
 //! services:
@@ -53,7 +53,7 @@
 //!
 //! ## Details
 //!
-//! Traefik can be in another stack of the same swarm.
+//! The rule also applies if Traefik runs in another stack in the same swarm.
 //!
 //! ## Source
 //!

@@ -1,9 +1,10 @@
-//! Traefik ignores some of its options.
+//! Detects Traefik options that have no effect because of where they are set.
 //!
 //! ## Why
 //!
-//! Traefik reads its options from one place: from its file `traefik.yml`, else from the command, else from
-//! variables. It ignores the other places and prints no warning.
+//! Traefik reads its static configuration from only one source. It uses `traefik.yml` if that file exists,
+//! otherwise its command-line flags, and otherwise environment variables. Options in the other sources are silently
+//! ignored.
 //!
 //! ## Example
 //!
@@ -18,6 +19,8 @@
 //!
 //! ## Fix
 //!
+//! Keep all options in one source. Here, replace the environment variable with a command-line flag:
+//!
 //! ```yaml good
 //! services:
 //!   proxy:
@@ -27,8 +30,8 @@
 //!       - --entrypoints.websecure.address=:443
 //! ```
 //!
-//! In Traefik 3, the options under `providers.docker` apply to containers only. Services need the same
-//! options under `providers.swarm`.
+//! In Traefik 3, options under `providers.docker` only apply to standalone containers. To apply them to Swarm
+//! services, set them under `providers.swarm`.
 //!
 //! ## Source
 //!

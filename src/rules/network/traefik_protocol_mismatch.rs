@@ -1,10 +1,12 @@
-//! HTTP router leads to a port that does not speak HTTP.
+//! Detects a Traefik HTTP router that forwards requests to a port which expects a different protocol.
 //!
 //! ## Why
 //!
-//! An HTTP router accepts only HTTP. Clients of a database or a message broker cannot connect through it,
-//! and browsers get `502 Bad Gateway`. Traefik also sends plain HTTP to a port that needs TLS, such as port 9443
-//! of Portainer, unless the label `loadbalancer.server.scheme` is `https`.
+//! An HTTP router only handles HTTP. Clients of a database or message broker can't connect through it, and browsers
+//! get `502 Bad Gateway`.
+//!
+//! A similar problem occurs if the port requires TLS, as Portainer's port 9443 does. Traefik sends plain HTTP
+//! unless you set the `loadbalancer.server.scheme` label to `https`.
 //!
 //! ## Example
 //!
@@ -20,8 +22,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the labels if only other services use the server. Otherwise set a password, and use a TCP
-//! router with its own entry point:
+//! If only other services use Redis, remove the labels. Otherwise, use a TCP router as shown here. Before you
+//! deploy it, also set a Redis password and give the router its own entry point:
 //!
 //! ```yaml good
 //! services:

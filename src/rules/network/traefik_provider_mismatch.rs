@@ -1,9 +1,9 @@
-//! This version of Traefik does not have an option.
+//! Detects an option that your version of Traefik doesn't support.
 //!
 //! ## Why
 //!
-//! Traefik does not start with an option that it does not know. Version 2 finds the services of a
-//! swarm with `--providers.docker.swarmMode`, and version 3 with `--providers.swarm`.
+//! Traefik fails to start if it is given an unknown option. This often happens after an upgrade, because Traefik 2
+//! enables Swarm support with `--providers.docker.swarmMode`, while Traefik 3 uses `--providers.swarm`.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Use the option of your version:
+//! Replace the Traefik 2 option with `--providers.swarm`. Here, the provider reaches Docker through a socket proxy:
 //!
 //! ```yaml good
 //! services:
@@ -29,8 +29,11 @@
 //!
 //! ## Details
 //!
-//! Misspelled options and those of other releases are reported too, also in `TRAEFIK_` variables and in
-//! `traefik.yml`. The releases up to 3.7 are known, so a misspelling is milder if the tag can be newer.
+//! The rule reports misspelled options as well as options from other releases. It checks command-line flags,
+//! `TRAEFIK_` variables and `traefik.yml`.
+//!
+//! swarm-plan knows the options up to Traefik 3.7, so an apparent misspelling has a lower severity if the image's
+//! tag could refer to a newer release.
 //!
 //! ## Source
 //!

@@ -1,12 +1,14 @@
-//! Traefik has a router without a rule.
+//! Detects a Traefik router that has no `rule` label.
 //!
 //! ## Why
 //!
-//! An HTTP router without a rule gets the default rule, which only matches the name of the service in the
-//! swarm. Traefik does not create a TCP router without a rule. The usual cause is that the labels of one
-//! router have 2 different names.
+//! An HTTP router without a rule gets Traefik's default rule, which only matches the Swarm service's name as the
+//! hostname. A TCP router without a rule isn't created at all. The usual cause is that the labels for one router
+//! use two different router names.
 //!
 //! ## Example
+//!
+//! These labels define two routers, `shop` and `shop-tls`, and only the first has a rule:
 //!
 //! ```yaml bad
 //! services:
@@ -20,6 +22,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Use the same router name in both labels:
 //!
 //! ```yaml good
 //! services:

@@ -1,12 +1,14 @@
-//! Traefik cannot use the rule of a router.
+//! Detects a Traefik router rule that is invalid or can never match a request.
 //!
 //! ## Why
 //!
-//! Traefik does not create a router with a rule that it cannot read, or the rule matches no request. Version 3
-//! changed the rules: each matcher has one value, and `{name:pattern}` has no meaning. The name of a host in
-//! a TCP rule is only known with TLS.
+//! Traefik doesn't create a router if it can't parse the rule, and a rule that never matches leaves the route just
+//! as unreachable. These mistakes are common:
 //!
-//! - No request has a host with a scheme, a port or a path.
+//! - A TCP router matches a hostname without using TLS. Traefik only learns the hostname from the TLS handshake.
+//! - A rule uses Traefik 2 syntax with Traefik 3, where each matcher takes one value and `{name:pattern}` has no
+//!   special meaning.
+//! - A hostname includes a scheme, port or path, so it never matches a request's host.
 //!
 //! ## Example
 //!
@@ -35,7 +37,7 @@
 //!
 //! ## Fix
 //!
-//! Use TLS for the router, or match every host:
+//! For the TCP router, match every host with `*`, or enable TLS:
 //!
 //! ```yaml good
 //! services:
@@ -48,7 +50,8 @@
 //!         traefik.tcp.services.ledger.loadbalancer.server.port: "5432"
 //! ```
 //!
-//! Write the rule as version 3 reads it, or add the option `rulesyntax` with the value `v2`:
+//! For the HTTP router, set its `rulesyntax` option to `v2`, or rewrite the pattern as a regular expression for
+//! Traefik 3:
 //!
 //! ```yaml good
 //! services:

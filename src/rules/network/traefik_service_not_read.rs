@@ -1,10 +1,10 @@
-//! Traefik does not read the labels of the service.
+//! Detects a service whose labels Traefik is configured to skip.
 //!
 //! ## Why
 //!
-//! With `exposedByDefault=false`, Traefik reads only services with the label `traefik.enable=true`. With
-//! `constraints`, it reads only services whose labels satisfy them. It skips other services without a
-//! warning, and their addresses answer 404.
+//! With `exposedByDefault=false`, Traefik only reads services that have the label `traefik.enable=true`. With
+//! `constraints`, it only reads services whose labels satisfy them. Traefik silently skips all other services, so
+//! requests for their routes return 404.
 //!
 //! ## Example
 //!
@@ -25,7 +25,7 @@
 //!
 //! ## Fix
 //!
-//! Add the label that Traefik looks for, or `traefik.enable=false` if the service must stay hidden:
+//! Add the label that Traefik requires, which is `traefik.enable=true` in this example:
 //!
 //! ```yaml good
 //! services:
@@ -42,6 +42,8 @@
 //!         traefik.http.routers.web.rule: Host(`web.example.org`)
 //!         traefik.http.services.web.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! If you don't want Traefik to expose the service, set `traefik.enable=false` instead.
 //!
 //! ## Source
 //!

@@ -1,12 +1,15 @@
-//! Traefik cannot use a value.
+//! Detects a Traefik label or option with an invalid value.
 //!
 //! ## Why
 //!
-//! A value of the wrong type makes Traefik drop all labels of the service, or a whole file of routes. In its own
-//! options, such a value keeps it from starting. With a range of addresses or a regular expression that it cannot
-//! read, it disables the routers that use the middleware.
+//! The effect of an invalid value depends on where it is:
 //!
-//! - Any value but `true` turns a section such as `tls` off.
+//! - In a label, a value of the wrong type makes Traefik ignore all of the service's labels.
+//! - In a dynamic configuration file, it makes Traefik ignore the whole file.
+//! - In Traefik's static configuration, it prevents Traefik from starting.
+//! - In a middleware, an invalid IP range or regular expression disables every router that uses the middleware.
+//!
+//! For a section such as `tls`, any value other than `true` turns the section off.
 //!
 //! ## Example
 //!
@@ -24,8 +27,7 @@
 //!
 //! ## Fix
 //!
-//! Write numbers without a unit, booleans as `true` or `false`, durations in `s`, `m` or `h`, and the address of an
-//! entry point as `:443`:
+//! Write the size as a number of bytes, without a unit:
 //!
 //! ```yaml good
 //! services:
@@ -39,9 +41,12 @@
 //!         traefik.http.services.files.loadbalancer.server.port: "8080"
 //! ```
 //!
+//! For other options, write booleans as `true` or `false`, durations with the unit `s`, `m` or `h`, and entry point
+//! addresses in the form `:443`.
+//!
 //! ## Source
 //!
-//! The recorded answers of Traefik 2.11.2 and 3.7.1.
+//! Measured with Traefik 2.11.2 and 3.7.1.
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;

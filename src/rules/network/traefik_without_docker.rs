@@ -1,12 +1,10 @@
-//! Traefik cannot connect to Docker.
+//! Detects a Traefik service that can't connect to the Docker API.
 //!
 //! ## Why
 //!
-//! Traefik uses the Docker socket, unless an option sets an endpoint. Without either, it finds no
-//! services, and all requests get 404.
-//!
-//! - A socket proxy must allow `SERVICES`, `TASKS` and `NETWORKS`. Since Traefik 2.11.29 and 3.5.1, it must also
-//!   allow `NODES`.
+//! Traefik discovers services through the Docker API. It uses the Docker socket unless you set a different
+//! `endpoint`. If the socket isn't mounted and there is no other endpoint, Traefik finds no services, and all
+//! requests return 404.
 //!
 //! ## Example
 //!
@@ -19,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Mount the socket and run Traefik on a manager, or use a socket proxy:
+//! Mount the Docker socket, and run Traefik on a manager:
 //!
 //! ```yaml good
 //! services:
@@ -30,6 +28,8 @@
 //!     deploy: {placement: {constraints: [node.role == manager]}}
 //! ```
 //!
+//! Alternatively, set the endpoint to a socket proxy:
+//!
 //! ```yaml good
 //! services:
 //!   proxy:
@@ -38,6 +38,11 @@
 //!   socket:
 //!     image: example/socket-proxy:1.0
 //! ```
+//!
+//! ## Details
+//!
+//! A socket proxy must allow `SERVICES`, `TASKS` and `NETWORKS`. Since Traefik 2.11.29 and 3.5.1, it must also
+//! allow `NODES`.
 //!
 //! ## Source
 //!

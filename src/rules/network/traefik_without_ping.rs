@@ -1,11 +1,9 @@
-//! Health check of Traefik needs the option `ping`.
+//! Detects a Traefik health check that will always fail because `ping` isn't enabled.
 //!
 //! ## Why
 //!
-//! Traefik answers `/ping` only with the option `ping`. Without it, the health check never passes, and Swarm
-//! replaces the task again and again.
-//!
-//! - `traefik healthcheck` is another process. It reads `traefik.yml` and the variables, but not the flags of the service.
+//! Traefik only serves `/ping` if you enable the `ping` option. Without it, the health check never passes, so Swarm
+//! keeps replacing the task.
 //!
 //! ## Example
 //!
@@ -19,6 +17,9 @@
 //!
 //! ## Fix
 //!
+//! Add `--ping` to both the service's command and the health check. `traefik healthcheck` runs as a separate
+//! process, which reads `traefik.yml` and environment variables but can't see the service's flags:
+//!
 //! ```yaml good
 //! services:
 //!   proxy:
@@ -29,7 +30,7 @@
 //!
 //! ## Source
 //!
-//! The recorded answers of Traefik 2.11.2 and 3.7.1.
+//! Measured with Traefik 2.11.2 and 3.7.1.
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};

@@ -1,9 +1,9 @@
-//! Traefik does not read the labels of services.
+//! Detects a Traefik service that isn't configured to read the labels of Swarm services.
 //!
 //! ## Why
 //!
-//! With only `--providers.docker`, Traefik reads the labels of the containers on its own node. It
-//! ignores `deploy.labels`, and all requests get 404.
+//! With only `--providers.docker`, Traefik reads the labels of the containers on its own node. It ignores
+//! `deploy.labels`, so requests for the routes that you define there return 404.
 //!
 //! ## Example
 //!
@@ -23,8 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Let Traefik read the services of the swarm. Traefik 2 needs `--providers.docker.swarmMode=true`
-//! instead:
+//! Replace `--providers.docker` with `--providers.swarm`. Here, the provider reaches Docker through a socket proxy:
 //!
 //! ```yaml good
 //! services:
@@ -40,6 +39,8 @@
 //!         traefik.http.routers.shop.rule: Host(`shop.example.com`)
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! In Traefik 2, use `--providers.docker.swarmMode=true` instead.
 //!
 //! ## Source
 //!

@@ -1,14 +1,17 @@
-//! Caller needs single tasks, but gets one virtual address.
+//! Detects a client that needs to reach a service's individual tasks, but connects to its virtual IP address.
 //!
 //! ## Why
 //!
-//! The name of a service resolves to one virtual address, and Swarm sends each new connection to the next
-//! task. Prometheus then stores the metrics of changing tasks as one series, and never sees the others. A
-//! proxy with sticky sessions sees one upstream, so it cannot send a client to the same task again.
+//! A service's name resolves to a single virtual IP address, and Swarm sends each new connection to the next task.
+//! This causes problems for clients that need to tell the tasks apart:
+//!
+//! - Prometheus scrapes one task at a time, and mixes the metrics of different tasks into one series.
+//! - A proxy with sticky sessions sees only one upstream, so it can't keep a client on the same task.
+//! - A client of an agent that runs on every node gets its answers from a different node each time.
 //!
 //! ## Example
 //!
-//! The rule applies to services with several replicas, and to global services that can run on several nodes.
+//! Prometheus scrapes `api` as a single target, although the service has three replicas:
 //!
 //! ```yaml prometheus.yml
 //! scrape_configs:
@@ -30,14 +33,16 @@
 //!
 //! ## Fix
 //!
-//! `tasks.NAME` resolves to the address of each task. As a static target it still gives one task at a time,
-//! so let the caller look up all addresses again and again:
+//! Use the name `tasks.api`, which resolves to the addresses of all tasks. A static target would still reach only
+//! one task at a time, so list the name under `dns_sd_configs`, where Prometheus regularly looks up every address:
 //!
 //! ```yaml prometheus.yml good
 //! scrape_configs:
 //!   - job_name: api
 //!     dns_sd_configs: [{names: [tasks.api], type: A, port: 8080}]
 //! ```
+//!
+//! For a proxy, use the equivalent setting:
 //!
 //! | Proxy | Setting |
 //! |---|---|
@@ -46,7 +51,9 @@
 //! | `haproxy` | `server-template api 10 tasks.api:8080`, with `resolvers` |
 //! | Traefik | labels on the service, without `lbswarm` |
 //!
-//! The callers of an agent that runs on each node get the answers of changing nodes.
+//! ## Details
+//!
+//! The rule applies to services with several replicas, and to global services that can run on several nodes.
 //!
 //! ## Source
 //!

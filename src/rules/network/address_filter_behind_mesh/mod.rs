@@ -1,9 +1,9 @@
-//! Proxy filters by addresses that the routing mesh hides.
+//! Detects a proxy that filters clients by IP address, although the routing mesh hides their addresses.
 //!
 //! ## Why
 //!
-//! Through the routing mesh, every client has an address of the ingress network, such as 10.0.0.2. A list of
-//! allowed addresses then locks everyone out, or with `10.0.0.0/8` lets everyone in.
+//! The routing mesh replaces each client's address with an address from the ingress network, such as 10.0.0.2. An
+//! allow list therefore blocks every client, or admits every client if it includes a range such as `10.0.0.0/8`.
 //!
 //! ## Example
 //!
@@ -26,7 +26,8 @@
 //!
 //! ## Fix
 //!
-//! Publish the port in host mode, on each node that clients use:
+//! Publish the port with `mode: host` to bypass the routing mesh. The port is then only open on nodes that run the
+//! proxy, so run it on every node that clients connect to:
 //!
 //! ```yaml good
 //! services:
@@ -41,8 +42,9 @@
 //!
 //! ## Details
 //!
-//! The rule reads nginx's `allow` and `deny`, Traefik's allow lists, Caddy's `remote_ip` and `client_ip`, and
-//! `src` in `haproxy.cfg`. It accepts a proxy that takes the address from a header or the PROXY protocol.
+//! The rule checks nginx's `allow` and `deny`, Traefik's allow lists, Caddy's `remote_ip` and `client_ip`, and
+//! `src` in `haproxy.cfg`. A proxy isn't reported if it gets the client's address from a header or the PROXY
+//! protocol.
 //!
 //! ## Source
 //!

@@ -1,12 +1,13 @@
-//! Labels of the service are in the wrong place.
+//! Detects labels that are set on a service's containers, although the tool that needs them reads service labels.
 //!
 //! ## Why
 //!
-//! Traefik, swarm-cronjob, Shepherd and Docker Flow Proxy read `deploy.labels`. They ignore
-//! `labels`, which Docker adds to the containers. With Traefik, requests to the service get `404
-//! page not found`.
+//! Docker applies `labels` to a service's containers, and `deploy.labels` to the service itself. In a swarm,
+//! Traefik, swarm-cronjob, Shepherd and Docker Flow Proxy only read `deploy.labels`.
 //!
 //! ## Example
+//!
+//! Traefik ignores these labels, so requests for the site return `404 page not found`:
 //!
 //! ```yaml bad
 //! services:
@@ -16,6 +17,8 @@
 //!       traefik.http.routers.shop.rule: Host(`shop.example.com`)
 //!       traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! swarm-cronjob ignores these labels, so the backup never runs:
 //!
 //! ```yaml bad
 //! services:
@@ -30,7 +33,7 @@
 //!
 //! ## Fix
 //!
-//! Move the labels to `deploy.labels`:
+//! In both examples, move the labels to `deploy.labels`. For `web`, the change looks like this:
 //!
 //! ```yaml good
 //! services:
