@@ -1,9 +1,9 @@
-//! Application accepts any certificate.
+//! Detects a setting that turns off the verification of TLS certificates.
 //!
 //! ## Why
 //!
-//! An attacker between the program and its server can read and change everything, passwords included. The
-//! connection is encrypted, but the program does not check who answers.
+//! The connection is still encrypted, but the application doesn't check who is at the other end. An attacker who
+//! intercepts it can pose as the server, and read or modify all traffic, including passwords.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Name the certificates that the program can trust:
+//! Remove `insecureSkipVerify`, and give Traefik the certificate of the authority that signed your servers'
+//! certificates:
 //!
 //! ```yaml good
 //! services:

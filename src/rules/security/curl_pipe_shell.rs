@@ -1,10 +1,9 @@
-//! Container runs a script that it downloads.
+//! Detects a container that downloads a script and runs it.
 //!
 //! ## Why
 //!
-//! Everyone who controls that address, or the connection to it, can run code in the swarm. The
-//! container downloads the script again at each start. If the download fails, the program does not
-//! start.
+//! The container downloads the script every time it starts. Anyone who controls the URL, or the connection to it,
+//! can therefore run code in your swarm. If the download fails, the application doesn't start.
 //!
 //! ## Example
 //!
@@ -17,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Install the program in an image:
+//! Install the software when you build the image, then use that image and remove the command:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,9 @@
-//! Capability gives root access to the node.
+//! Detects a Linux capability that can give a container root access to its node.
 //!
 //! ## Why
 //!
-//! A program with such a capability can leave its container. For example, it can load a kernel
-//! module, mount the disks of the node or read all of its files. Programs that ask for one
-//! usually need it, so only `ALL` is a warning.
+//! Capabilities such as `SYS_ADMIN` and `SYS_MODULE` let a process escape from its container. Depending on the
+//! capability, it can load kernel modules, mount the node's disks or read all of the node's files.
 //!
 //! ## Example
 //!
@@ -17,7 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Add only the capabilities that the program needs:
+//! Remove `SYS_ADMIN`, and add only the capabilities that the application needs. For example, `NET_ADMIN` is enough
+//! to configure network interfaces:
 //!
 //! ```yaml good
 //! services:
@@ -25,6 +25,11 @@
 //!     image: example/tool:1.0
 //!     cap_add: [NET_ADMIN]
 //! ```
+//!
+//! ## Details
+//!
+//! Adding `ALL` is a warning. Individual capabilities are info-level, because an application that asks for one
+//! usually needs it.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Sysctl makes the network of a service less secure.
+//! Detects a sysctl that weakens a service's network security.
 //!
 //! ## Why
 //!
-//! With these values, the kernel forwards packets, accepts new routes from other machines, or
-//! accepts packets with a forged sender address. Only a router needs them.
+//! Some sysctls make the kernel forward packets, accept new routes from other machines, or accept packets with a
+//! forged source address. Only a service that acts as a router needs these settings.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the sysctl:
+//! Remove the `accept_redirects` setting. Other sysctls, such as `net.core.somaxconn`, are fine to use:
 //!
 //! ```yaml good
 //! services:

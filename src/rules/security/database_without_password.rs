@@ -1,10 +1,10 @@
-//! Published database has no password.
+//! Detects a database that has a published port but no password.
 //!
 //! ## Why
 //!
-//! Redis, Valkey, MongoDB and memcached ask for no password by default. If the port is published,
-//! everyone who can reach a node can read, change and delete all data. Attackers search for such
-//! databases all the time.
+//! Redis, Valkey, MongoDB and memcached don't require a password by default. If you publish the port, anyone who
+//! can reach one of your nodes can read, change or delete all the data. Attackers constantly scan for such
+//! databases.
 //!
 //! ## Example
 //!
@@ -17,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Do not publish the port. Services on the same network can connect without it:
+//! Remove `ports`, and put the database on the same network as its clients. Services that share a network don't
+//! need published ports to reach each other:
 //!
 //! ```yaml good
 //! services:

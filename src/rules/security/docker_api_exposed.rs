@@ -1,10 +1,10 @@
-//! Docker API is published without TLS.
+//! Detects a service that publishes the Docker API without TLS.
 //!
 //! ## Why
 //!
-//! On port 2375, the Docker API has no encryption and no password. Everyone who can use the whole
-//! API has root access to the node. A socket proxy limits the calls, but the allowed ones can still
-//! show secrets in environment variables.
+//! On port 2375, the Docker API has no encryption or authentication, and full access to it amounts to root access
+//! to the node. A socket proxy restricts which requests are allowed, but even those can reveal secrets in
+//! environment variables.
 //!
 //! ## Example
 //!
@@ -17,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Do not publish the port. Let programs that need the API use the network of the proxy:
+//! Remove `ports`, and put the socket proxy on an internal network. Add only the services that need the API to that
+//! network:
 //!
 //! ```yaml good
 //! services:

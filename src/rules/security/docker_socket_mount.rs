@@ -1,9 +1,10 @@
-//! Service mounts the Docker socket.
+//! Detects a service that mounts the Docker socket.
 //!
 //! ## Why
 //!
-//! A process that can use the socket has root access to the node, and on a manager to the whole
-//! swarm. `:ro` does not prevent this: it protects only the file, not the API behind it.
+//! Any process that can use the socket has root access to the node. On a manager, it controls the whole swarm.
+//! Mounting the socket with `:ro` doesn't help, because that only protects the socket file and doesn't restrict API
+//! requests.
 //!
 //! ## Example
 //!
@@ -17,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Use a socket proxy that allows only the API calls that the service needs:
+//! Remove the mount, and connect the service to a socket proxy that allows only the API requests it needs:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Service has Linux capabilities that few applications need.
+//! Detects a service that doesn't drop Docker's default Linux capabilities.
 //!
 //! ## Why
 //!
-//! By default, Docker gives 14 Linux capabilities to a container. For example, it can change the
-//! owner of any file. Most programs need none of them.
+//! Docker gives every container 14 Linux capabilities by default, such as the ability to change the owner of any
+//! file. Most applications need none of them, but an attacker who takes over the application can use them.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Drop all capabilities, and add the needed ones:
+//! Drop all capabilities, then add back the ones that the application needs:
 //!
 //! ```yaml good
 //! services:

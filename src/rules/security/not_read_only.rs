@@ -1,9 +1,9 @@
-//! Service can change the files of its image.
+//! Detects a service whose root file system is writable.
 //!
 //! ## Why
 //!
-//! An attacker who can run code in the container can replace its programs. The service needs no
-//! such files for its data: Swarm deletes them with the container.
+//! An attacker who can run code in the container can replace the programs in it. Most services don't need to write
+//! there, and can't keep data there anyway, because Swarm deletes it along with the container.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Make the file system read-only, and mount a `tmpfs` where the program must write:
+//! Set `read_only: true`, and mount a `tmpfs` wherever the application needs to write temporary files:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Traefik router does not use TLS.
+//! Detects a Traefik router that serves plain HTTP without TLS.
 //!
 //! ## Why
 //!
-//! Everyone on the way between client and server can read and change the traffic, passwords and
-//! cookies included.
+//! Anyone between the client and your server can read or modify unencrypted traffic, including passwords and
+//! cookies.
 //!
 //! ## Example
 //!
@@ -20,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Use the entry point with TLS:
+//! Move the router to your HTTPS entry point, and give it a certificate resolver. Replace `websecure` and `main`
+//! with the names from your Traefik configuration:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Route loses its authentication, IP filter or TLS.
+//! Detects a change that removes authentication, an IP address filter or TLS from a route.
 //!
 //! ## Why
 //!
-//! The site keeps working, so it is easy to miss that it is now open. The cause can be in another stack, such as the one that
-//! defines the middleware. If a middleware is defined out of sight, its name decides whether it counts as a login.
+//! The site keeps working after the deployment, so it is easy to miss that it is no longer protected. The cause can
+//! even be a change to another stack, such as the one that defines the middleware.
 //!
 //! ## Example
 //!
@@ -33,7 +33,8 @@
 //!
 //! ## Fix
 //!
-//! Keep the middleware, or replace it in the same deploy:
+//! Keep the `staff` middleware on the router, or replace it with another authentication middleware in the same
+//! deployment:
 //!
 //! ```yaml good
 //! services:
@@ -50,11 +51,15 @@
 //!
 //! ## Details
 //!
-//! A service also loses its login if all its routes had one, and a new route for a whole host has none.
+//! The rule also reports a new, unauthenticated route for a whole host if all of the service's routes previously
+//! required authentication.
+//!
+//! If swarm-plan can't find a middleware's definition, it infers from the name whether the middleware provides
+//! authentication.
 //!
 //! ## Source
 //!
-//! The routing tables of the swarm before and after the change.
+//! swarm-plan compares the swarm's routes before and after the change.
 
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;

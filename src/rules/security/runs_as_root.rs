@@ -1,9 +1,9 @@
-//! Service runs as root.
+//! Detects a service that sets its `user` to root.
 //!
 //! ## Why
 //!
-//! An attacker who can run code in the program is root in the container. A bug in the kernel can
-//! then give root access to the node.
+//! An attacker who can run code in the application becomes root in the container. From there, a kernel bug can give
+//! them root access to the node.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Choose another user:
+//! Set `user` to an unprivileged user that the image supports:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Service can change system files of the node.
+//! Detects a service that mounts its node's system files with write access.
 //!
 //! ## Why
 //!
-//! An attacker in the container can change a password, a key or a program of the node, and so get
-//! root access to it.
+//! An attacker who takes over the container can change the node's passwords, keys or programs, and so gain root
+//! access to the node.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Mount only the files that the service needs, and make them read-only:
+//! Add `:ro` to make the mount read-only. If you can, also mount only the files that the service needs:
 //!
 //! ```yaml good
 //! services:

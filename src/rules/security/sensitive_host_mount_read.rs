@@ -1,8 +1,9 @@
-//! Service can read system files of the node.
+//! Detects a service that mounts its node's system files, even though the mount is read-only.
 //!
 //! ## Why
 //!
-//! These files can contain passwords, keys and the data of all other containers on the node.
+//! A read-only mount still lets the container read the files. System directories can contain passwords, keys and
+//! the data of every other container on the node.
 //!
 //! ## Example
 //!
@@ -16,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Mount only the files that the service needs:
+//! Mount only the directory that the service needs instead of `/`:
 //!
 //! ```yaml good
 //! services:

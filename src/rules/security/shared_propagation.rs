@@ -1,9 +1,9 @@
-//! Mounts in the container also appear on the node.
+//! Detects a system directory that is mounted with `shared` or `rshared` propagation.
 //!
 //! ## Why
 //!
-//! With `shared` or `rshared` on a system directory, a container can hide the files of the node
-//! behind its own.
+//! With shared propagation, any mount that the container creates in the directory also appears on the node. The
+//! container can use this to hide the node's system files behind its own.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use `rslave`. Mounts of the node still appear in the container:
+//! Replace `rshared` with `rslave`. The node's mounts still appear in the container, but not the other way around:
 //!
 //! ```yaml good
 //! services:

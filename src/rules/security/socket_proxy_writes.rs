@@ -1,9 +1,9 @@
-//! Socket proxy lets other services change the swarm.
+//! Detects a Docker socket proxy that lets its clients make changes to the swarm.
 //!
 //! ## Why
 //!
-//! Every service on the network of the proxy can create services with root access to the nodes. With `POST` the
-//! proxy allows requests that change something. Without `POST` it only allows reading.
+//! A socket proxy only allows read requests unless you enable `POST`. With `POST`, any service that can reach the
+//! proxy can create new services, and use them to gain root access to your nodes.
 //!
 //! ## Example
 //!
@@ -17,6 +17,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Remove `POST` if the proxy's clients only need to read from the API:
 //!
 //! ```yaml good
 //! services:

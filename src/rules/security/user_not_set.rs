@@ -1,8 +1,9 @@
-//! Service does not set a user.
+//! Detects a service that doesn't specify which user it runs as.
 //!
 //! ## Why
 //!
-//! The image chooses the user, and most images run as root.
+//! Without `user`, the container runs as the image's default user, which is root for most images. An attacker who
+//! can run code in the application then becomes root in the container.
 //!
 //! ## Example
 //!
@@ -14,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Choose a user that the image supports:
+//! Set `user` to an unprivileged user that the image supports:
 //!
 //! ```yaml good
 //! services:
