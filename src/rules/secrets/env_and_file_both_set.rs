@@ -1,9 +1,9 @@
-//! Variable and its `_FILE` variant are both set.
+//! Detects a service that sets both a variable and its `_FILE` variant.
 //!
 //! ## Why
 //!
-//! The entrypoint of the image accepts only one of them. The container stops, and Swarm restarts it
-//! again and again.
+//! The image's entrypoint accepts only one of the two variables, and exits with an error if both are set. Swarm
+//! then keeps restarting the container.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove one of them:
+//! Remove one of the variables. Here, the user name isn't secret, so you can keep `POSTGRES_USER`:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Image does not support this `_FILE` variable.
+//! Detects a `_FILE` variable that the image doesn't support.
 //!
 //! ## Why
 //!
-//! Many images can read a value from a file with a `_FILE` variable, but not all. The program then
-//! starts without the value or with its default. RabbitMQ 3.9 and newer do not start at all, and Pi-hole 6 takes
-//! only the name of a secret, and not its path.
+//! Many images can read a value from the file named in a `_FILE` variable, but not all of them can. An application
+//! that ignores the variable starts without the value, or uses its default. RabbitMQ 3.9 and newer refuse to start
+//! at all, and Pi-hole 6 expects a secret's name rather than its path.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Use a method that the image supports, such as a file with settings:
+//! Remove the variable, and pass the value in a way that the image supports. RabbitMQ reads settings from files in
+//! `/etc/rabbitmq/conf.d`:
 //!
 //! ```yaml good
 //! services:
@@ -28,6 +29,8 @@
 //! configs:
 //!   settings: {external: true}
 //! ```
+//!
+//! If the file contains a password, mount it as a secret rather than a config.
 //!
 //! ## Source
 //!

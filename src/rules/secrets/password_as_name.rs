@@ -1,9 +1,9 @@
-//! Name of a user or database comes from a password.
+//! Detects a user name or database name that is set from a password's variable or secret.
 //!
 //! ## Why
 //!
-//! This happens when a line is copied and only one side is changed. The program then creates a user or a
-//! database that is named after the password. Clients cannot log in, and the logs show the password.
+//! This usually happens when you copy a line and only edit half of it. The application then creates a user or
+//! database that is named after the password. Clients can't log in, and the password appears in the logs.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use the variable or the secret that contains the name:
+//! Use the variable that holds the name, which is `DB_USER` in this example:
 //!
 //! ```yaml good
 //! services:

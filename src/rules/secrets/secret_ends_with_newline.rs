@@ -1,9 +1,9 @@
-//! Application reads the final newline as a part of a secret.
+//! Detects a secret file that ends with a newline, in a service that treats the newline as part of the value.
 //!
 //! ## Why
 //!
-//! Editors and `echo` end a file with a newline, and Docker keeps it. Most images remove it, but Diun,
-//! WUD and the images of LinuxServer.io do not. Their logins then fail.
+//! Editors and `echo` add a newline to the end of a file, and Docker keeps it in the secret. Most images strip the
+//! newline, but Diun, WUD and the LinuxServer.io images don't, so they fail to authenticate.
 //!
 //! ## Example
 //!
@@ -24,11 +24,14 @@
 //!
 //! ## Fix
 //!
-//! Write the file with `printf '%s' "$TOKEN" > token.txt`, or create the secret in the same way:
+//! Write the file without a newline by running `printf '%s' "$TOKEN" > token.txt`. Alternatively, create the secret
+//! directly:
 //!
 //! ```sh
 //! printf '%s' "$TOKEN" | docker secret create bot_token -
 //! ```
+//!
+//! If you create the secret yourself, declare it as external:
 //!
 //! ```yaml good
 //! services:

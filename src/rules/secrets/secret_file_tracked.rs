@@ -1,9 +1,9 @@
-//! File of a secret is in the Git repository.
+//! Detects a secret whose file is tracked by Git.
 //!
 //! ## Why
 //!
-//! Everyone who has the repository can read the secret. If you remove the file later, the secret is
-//! still in the history.
+//! Anyone with access to the repository can read the secret. Deleting the file later doesn't help, because the
+//! value remains in your Git history.
 //!
 //! ## Example
 //!
@@ -26,8 +26,8 @@
 //!
 //! ## Fix
 //!
-//! Create a secret with a new value. It needs a new name, because Swarm cannot change a secret. Then run
-//! `git rm --cached key.txt`:
+//! Run `git rm --cached key.txt` to stop tracking the file, and create an external secret with a new value. The
+//! secret also needs a new name, because Swarm can't update an existing secret:
 //!
 //! ```yaml good
 //! services:
@@ -38,11 +38,14 @@
 //!   key: {external: true, name: shop_key_v2}
 //! ```
 //!
+//! ## Details
+//!
+//! Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP, OpenSSL or a `.gitattributes` filter
+//! aren't reported. Neither are empty files, or files that hold the name of a database or user.
+//!
 //! ## Source
 //!
-//! Git's manual, "index format". Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP,
-//! OpenSSL or a filter of `.gitattributes` are not reported. Neither is an empty file, or one with the name of a
-//! database or a user.
+//! Git's manual, "index format".
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;

@@ -1,9 +1,9 @@
-//! Build argument contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in a build argument.
 //!
 //! ## Why
 //!
-//! The history of the image keeps the build argument, so everyone who can pull the image can read
-//! it. Docker ignores `build` in a stack file, but others who read the file can see the secret.
+//! Build arguments are recorded in the image's history, so anyone who can pull the image can read them. Although
+//! `docker stack deploy` ignores `build`, the secret is also visible to anyone who can read the stack file.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Pass the secret to the build with `docker build --secret`:
+//! Remove the argument, and pass the secret to the build with `docker build --secret` instead:
 //!
 //! ```yaml good
 //! services:

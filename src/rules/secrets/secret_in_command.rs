@@ -2,7 +2,8 @@
 //!
 //! ## Why
 //!
-//! `docker service inspect` shows the command, and so does the process list of the node.
+//! Anyone who can run `docker service inspect`, or list the processes on the node, can read the command and any
+//! secret in it.
 //!
 //! ## Example
 //!
@@ -15,8 +16,9 @@
 //!
 //! ## Fix
 //!
-//! Let the program read a file in `/run/secrets`, or let a shell read it. Call the entrypoint of the image, which often
-//! changes from root to another user:
+//! Store the value in a Docker secret. If the application can't read it from a file in `/run/secrets`, use a shell
+//! to load it when the container starts. Have the shell call the image's original entrypoint, because that script
+//! often switches from root to an unprivileged user:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Config contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in a Docker config.
 //!
 //! ## Why
 //!
-//! Everyone who can run `docker config inspect` can read a config. Docker never shows the value of
-//! a secret, and mounts it in the same way.
+//! Anyone who can run `docker config inspect` can read a config's contents. A Docker secret is mounted as a file in
+//! the same way, but Docker never displays its value.
 //!
 //! ## Example
 //!
@@ -25,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Change the password, run `docker secret create app app.ini`, and keep the file out of Git:
+//! Change the password, and keep the file out of Git. Then run `docker secret create app app.ini`, and mount that
+//! secret at the path that the config had:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Driver option contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in a driver option.
 //!
 //! ## Why
 //!
-//! Docker shows the options of log, volume and network drivers in plain text. For a volume, `docker
-//! volume inspect` shows them on each node that has it.
+//! Docker displays the options of logging, volume and network drivers in plain text. For example,
+//! `docker volume inspect` reveals a volume's options on every node that has the volume. Using a variable keeps the
+//! secret out of your repository, but Docker still displays its value.
 //!
 //! ## Example
 //!
@@ -22,9 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Docker cannot read the login of a CIFS share from a file. Mount the share on each node instead, with
-//! `credentials=FILE` in `/etc/fstab`, and use that directory. A variable keeps a secret out of the repository,
-//! but Docker still shows its value.
+//! Docker can't read the credentials for a CIFS share from a file. Instead, mount the share on each node with
+//! `credentials=FILE` in `/etc/fstab`, and bind the volume to that directory:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Env file contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in an env file.
 //!
 //! ## Why
 //!
-//! Docker reads the file during the deploy and stores its variables with the service. Everyone who
-//! can run `docker service inspect` can read the secret. The same holds for a committed file that the
-//! deploy loads, if the environment of a service uses the variable.
+//! When you deploy, Docker copies the variables from an `env_file` into the service definition. Anyone who can run
+//! `docker service inspect` can then read the secret. The same applies to a committed file that your deploy command
+//! loads, if a service's environment uses the variable.
 //!
 //! ## Example
 //!
@@ -22,13 +22,15 @@
 //!
 //! ## Fix
 //!
-//! Remove the line, and store the value as a Docker secret. Most images read it from a file if a
-//! variable that ends in `_FILE` contains the path:
+//! Store the password in a Docker secret with `docker secret create postgres_password FILE`. Many images can read
+//! the secret from a path that you pass in a `_FILE` variable:
 //!
 //! ```env db.env
 //! POSTGRES_USER=shop
 //! POSTGRES_PASSWORD_FILE=/run/secrets/postgres_password
 //! ```
+//!
+//! Then give the service access to the secret:
 //!
 //! ```yaml good
 //! services:

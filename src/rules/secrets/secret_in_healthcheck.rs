@@ -1,9 +1,9 @@
-//! Health check contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in a health check.
 //!
 //! ## Why
 //!
-//! `docker service inspect` shows the command of the health check, and so does the process list of
-//! the node.
+//! Anyone who can run `docker service inspect`, or list the processes on the node, can read the health check's
+//! command and any secret in it.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Read the secret from its file in the command:
+//! Store the password in a Docker secret, and have the health check read it from the secret's file:
 //!
 //! ```yaml good
 //! services:

@@ -1,8 +1,10 @@
-//! Stack file contains a secret in plain text.
+//! Detects a password, token or key in a part of the stack file that no more specific rule covers, such as a
+//! comment.
 //!
 //! ## Why
 //!
-//! Everyone who can read the file can read the secret. The history of the repository keeps it.
+//! Anyone who can read the file can see the secret. Once you commit the file, the secret also remains in your Git
+//! history.
 //!
 //! ## Example
 //!
@@ -15,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the secret, replace it with a new one, and store that as a Docker secret:
+//! Remove the value from the file, and change the password. If the service needs the new password, store it in a
+//! Docker secret:
 //!
 //! ```yaml good
 //! services:

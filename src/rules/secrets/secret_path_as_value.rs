@@ -1,9 +1,9 @@
-//! Variable has the path of a secret instead of the secret.
+//! Detects a variable that is set to a secret's path, although the application expects the secret itself.
 //!
 //! ## Why
 //!
-//! The image reads a file only if the name of the variable ends in `_FILE`. Otherwise the path
-//! itself is the password, and an attacker can guess it.
+//! Most images only read a value from a file if the variable's name ends in `_FILE`. Otherwise, the path itself
+//! becomes the password, which is easy for an attacker to guess.
 //!
 //! ## Example
 //!
@@ -23,6 +23,8 @@
 //!
 //! ## Fix
 //!
+//! Rename `POSTGRES_PASSWORD` to `POSTGRES_PASSWORD_FILE`:
+//!
 //! ```yaml good
 //! services:
 //!   db:
@@ -39,9 +41,11 @@
 //!
 //! ## Details
 //!
-//! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
-//! such as `TLS_KEY`, is accepted. So is the path for an image that the repository builds, if its source code
-//! mentions the files of secrets. Without source code to search, this is info.
+//! If swarm-plan doesn't know the image, the finding is a warning, and variables whose names suggest a path, such
+//! as `TLS_KEY`, aren't reported.
+//!
+//! An image that your repository builds isn't reported if its source code refers to secret files. If there is no
+//! source code to search, the finding is info-level.
 //!
 //! ## Source
 //!

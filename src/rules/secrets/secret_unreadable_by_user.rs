@@ -1,9 +1,10 @@
-//! User of the service cannot read a secret or config.
+//! Detects a secret or config that the service's user doesn't have permission to read.
 //!
 //! ## Why
 //!
-//! Secrets and configs belong to root, unless `uid` sets another user. With a mode such as `0400`,
-//! other users cannot read them. The user comes from `user`, or from the `USER` of the image.
+//! Secrets and configs are owned by root unless you set `uid`. With a restrictive mode such as `0400`, a container
+//! that runs as another user can't read the file. The container's user comes from the service's `user` key, or from
+//! the image's `USER` instruction.
 //!
 //! ## Example
 //!
@@ -19,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Set the owner of the file:
+//! Set `uid` to make the service's user the owner of the file:
 //!
 //! ```yaml good
 //! services:

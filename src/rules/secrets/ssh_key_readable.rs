@@ -1,9 +1,9 @@
-//! SSH rejects a private key that others can read.
+//! Detects an SSH private key that is mounted with permissions which OpenSSH rejects.
 //!
 //! ## Why
 //!
-//! Secrets and configs have the mode `0444` by default. OpenSSH ignores a private key of its own user
-//! that the group or others can read, and prints "UNPROTECTED PRIVATE KEY FILE".
+//! Secrets and configs have the mode `0444` by default, so every user can read them. If the user who runs OpenSSH
+//! owns a private key that others can read, OpenSSH ignores the key and prints "UNPROTECTED PRIVATE KEY FILE".
 //!
 //! ## Example
 //!
