@@ -1,11 +1,11 @@
-//! Image rejects a volume at the old data path.
+//! Detects a volume that is mounted at a data path which the image no longer supports.
 //!
 //! ## Why
 //!
-//! PostgreSQL 18 and newer store each major version in its own directory under
-//! `/var/lib/postgresql`. The image does not start with a volume at `/var/lib/postgresql/data`, so
-//! that it does not ignore old data. An image without a tag, or with `latest`, is the newest
-//! version.
+//! PostgreSQL 18 and newer store each major version's data in its own directory under `/var/lib/postgresql`. To
+//! avoid silently ignoring your old data, the image refuses to start if a volume is mounted at
+//! `/var/lib/postgresql/data`. This also affects `postgres:latest` and an image without a tag, because both refer
+//! to the newest version.
 //!
 //! ## Example
 //!
@@ -21,8 +21,8 @@
 //!
 //! ## Fix
 //!
-//! Mount the volume at `/var/lib/postgresql`. If it has data of an older version, dump or move the
-//! data first:
+//! Mount the volume at `/var/lib/postgresql`. If it contains data from an older version, dump or migrate that data
+//! first:
 //!
 //! ```yaml good
 //! services:

@@ -1,8 +1,8 @@
-//! Image version is no longer supported.
+//! Detects an image version that has reached its end of life.
 //!
 //! ## Why
 //!
-//! The project has ended the support for this version. Security holes that are found now stay open.
+//! The project no longer maintains this version, so newly discovered vulnerabilities won't be fixed.
 //!
 //! ## Example
 //!
@@ -14,8 +14,8 @@
 //!
 //! ## Fix
 //!
-//! Use a supported version. For a database, dump the data first, or use the upgrade tool of the
-//! project:
+//! Upgrade to a supported version. For a database, dump the data first so that you can restore it, or use the
+//! project's upgrade tool:
 //!
 //! ```yaml good
 //! services:

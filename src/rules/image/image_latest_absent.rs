@@ -1,9 +1,9 @@
-//! Image does not have the tag `latest`.
+//! Detects an image that relies on the `latest` tag, although its publisher doesn't provide that tag.
 //!
 //! ## Why
 //!
-//! Without a tag, Docker uses `latest`. This image does not have it, so nodes cannot pull the
-//! image, and no task starts.
+//! Docker uses `latest` if you don't specify a tag, but some official images don't have that tag. Nodes can't pull
+//! the image, so none of the service's tasks start.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Add a version:
+//! Specify a version:
 //!
 //! ```yaml good
 //! services:

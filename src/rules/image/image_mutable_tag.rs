@@ -1,10 +1,10 @@
-//! Image tag changes with each release.
+//! Detects an image tag that moves with each release, such as `stable`.
 //!
 //! ## Why
 //!
-//! A tag such as `stable`, `alpine` or `1` gets a new image with each release. Each deploy can then
-//! start a different version, although the file did not change. Between deploys a service keeps its
-//! image, unless Docker could not read the digest from the registry.
+//! Tags such as `stable`, `alpine` and `1` point to a new image after each release. Any deployment can therefore
+//! upgrade the service, even if your stack file hasn't changed. Between deployments, the service keeps the same
+//! image, unless Docker couldn't get its digest from the registry.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Add the minor version, or a digest:
+//! Use a tag that includes the minor version, or add a digest:
 //!
 //! ```yaml good
 //! services:

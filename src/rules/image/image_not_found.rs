@@ -1,10 +1,9 @@
-//! Registry does not have the image.
+//! Detects an image that doesn't exist in its registry.
 //!
 //! ## Why
 //!
-//! The deploy succeeds, but the nodes reject each new task with "No such image". An update stops
-//! the old task first, so a service with one replica is down. This rule needs `--images`, or
-//! `--live` with `plan` or `diff`.
+//! The deployment succeeds, but nodes reject every new task with "No such image". By default, Swarm stops the old
+//! task before it starts the new one, so a service with one replica goes down.
 //!
 //! ## Example
 //!
@@ -20,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the tag, or push the image before the deploy:
+//! Correct the tag, which should be `4.2` in this example. If the tag is right, push the image before you deploy:
 //!
 //! ```yaml good
 //! services:
@@ -28,10 +27,16 @@
 //!     image: registry.example.com/shop:4.2
 //! ```
 //!
+//! ## Details
+//!
+//! This rule needs to query the registry, so it only runs with `--images`, or with `--live` in `plan` or `diff`.
+//!
+//! An image that a service in the stack builds isn't reported, because the check usually runs before the image is
+//! pushed.
+//!
 //! ## Source
 //!
-//! Measured with Docker Engine 28.5.2 and 29.7.2. An image that a service of the stack builds is
-//! not reported, because it is usually checked before it is pushed.
+//! Measured with Docker Engine 28.5.2 and 29.7.2.
 
 use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::source::Named;

@@ -1,11 +1,12 @@
-//! Image is not built for the platform of the nodes.
+//! Detects an image that isn't built for the platform of the nodes that would run it.
 //!
 //! ## Why
 //!
-//! If no suitable node has a platform of the image, the tasks stay pending, and an update neither
-//! pauses nor rolls back. With `--resolve-image never` or a single OCI manifest, Swarm does not know
-//! the platform, and the tasks fail on each node that has another one. This rule needs the nodes,
-//! and `--images` or `--live` with `plan` or `diff`.
+//! If no eligible node matches one of the image's platforms, the tasks stay pending, and an update neither pauses
+//! nor rolls back.
+//!
+//! If you deploy with `--resolve-image never`, or the image has a single OCI manifest, Swarm doesn't know its
+//! platform. Swarm then schedules the tasks anyway, and they fail on nodes with a different platform.
 //!
 //! ## Example
 //!
@@ -26,13 +27,18 @@
 //!
 //! ## Fix
 //!
-//! Build the image with `docker buildx build --platform linux/amd64,linux/arm64`, or add a node
-//! with its platform. A node without `arch` in the inventory counts as `x86_64`:
+//! Build the image for your nodes with `docker buildx build --platform linux/amd64,linux/arm64`. Alternatively, run
+//! it on a node that matches its platform, and record that node's `arch` in your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
 //!   m1: {role: manager, arch: aarch64}
 //! ```
+//!
+//! ## Details
+//!
+//! This rule needs to know your nodes and to query the registry, so it only runs with `--images`, or with `--live`
+//! in `plan` or `diff`. A node without `arch` in the inventory is assumed to be `x86_64`.
 //!
 //! ## Source
 //!

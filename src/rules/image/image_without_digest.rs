@@ -1,9 +1,9 @@
-//! Image has no digest.
+//! Detects an image that isn't pinned to a digest.
 //!
 //! ## Why
 //!
-//! The owner of an image can change the image behind a tag at any time. Docker reads the tag during
-//! the deploy, so each deploy can start a different image. A digest always means the same image.
+//! A publisher can point a tag to a different image at any time. Docker resolves the tag whenever you deploy, so
+//! each deployment might start a different image. A digest always identifies the same image.
 //!
 //! ## Example
 //!
@@ -15,7 +15,8 @@
 //!
 //! ## Fix
 //!
-//! Add the digest, and let a bot update both:
+//! Look up the digest with `docker buildx imagetools inspect nginx:1.27`, and add it after the tag. A dependency
+//! update bot can keep both up to date:
 //!
 //! ```yaml good
 //! services:

@@ -1,17 +1,14 @@
-//! Deploy gives the nodes registry credentials that expire.
+//! Detects a deployment that gives the nodes short-lived registry credentials.
 //!
 //! ## Why
 //!
-//! `--with-registry-auth` stores the login in the service, and Swarm never renews it. The deploy works, but
-//! a node that gets a task later, as after a failure, cannot pull a private image and reports "No such image".
-//!
-//! - These logins expire: the token of a job in GitLab or GitHub, the password of Amazon ECR, and the access
-//!   tokens of Google and Azure.
-//! - Nothing is reported if only one node can run the service, or if `--images` finds that the image is public.
+//! `--with-registry-auth` stores your credentials in the service, and Swarm never renews them. The deployment works
+//! at first. But if a task moves to another node after the credentials expire, that node can't pull a private
+//! image, and reports "No such image".
 //!
 //! ## Example
 //!
-//! The job logs in with `CI_JOB_TOKEN`:
+//! The CI job that deploys this stack logs in with `CI_JOB_TOKEN`, which expires when the job ends:
 //!
 //! ```json registry.json
 //! {"logins": [{"registry": "registry.example.com", "expiry": {"job_token": "CI_JOB_TOKEN"}}], "with_registry_auth": true}
@@ -25,12 +22,18 @@
 //!
 //! ## Fix
 //!
-//! Before the deploy, log in with a token that lasts and can only read, such as a deploy token of GitLab. ECR has no
-//! such token, so log in and deploy again on a schedule.
+//! Before you deploy, log in with a long-lived, read-only token, such as a GitLab deploy token. Amazon ECR has no
+//! such token, so you need to log in and redeploy on a schedule instead.
 //!
 //! ```json registry.json good
 //! {"logins": [{"registry": "registry.example.com", "user": "deploy-token"}], "with_registry_auth": true}
 //! ```
+//!
+//! ## Details
+//!
+//! The rule recognizes GitLab and GitHub job tokens, Amazon ECR passwords, and Google and Azure access tokens.
+//!
+//! A service isn't reported if only one node can run it, or if `--images` finds that its image is public.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Nodes might need credentials for the registry.
+//! Detects an image from a registry that might require credentials.
 //!
 //! ## Why
 //!
-//! Without `--with-registry-auth`, the nodes do not get the credentials for the registry. They
-//! report "No such image", although the registry only refused the access.
+//! Nodes only receive your registry credentials if you deploy with `--with-registry-auth`. Without them, a node
+//! can't pull a private image. It reports "No such image", even though the image exists.
 //!
 //! ## Example
 //!
@@ -15,8 +15,8 @@
 //!
 //! ## Fix
 //!
-//! Deploy with `docker stack deploy --with-registry-auth`. If a registry does not need credentials,
-//! add it to `allow` in the settings of this rule:
+//! Deploy with `docker stack deploy --with-registry-auth`. If the registry doesn't need credentials, add it to
+//! `allow` in this rule's settings. Well-known public registries, such as Docker Hub, aren't reported:
 //!
 //! ```yaml good
 //! services:

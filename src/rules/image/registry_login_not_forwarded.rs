@@ -1,14 +1,15 @@
-//! Deploy does not give the nodes the registry credentials.
+//! Detects a private image that is deployed without `--with-registry-auth`.
 //!
 //! ## Why
 //!
-//! `docker login` applies only to the machine that deploys. Without `--with-registry-auth`, the
-//! nodes cannot pull a private image, and report "No such image". A service that already runs keeps
-//! its stored login, but loses the digest of its image and restarts.
+//! `docker login` only applies to the machine that you deploy from. Without `--with-registry-auth`, the nodes can't
+//! pull a private image, and report "No such image". An existing service keeps the credentials that it already has,
+//! but loses its image digest and restarts.
 //!
 //! ## Example
 //!
-//! The deploy script logs in, or `--images` finds that the image is private:
+//! swarm-plan treats an image as private if your deploy script logs in to its registry, or if `--images` finds that
+//! it needs credentials:
 //!
 //! ```json registry.json
 //! {"images": {"registry.example.com/shop:4.2": {"access": "private"}}, "with_registry_auth": false}
@@ -22,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Deploy with `docker stack deploy --with-registry-auth`:
+//! Add `--with-registry-auth` to your `docker stack deploy` command. The stack file doesn't need to change:
 //!
 //! ```json registry.json good
 //! {"images": {"registry.example.com/shop:4.2": {"access": "private"}}, "with_registry_auth": true}

@@ -1,9 +1,9 @@
-//! Settings do not allow the registry of the image.
+//! Detects an image from a registry that your settings don't allow.
 //!
 //! ## Why
 //!
-//! `allow` in the settings lists the registries that a team trusts. The team has not checked images
-//! from a different registry, and other people can replace them.
+//! You can list the registries that your team trusts in this rule's `allow` setting. Images from other registries
+//! haven't been reviewed by your team, and someone else could replace them.
 //!
 //! ## Example
 //!
@@ -20,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Copy the image to an allowed registry, or add its registry to `allow`:
+//! Copy the image to an allowed registry and use its new name, or add its current registry to `allow`:
 //!
 //! ```yaml good
 //! services:
@@ -28,10 +28,14 @@
 //!     image: registry.example.com/shop:4.2
 //! ```
 //!
+//! ## Details
+//!
+//! Patterns are compared with both the name in the stack file and the image's full name. For example, `nginx` is
+//! also matched as `docker.io/library/nginx`.
+//!
 //! ## Source
 //!
-//! The settings. For `nginx`, swarm-plan compares the patterns with `docker.io/library/nginx` and
-//! with the name in the file.
+//! The `allow` list in your settings.
 
 use swarm_plan_core::image::{full_name, repository};
 use swarm_plan_core::source::Named;

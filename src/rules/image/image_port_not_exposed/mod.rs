@@ -1,14 +1,9 @@
-//! Route or call uses a port the application does not serve.
+//! Detects a route or connection to a port that the application doesn't appear to listen on.
 //!
 //! ## Why
 //!
-//! If the program does not listen on the port, Traefik answers with "Bad Gateway", and calls are refused. A
-//! common cause is the published port instead of the port inside the container.
-//!
-//! - This is a warning for the programs whose ports are known, and for a change that moves the port in the
-//!   command, a variable or the health check, but not in the route.
-//! - It is info if only `EXPOSE` lacks the port, since the program can listen on others. That needs `--images`,
-//!   or a Dockerfile with `EXPOSE`.
+//! If nothing listens on the port, Traefik responds with "Bad Gateway", and connections from other services are
+//! refused. A common mistake is to use the published port instead of the port inside the container.
 //!
 //! ## Example
 //!
@@ -28,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Use the port on which the program listens inside its container:
+//! Use the port that the application listens on inside its container, which is 8080 in this example:
 //!
 //! ```yaml good
 //! services:
@@ -39,6 +34,14 @@
 //!         traefik.http.routers.shop.rule: Host(`shop.example.com`)
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! ## Details
+//!
+//! The finding is a warning if swarm-plan knows the application's ports. It is also a warning if a change moves the
+//! port in the command, a variable or the health check, but not in the route.
+//!
+//! The finding is info-level if the port is merely missing from the image's `EXPOSE` list, because an application
+//! can listen on other ports too. That check needs `--images`, or a Dockerfile with `EXPOSE`.
 //!
 //! ## Source
 //!
