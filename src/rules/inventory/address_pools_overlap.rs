@@ -1,10 +1,9 @@
-//! Address pool is already in use.
+//! Detects a Swarm address pool that contains a node's address or overlaps another pool.
 //!
 //! ## Why
 //!
-//! Swarm takes the subnets of overlay networks from its address pools, and does not check whether
-//! something else uses these addresses. If a subnet contains the address of a node, containers
-//! cannot connect to that node.
+//! Swarm allocates the subnets of overlay networks from its address pools, without checking whether those addresses
+//! are already in use. If a subnet contains a node's address, containers on that network can't connect to the node.
 //!
 //! ## Example
 //!
@@ -17,8 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Use address pools that only the swarm uses. `docker swarm init --default-addr-pool` sets them
-//! when you create the swarm. You cannot change them later:
+//! Choose a pool that nothing else uses, and record it in your inventory. You can only set the pool when you create
+//! the swarm, with `docker swarm init --default-addr-pool`, so an existing swarm has to be recreated:
 //!
 //! ```yaml nodes.yml good
 //! cluster:
@@ -29,8 +28,8 @@
 //!
 //! ## Details
 //!
-//! The default pool is `10.0.0.0/8`. The ingress network gets `10.0.0.0/24`, and each further network
-//! gets the next 256 addresses. Published ports time out for nodes in these subnets.
+//! The default pool is `10.0.0.0/8`. The ingress network gets `10.0.0.0/24`, and each additional network gets the
+//! next 256 addresses. If a node's address is in one of these subnets, connections to its published ports time out.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! No node accepts new tasks.
+//! Detects a swarm in which no node accepts new tasks.
 //!
 //! ## Why
 //!
-//! Each node is drained, paused or down. All new tasks stay pending: `no suitable node (3 nodes not
-//! available for new tasks)`.
+//! If every node is drained, paused or down, Swarm has nowhere to run new tasks. They stay pending with an error
+//! such as `no suitable node (3 nodes not available for new tasks)`.
 //!
 //! ## Example
 //!
@@ -14,7 +14,7 @@
 //!
 //! ## Fix
 //!
-//! Make a node active again with `docker node update --availability active m1`:
+//! Reactivate a node with `docker node update --availability active m1`, then record the change in your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:

@@ -1,9 +1,9 @@
-//! Inventory contains an error.
+//! Detects a mistake in the inventory file, such as an unknown key or an invalid value.
 //!
 //! ## Why
 //!
-//! swarm-plan does not know what the part with the error means. Findings that depend on the nodes are
-//! then only warnings, and `plan` rejects the file.
+//! swarm-plan can't interpret the invalid part of the inventory, so its knowledge of your nodes is incomplete.
+//! Until you fix the mistake, `plan` rejects the file, and findings that depend on the nodes are at most warnings.
 //!
 //! ## Example
 //!
@@ -14,7 +14,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the error. `swarm-plan schema nodes` prints the schema of the file:
+//! Correct `memmory` to `memory`. To see all valid keys and values, run `swarm-plan schema nodes`:
 //!
 //! ```yaml nodes.yml good
 //! nodes:

@@ -1,14 +1,13 @@
-//! Inventory differs from the running swarm.
+//! Detects differences between your inventory and the running swarm.
 //!
 //! ## Why
 //!
-//! Plans use the nodes of the inventory. If the swarm has different nodes, labels or resources,
-//! tasks run on other nodes than planned, or stay pending. Only `swarm-plan nodes check --live`
-//! compares the two, without tasks and without what the inventory leaves out.
+//! swarm-plan uses the inventory to predict where tasks will run. If the swarm's real nodes, labels or resources
+//! are different, tasks might run on other nodes than predicted, or stay pending.
 //!
 //! ## Example
 //!
-//! In the swarm, `w1` was drained:
+//! `w1` has been drained in the running swarm, but the inventory still describes it as active:
 //!
 //! ```yaml live.yml
 //! nodes:
@@ -24,13 +23,19 @@
 //!
 //! ## Fix
 //!
-//! Update the inventory. `swarm-plan nodes export` writes a new one:
+//! Record the new availability of `w1` in the inventory, or generate a new inventory with
+//! `swarm-plan nodes export`:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
 //!   w1: {availability: drain}
 //!   w2: {}
 //! ```
+//!
+//! ## Details
+//!
+//! This rule only runs in `swarm-plan nodes check --live`. It doesn't compare tasks, or anything that the inventory
+//! leaves out.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Manager is down.
+//! Detects a manager that is down while the swarm still has a quorum.
 //!
 //! ## Why
 //!
-//! The swarm still works, so the loss is easy to miss. But the manager still counts for the quorum, and the next
-//! failure or reboot can stop every deploy. The finding is an info if only an inventory says so.
+//! The swarm keeps working, so the failure is easy to miss. However, a manager that is down still counts toward the
+//! total from which Swarm needs a majority. If another manager fails or reboots, you might be unable to deploy.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Start the manager, or replace it:
+//! Start or replace `m3`, then remove `state: down` from your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -24,6 +24,10 @@
 //!   m2: {role: manager, zone: b}
 //!   m3: {role: manager, zone: c}
 //! ```
+//!
+//! ## Details
+//!
+//! The finding is info-level if it is based only on an inventory, rather than on the running swarm.
 //!
 //! ## Source
 //!

@@ -1,11 +1,9 @@
-//! Quorum depends on one zone or host.
+//! Detects a swarm that would lose its manager quorum if a single zone or host failed.
 //!
 //! ## Why
 //!
-//! If this zone or host fails, too few managers are left. Other nodes keep running their tasks, but
-//! Swarm does not start new ones.
-//!
-//! The finding is only info if the nodes have too few zones or hosts to do better.
+//! Swarm needs more than half of its managers to be available. If too many of them share a zone or host, a failure
+//! there leaves too few. Tasks on the other nodes keep running, but Swarm can't start new ones.
 //!
 //! ## Example
 //!
@@ -20,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Use managers in 3 zones:
+//! Spread the managers across three zones, then record the change in your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -30,6 +28,10 @@
 //!   w1: {zone: b}
 //!   w2: {zone: c}
 //! ```
+//!
+//! ## Details
+//!
+//! The finding is info-level if your nodes don't span enough zones or hosts to avoid the problem.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Managers have no quorum.
+//! Detects a swarm that has lost its manager quorum.
 //!
 //! ## Why
 //!
-//! Swarm refuses every deploy and replaces no task. More than half of all managers must reach each
-//! other before it decides anything.
+//! Swarm can only make changes while more than half of its managers can reach each other. Without that quorum, it
+//! rejects every deployment and doesn't replace failed tasks.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Start the managers that are down:
+//! Start the managers that are down. In this example, starting `m2` is enough to restore the quorum:
 //!
 //! ```yaml nodes.yml good
 //! nodes:

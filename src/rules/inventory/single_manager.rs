@@ -1,9 +1,9 @@
-//! Swarm has only 1 manager.
+//! Detects a swarm that has only one manager.
 //!
 //! ## Why
 //!
-//! While the only manager is down, running tasks continue, but Swarm does not deploy, replace or
-//! restart anything. If its data is lost, the whole state of the swarm is lost.
+//! While the only manager is down, existing tasks keep running, but Swarm can't deploy services or replace failed
+//! tasks. If you lose the manager's data, you lose the entire state of the swarm.
 //!
 //! ## Example
 //!
@@ -16,7 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Add 2 managers, or run `docker node promote w1 w2`. That stops the tasks with `node.role == worker` there:
+//! Add two managers, or promote the workers with `docker node promote w1 w2`. Promoting a node stops any of its
+//! tasks that require `node.role == worker`:
 //!
 //! ```yaml nodes.yml good
 //! nodes:

@@ -1,10 +1,13 @@
-//! Port of the swarm is open to everyone.
+//! Detects a firewall that opens Swarm's internal ports or the Docker API to everyone.
 //!
 //! ## Why
 //!
-//! The data path port (4789/udp) has no authentication: everyone who can reach it can send packets
-//! into the overlay networks. Only nodes need 2377/tcp and 7946. Everyone who can reach Docker at
-//! 2375/tcp has root access to the machine.
+//! These ports shouldn't be reachable from outside the swarm:
+//!
+//! - 4789/udp, the data path port, has no authentication. Anyone who can reach it can send packets into your
+//!   overlay networks.
+//! - 2377/tcp, 7946/tcp and 7946/udp are only needed for communication between nodes.
+//! - 2375/tcp serves the Docker API, which gives anyone who can reach it root access to the node.
 //!
 //! ## Example
 //!
@@ -19,7 +22,7 @@
 //!
 //! ## Fix
 //!
-//! Allow only the nodes of the swarm:
+//! Restrict 4789/udp to the swarm's nodes in your firewall, then record the change in your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -33,7 +36,8 @@
 //!
 //! ## Details
 //!
-//! Without `from`, the source is unknown, and a port that Swarm needs is only info.
+//! If a firewall rule has no `from`, swarm-plan can't tell who is allowed to connect. In that case, the finding for
+//! a port that Swarm needs is info-level.
 //!
 //! ## Source
 //!

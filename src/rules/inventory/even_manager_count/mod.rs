@@ -1,10 +1,10 @@
-//! Number of managers is even.
+//! Detects an even number of Swarm managers, or of members in an etcd, Consul or ZooKeeper cluster.
 //!
 //! ## Why
 //!
-//! A swarm needs more than half of its managers to deploy and to replace failed tasks. 4 managers
-//! tolerate 1 failure, the same as 3, but they have one more machine that can fail. This is also
-//! true for the members of etcd, Consul and ZooKeeper.
+//! A swarm needs more than half of its managers to deploy services and replace failed tasks. Four managers
+//! therefore tolerate only one failure, just as three do, but add another machine that can fail. The same applies
+//! to the members of an etcd, Consul or ZooKeeper cluster.
 //!
 //! ## Example
 //!
@@ -33,7 +33,8 @@
 //!
 //! ## Fix
 //!
-//! Add a manager, or run `docker node demote m4`. That stops the tasks with `node.role == manager` there:
+//! Add a fifth manager, or demote one with `docker node demote m4`. Demoting a node stops any of its tasks that
+//! require `node.role == manager`:
 //!
 //! ```yaml nodes.yml
 //! nodes:
@@ -42,6 +43,8 @@
 //!   m3: {role: manager}
 //!   m4: {role: worker}
 //! ```
+//!
+//! For the etcd cluster, run an odd number of replicas:
 //!
 //! ```yaml good
 //! services:
