@@ -1,8 +1,9 @@
-//! Anchor is not used.
+//! Detects a YAML anchor that no alias refers to.
 //!
 //! ## Why
 //!
-//! The anchor is probably not needed any more, or the name of an alias is misspelled.
+//! An unused anchor is usually left over from an earlier edit. It can also mean that an alias is misspelled, and so
+//! doesn't refer to the anchor that you intended.
 //!
 //! ## Example
 //!
@@ -14,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the anchor, or use it:
+//! Remove `&web`, or refer to it with the alias `*web`:
 //!
 //! ```yaml good
 //! services:

@@ -1,11 +1,13 @@
-//! Key replaces a merged mapping instead of adding to it.
+//! Detects a key that replaces a mapping from a YAML merge key (`<<`) instead of extending it.
 //!
 //! ## Why
 //!
-//! A merge key copies whole values. If the mapping already has a key with the same name, YAML
-//! ignores the merged value. It does not combine the two, at any level.
+//! A merge key doesn't combine nested mappings. If you define a key that the merged mapping also has, your value
+//! replaces the merged one entirely.
 //!
 //! ## Example
+//!
+//! Here, `web` defines its own `environment`, so it doesn't get `TZ`:
 //!
 //! ```yaml bad
 //! x-base: &base
@@ -21,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Merge the inner mapping as well:
+//! Add an anchor to the shared `environment` mapping, and merge that into the service's `environment` too:
 //!
 //! ```yaml good
 //! x-base: &base

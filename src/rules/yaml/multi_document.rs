@@ -1,9 +1,9 @@
-//! Docker reads only the first YAML document.
+//! Detects a stack file that contains more than one YAML document.
 //!
 //! ## Why
 //!
-//! Docker ignores all other documents in the file, and prints no warning. Their services are never
-//! deployed.
+//! Docker only reads the first document in a file, and silently ignores everything after the `---` that ends it.
+//! Services in the other documents are never deployed.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Move the documents into separate files, or join them:
+//! Combine the services into one document, or move each document to its own file and pass every file with `-c`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Docker changes a number or date that is not in quotes.
+//! Detects an unquoted number or date that Docker will reformat.
 //!
 //! ## Why
 //!
-//! Labels, variables and options are strings, but YAML reads some values as numbers or dates.
-//! Docker then prints them in its own format: `1.10` becomes `1.1`, `0027` becomes `23`, and
+//! Labels, environment variables and options are strings, but YAML parses some unquoted values as numbers or dates.
+//! Docker converts them back to strings in its own format, so `1.10` becomes `1.1`, `0027` becomes `23`, and
 //! `2024-11-20` becomes `2024-11-20 00:00:00 +0000 UTC`.
 //!
 //! ## Example
