@@ -1,10 +1,10 @@
-//! Service restarts while its database is down.
+//! Detects a deployment that restarts a service and its database at the same time.
 //!
 //! ## Why
 //!
-//! Swarm ignores `depends_on`, and updates all services at the same time. If a program exits because its database
-//! is down, Swarm rolls a good release back, or pauses the update and leaves both versions running. A single task
-//! that Swarm starts again is not reported.
+//! Swarm ignores `depends_on` and updates all changed services at the same time. If an application exits because
+//! its database is still restarting, Swarm treats the update as failed. It then rolls back a working release, or
+//! pauses the update and leaves both versions running.
 //!
 //! ## Example
 //!
@@ -44,8 +44,7 @@
 //!
 //! ## Fix
 //!
-//! Let the program wait for its database, run the commands that `swarm-plan diff main --show steps` prints, or
-//! deploy the change of the database first:
+//! Deploy the database first. In this example, keep `api` at version 1.4 until the new `db` is running:
 //!
 //! ```yaml good
 //! services:
@@ -63,6 +62,13 @@
 //! volumes: {data: {}}
 //! secrets: {db: {external: true}}
 //! ```
+//!
+//! To get commands that deploy the services in this order, run `swarm-plan diff main --show steps`. Alternatively,
+//! make the application wait for its database.
+//!
+//! ## Details
+//!
+//! The rule doesn't report a service with a single task that Swarm will simply start again.
 //!
 //! ## Source
 //!

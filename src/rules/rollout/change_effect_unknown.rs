@@ -1,13 +1,16 @@
-//! Change can reach a stack, but its effect is not known.
+//! Detects a change that might affect a stack in a way that swarm-plan can't determine.
 //!
 //! ## Why
 //!
-//! swarm-plan compares what Docker gets. It cannot do that if a program that it does not know makes a value or a stack file, or
-//! if a container reads the changed file through a mount. A variable of your shell also hides an edit of its value.
+//! swarm-plan checks a change by comparing what Docker would receive before and after it. That isn't possible if an
+//! unfamiliar program generates a value or a stack file, or if a container reads the changed file through a mount.
+//! A variable that is set in your shell can also hide an edit to its value.
 //!
 //! ## Example
 //!
 //! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
+//!
+//! Here, the image tag comes from `pick-version`, and swarm-plan can't tell what that program will print.
 //!
 //! ```text HEAD/versions.json
 //! {"web": "4.2"}
@@ -30,7 +33,8 @@
 //!
 //! ## Fix
 //!
-//! Review the change by hand. To have it checked, write the value in the script, an env file or the stack file:
+//! Review the change yourself. To let swarm-plan check such changes, put the value directly in the deploy script,
+//! an env file or the stack file:
 //!
 //! ```sh HEAD/deploy.sh
 //! export TAG=4.2
@@ -44,7 +48,7 @@
 //!
 //! ## Details
 //!
-//! The report has the status `?`, which fails nothing unless you raise the severity of this rule.
+//! The report gets the status `?`. This doesn't make the command fail, unless you raise the severity of this rule.
 //!
 //! ## Source
 //!

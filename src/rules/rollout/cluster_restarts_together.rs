@@ -1,10 +1,12 @@
-//! Deploy takes half or more of a cluster down at the same time.
+//! Detects a deployment that restarts at least half of a cluster's members at the same time.
 //!
 //! ## Why
 //!
-//! Swarm updates all services at the same time, also with `--detach=false`, so a cluster with a service for each
-//! member loses its majority. If the health checks need that majority, it can stay down, because only healthy tasks
-//! are in DNS. Members share an image, have numbered names, and name each other or run a known clustered program.
+//! Swarm updates all changed services at the same time, even with `--detach=false`. If each member of a cluster is
+//! a separate service, updating them together leaves the cluster without a quorum.
+//!
+//! If the members' health checks need a quorum, the cluster might never recover, because Swarm's DNS only lists
+//! healthy tasks.
 //!
 //! ## Example
 //!
@@ -24,7 +26,8 @@
 //!
 //! ## Fix
 //!
-//! Run the commands that `swarm-plan diff main --show steps` prints, or change one member in each deploy:
+//! Change one member per deployment. In this example, upgrade `kv1` first, and wait for it to rejoin the cluster
+//! before you upgrade the next member:
 //!
 //! ```yaml good
 //! services:
@@ -32,6 +35,13 @@
 //!   kv2: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
 //!   kv3: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
 //! ```
+//!
+//! To get commands that deploy the members one by one, run `swarm-plan diff main --show steps`.
+//!
+//! ## Details
+//!
+//! Services count as members of a cluster if they use the same image and have numbered names. They must also refer
+//! to each other, or run an application that is known to form clusters.
 //!
 //! ## Source
 //!

@@ -1,9 +1,10 @@
-//! Deploy goes to another swarm.
+//! Detects a change that makes your deploy command target a different swarm.
 //!
 //! ## Why
 //!
-//! The stack files are the same, but all services are created in the other swarm, without their volumes, and replace those of
-//! a stack with the same name there. In the old swarm they keep running.
+//! Docker will create all of the stack's services in the other swarm, without the data in their volumes. If that
+//! swarm already has a stack with the same name, its services will be replaced. Meanwhile, the services in the
+//! original swarm keep running.
 //!
 //! ## Example
 //!
@@ -25,7 +26,8 @@
 //!
 //! ## Fix
 //!
-//! If the stack is to move, copy its data first. Otherwise keep the destination:
+//! If you meant to move the stack, copy its data to the new swarm before you deploy. Otherwise, restore the
+//! original destination:
 //!
 //! ```sh deploy.sh good
 //! docker --context staging stack deploy -c stack.yml shop

@@ -1,12 +1,16 @@
-//! Deploy keeps a pending task, which Swarm can then forget.
+//! Detects a deployment that might leave a pending task stuck, even after a node becomes available.
 //!
 //! ## Why
 //!
-//! Each deploy gives a service a new version, and the scheduler does not try a task of an older version again.
-//! It then stays pending after its node is back, and further deploys do not help. A switch to `stop-first` also
-//! keeps the pending task of an update that hangs.
+//! Every deployment gives a service a new version number, even if the service hasn't changed. Swarm's scheduler
+//! doesn't retry a pending task from an older version, so the task stays pending after its node comes back.
+//! Deploying the same file again doesn't help.
+//!
+//! The same applies if an update is stuck and you switch it to `stop-first`: Swarm keeps the pending task.
 //!
 //! ## Example
+//!
+//! In this snapshot, the only task of `shop_store` is waiting for a node, and the stack file doesn't change it.
 //!
 //! ```json nodes.yml
 //! {
@@ -38,8 +42,9 @@
 //!
 //! ## Fix
 //!
-//! Let the task start before you deploy. Otherwise, run `docker service update --force shop_store` once a node
-//! can take it. A deploy that changes the task replaces it too:
+//! If you can, let the task start before you deploy. Otherwise, run `docker service update --force shop_store` once
+//! a node is available. Swarm also replaces the pending task if your deployment changes it, for example with a new
+//! image:
 //!
 //! ```yaml good
 //! services:
@@ -49,8 +54,8 @@
 //!
 //! ## Details
 //!
-//! The finding stops `diff --live --new --fail-on warning`, unless an earlier deploy has already made Swarm forget the task.
-//! To release the other services in the meantime, deploy only those, with `swarm-plan config --only`.
+//! This finding makes `diff --live --new --fail-on warning` fail, unless an earlier deployment has already left the
+//! task stuck. To release your other services in the meantime, select them with `swarm-plan config --only`.
 //!
 //! ## Source
 //!

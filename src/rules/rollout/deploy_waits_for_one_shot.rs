@@ -1,10 +1,10 @@
-//! Deploy waits for a task that ends.
+//! Detects a one-off command that will make `docker stack deploy --detach=false` hang or fail.
 //!
 //! ## Why
 //!
-//! With `--detach=false`, `docker stack deploy` waits until the tasks of each service run and stay
-//! up. A migration ends instead, so the deploy hangs or fails. Docker waits for the end of a task
-//! only if its service is a job.
+//! With `--detach=false`, Docker waits until every service's tasks are running and stay running. A command such as
+//! a migration exits when it has finished, so the deployment hangs or fails. Docker only expects a task to exit if
+//! its service is a job.
 //!
 //! ## Example
 //!
@@ -23,7 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Make it a job. Swarm cannot change the mode of a service, so remove an existing one first.
+//! Turn `migrate` into a job. Swarm can't change the mode of an existing service, so if it is already deployed,
+//! remove it with `docker service rm shop_migrate` first:
 //!
 //! ```yaml good
 //! services:

@@ -1,15 +1,17 @@
-//! Redeploying a failing version destroys the working one.
+//! Detects a deployment that retries a failing version and puts the last working version at risk.
 //!
 //! ## Why
 //!
-//! Swarm pauses an update whose tasks fail, and the old tasks go on serving. Any deploy of the stack resumes that update,
-//! also a rerun of the job or the release of another service. Each time, it stops more of the old tasks, even with
-//! `start-first`.
+//! When an update's new tasks fail, Swarm pauses the update, and the remaining old tasks keep serving requests. Any
+//! deployment of the stack resumes that update, even if you only rerun a CI job or release another service. Each
+//! attempt stops more of the old tasks, even with `start-first`.
 //!
-//! A deploy also overwrites the spec that a rollback would restore. Once the old tasks are gone, that spec is the only copy of
-//! the working version that the swarm has.
+//! A deployment also overwrites the service definition that a rollback would restore. Once the old tasks are gone,
+//! that definition is the swarm's only copy of the working version.
 //!
 //! ## Example
+//!
+//! In this snapshot, the update to version 4.2 has failed, and version 4.1 is still running.
 //!
 //! ```json nodes.yml
 //! {
@@ -46,7 +48,7 @@
 //!
 //! ## Fix
 //!
-//! Deploy a repair, or the version that still serves:
+//! Deploy a version that fixes the failure, or go back to the version that is still running:
 //!
 //! ```yaml good
 //! services:
@@ -61,12 +63,12 @@
 //!
 //! | Situation | Severity |
 //! |---|---|
-//! | The deploy creates a service that the failing one calls, or changes one that is down. | info |
-//! | The image could not be pulled, and the deploy uses `--with-registry-auth`. | info |
-//! | The deploy changes a running service that it calls or a migration, or adds a data store. | warning |
+//! | The deployment creates a service that the failing one calls, or changes such a service that is down. | info |
+//! | The image could not be pulled, and the deployment uses `--with-registry-auth`. | info |
+//! | The deployment changes a migration or a running service that the failing one calls, or adds a data store. | warning |
 //! | The image could not be pulled, or its tag was not looked up and might have moved. | warning |
 //! | Swarm has used up `max_attempts`, or a new task might be about to work. | warning |
-//! | No old task is left to stop, but the deploy overwrites the spec that a rollback would restore. | warning |
+//! | No old task is left to stop, but the deployment overwrites the definition that a rollback would restore. | warning |
 //!
 //! If you have fixed the cause of a warning, deploy once without `--fail-on warning`.
 //!

@@ -1,10 +1,9 @@
-//! First health check runs after several minutes.
+//! Detects a service whose first health check only runs after several minutes.
 //!
 //! ## Why
 //!
-//! A new task gets no traffic until its first health check passes, and Docker runs that check only
-//! after one `interval`. With one replica, the service is down for this time after each update and
-//! each crash. The interval can also come from the `HEALTHCHECK` of the image.
+//! A new task gets no traffic until it passes a health check, and Docker waits a full `interval` before it runs the
+//! first one. A service with one replica is therefore down for that long after every update or crash.
 //!
 //! ## Example
 //!
@@ -19,8 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Use a shorter `interval`, or add a `start_period`. During this period, Docker 25 and newer check
-//! every 5s, or every `start_interval`:
+//! Shorten the `interval`, or add a `start_period`. During the start period, Docker 25 and newer run the check
+//! every 5 seconds, or as often as you specify in `start_interval`:
 //!
 //! ```yaml good
 //! services:
@@ -31,6 +30,10 @@
 //!       interval: 20m
 //!       start_period: 2m
 //! ```
+//!
+//! ## Details
+//!
+//! The interval can also come from the image's `HEALTHCHECK` instruction.
 //!
 //! ## Source
 //!

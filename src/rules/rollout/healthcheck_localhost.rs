@@ -1,10 +1,10 @@
-//! Health check uses IPv6, but the server listens on IPv4.
+//! Detects a health check that connects over IPv6 to a server that only listens on IPv4.
 //!
 //! ## Why
 //!
-//! In Alpine, `localhost` resolves to `::1` first, and the `wget` of BusyBox does not try the next
-//! address. A server that listens on `0.0.0.0` refuses this connection. Each check fails, and Swarm
-//! replaces the task again and again.
+//! In Alpine images, `localhost` resolves to the IPv6 address `::1` first, and BusyBox's `wget` doesn't fall back
+//! to IPv4. A server that listens on `0.0.0.0` refuses the connection, so every check fails and Swarm keeps
+//! replacing the task.
 //!
 //! ## Example
 //!
@@ -20,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Write the IPv4 address:
+//! Use `127.0.0.1` instead of `localhost`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Health check uses a port that is not published.
+//! Detects a health check that connects to a different port than the ones that the service publishes.
 //!
 //! ## Why
 //!
-//! The check might have been copied from another service. If the program does not listen on this
-//! port, the check fails, and Swarm replaces the task again and again.
+//! The check might have been copied from another service. If the application doesn't listen on that port, every
+//! check fails and Swarm keeps replacing the task.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Use the port that the program listens on:
+//! Use the port that the application listens on inside the container, which is 8080 in this example:
 //!
 //! ```yaml good
 //! services:

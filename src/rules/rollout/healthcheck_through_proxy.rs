@@ -1,10 +1,10 @@
-//! Health check goes through the reverse proxy.
+//! Detects a health check that requests its own service through the reverse proxy.
 //!
 //! ## Why
 //!
-//! A task gets no traffic before it is healthy, so a check that requests the public name of its own
-//! service never reaches this task. During an update, an old task answers instead. When no task
-//! runs, the check always fails and the service cannot start.
+//! A task gets no traffic until it is healthy, so a request to the service's public hostname can't reach a task
+//! that is starting. During an update, an old task answers instead. If no task is running, the check always fails
+//! and the service can't start.
 //!
 //! ## Example
 //!
@@ -22,7 +22,8 @@
 //!
 //! ## Fix
 //!
-//! Request the container itself. If the program needs the public name, send it as a header:
+//! Send the request to `127.0.0.1` and the container's port. If the application needs the public hostname, pass it
+//! in a `Host` header:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,8 @@
-//! Health check runs a command that is not in the image.
+//! Detects a health check that runs a program that isn't installed in the image.
 //!
 //! ## Why
 //!
-//! Each check fails. Swarm then stops the task and starts a new one, again and again. The rule knows
-//! where `curl` and `wget` are missing, and follows the Dockerfile of a built image to its last stage.
+//! If the program is missing, every check fails, and Swarm keeps replacing the task.
 //!
 //! ## Example
 //!
@@ -18,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use a program that is in the image:
+//! Use a program that the image includes. Traefik's image has no `curl`, but Traefik can check itself:
 //!
 //! ```yaml good
 //! services:
@@ -28,6 +27,11 @@
 //!     healthcheck:
 //!       test: [CMD, traefik, healthcheck, --ping]
 //! ```
+//!
+//! ## Details
+//!
+//! The rule knows which common images lack `curl` or `wget`. For an image that you build, it looks at the last
+//! stage of the Dockerfile.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Update waits forever for a port that the old task uses.
+//! Detects a `start-first` update that can't finish because the old task holds a host port.
 //!
 //! ## Why
 //!
-//! With `order: start-first`, Swarm stops the old task when the new one runs. If both need the same
-//! port of the same node, the new task never starts. Swarm waits forever: the update neither
+//! With `order: start-first`, Swarm only stops the old task once the new one is running. If both tasks need the
+//! same port on the same node, the new task can never start. Swarm waits indefinitely, so the update neither
 //! finishes nor rolls back.
 //!
 //! ## Example
@@ -20,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Stop the old task first:
+//! Use `order: stop-first`, so that the old task releases port 443 before the new task starts:
 //!
 //! ```yaml good
 //! services:

@@ -1,11 +1,16 @@
-//! Deploy overwrites a manually set image or drops its digest.
+//! Detects a deployment that will replace a manually set image, or remove an image's digest.
 //!
 //! ## Why
 //!
-//! A deploy sends the image of the stack file, and so undoes a hotfix that was made with `service update --image`.
-//! If the client cannot look the image up, the deploy also removes the digest, so that nodes can run different versions.
+//! A deployment always applies the image in the stack file, so it undoes any hotfix that was made with
+//! `docker service update --image`.
+//!
+//! If Docker can't look up the image in its registry, the deployment also removes the service's digest. Different
+//! nodes might then run different versions.
 //!
 //! ## Example
+//!
+//! In this snapshot, someone has updated `shop_web` to version 4.2.1, but the stack file still has 4.2.
 //!
 //! ```json nodes.yml
 //! {
@@ -33,7 +38,7 @@
 //!
 //! ## Fix
 //!
-//! Write the image that runs into the file:
+//! To keep the hotfix, put the running image in the stack file:
 //!
 //! ```yaml good
 //! services:
@@ -43,8 +48,8 @@
 //!
 //! ## Details
 //!
-//! The rule does not report a hotfix whose tasks fail, or a return to an image that a recent commit has. If Git does not
-//! have the tags, it reports a hotfix only while the image in the stack file is unchanged.
+//! The rule doesn't report a hotfix whose tasks are failing, or a manual return to an image from a recent commit.
+//! If your image tags aren't stored in Git, it only reports a hotfix while the stack file's image is unchanged.
 //!
 //! ## Source
 //!

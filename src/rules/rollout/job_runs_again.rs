@@ -1,9 +1,9 @@
-//! Each deploy runs the job again.
+//! Detects a job that will run again when you deploy the stack.
 //!
 //! ## Why
 //!
-//! A deploy updates every service, changed or not, and each update runs a job again. For example,
-//! each deploy of the stack repeats a migration or an import.
+//! A deployment updates every service, even those that haven't changed, and Swarm reruns a job whenever it is
+//! updated. A migration or an import therefore runs again with every deployment.
 //!
 //! ## Example
 //!
@@ -23,8 +23,9 @@
 //!
 //! ## Fix
 //!
-//! Let the job check whether its work is already done, or move it to a separate stack that you
-//! deploy only when the job must run:
+//! Make the job safe to repeat, for example by having it check whether its work is already done. Alternatively,
+//! move `migrate` to a separate stack that you only deploy when the job should run, and keep your other services in
+//! this one:
 //!
 //! ```yaml good
 //! services:

@@ -1,14 +1,15 @@
-//! Deploy overwrites a change made with `docker service update`.
+//! Detects a deployment that will undo a change made with `docker service update`.
 //!
 //! ## Why
 //!
-//! A deploy replaces the whole service spec with the one from the stack file. A variable or a memory limit that
-//! someone set during an incident is lost, even if the deploy only releases another service.
+//! A deployment replaces each service's whole definition with the one in the stack file. If someone set a variable
+//! or a memory limit during an incident, that change is lost, even if you only meant to release another service.
 //!
 //! ## Example
 //!
-//! This rule needs the Git history, and `--live` or a snapshot. Here, the settings name a snapshot, which was empty
-//! in the last commit. It now shows the result of `docker service update --env-add CHECKOUT=fallback shop_web`.
+//! This rule needs your Git history, and either `--live` or a snapshot of the swarm. In this example, the snapshot
+//! was empty in the last commit. It now shows the result of
+//! `docker service update --env-add CHECKOUT=fallback shop_web`.
 //!
 //! ```json HEAD/snapshot.json
 //! {"schema": "swarm-plan/snapshot/1", "services": []}
@@ -57,7 +58,7 @@
 //!
 //! ## Fix
 //!
-//! Copy the running value into the stack file:
+//! To keep the change, add the `CHECKOUT` variable to the stack file:
 //!
 //! ```yaml good
 //! services:
@@ -68,9 +69,10 @@
 //!
 //! ## Details
 //!
-//! The service is compared with the last 30 commits that touch the stack's inputs. The rule does not report values from
-//! outside Git, or a version whose tasks fail. Images and replicas have their own rules, `image-overwritten` and
-//! `scale-overwritten`.
+//! swarm-plan compares the running service with the last 30 commits that changed the stack's files. It doesn't
+//! report values that come from outside Git, or a version whose tasks are failing.
+//!
+//! Images and replica counts have their own rules, `image-overwritten` and `scale-overwritten`.
 //!
 //! ## Source
 //!

@@ -1,11 +1,12 @@
-//! Swarm restarts a command that has finished.
+//! Detects a one-off command that Swarm will restart every time it finishes.
 //!
 //! ## Why
 //!
-//! Swarm restarts each task that ends, even after it succeeds, because `condition: any` is the
-//! default. A migration runs again every few seconds, and if it first deletes data, it does
-//! so each time. `restart: "no"` does not reach Swarm, and a service that another awaits with
-//! `service_completed_successfully` is restarted too.
+//! By default, Swarm restarts every task that exits, even if it succeeded. A migration therefore runs again every
+//! few seconds. If it starts by deleting data, it deletes that data each time.
+//!
+//! Compose's settings don't prevent this. Swarm ignores `restart: "no"`, and also restarts a service that another
+//! one waits for with `service_completed_successfully`.
 //!
 //! ## Example
 //!
@@ -18,8 +19,9 @@
 //!
 //! ## Fix
 //!
-//! Make it a job. Swarm repeats a job only after a failure, and runs it again with each deploy. It
-//! cannot change the mode of a service, so remove an existing one first.
+//! Turn `migrate` into a job, which Swarm runs once per deployment and only retries if it fails. Swarm can't change
+//! the mode of an existing service, so if it is already deployed, remove it with `docker service rm shop_migrate`
+//! first:
 //!
 //! ```yaml good
 //! services:

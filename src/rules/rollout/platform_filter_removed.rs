@@ -1,14 +1,17 @@
-//! Deploy removes the platform filter of a service.
+//! Detects a deployment that will allow a service onto nodes that can't run its image.
 //!
 //! ## Why
 //!
-//! When Docker looks up an image, it restricts the service to the platforms of that image. A deploy that
-//! skips the lookup removes this filter: with `--resolve-image never`, and with `--resolve-image changed`
-//! if the image is the same. No task restarts, but a new task can go to a node that cannot run the image.
+//! When Docker looks up an image in its registry, it restricts the service to the platforms that the image
+//! supports. A deployment that skips the lookup removes this restriction. That happens with
+//! `--resolve-image never`, and with `--resolve-image changed` if the image hasn't changed.
+//!
+//! Running tasks aren't restarted, but Swarm might place the next task on a node with the wrong architecture.
 //!
 //! ## Example
 //!
-//! The deploy has `--resolve-image changed`:
+//! This stack is deployed with `--resolve-image changed`. Its image only supports `amd64`, but the swarm also has
+//! an ARM node.
 //!
 //! ```json registry.json
 //! {"resolves_only_changed": true}
@@ -51,7 +54,7 @@
 //!
 //! ## Fix
 //!
-//! Deploy without the flag, or add a constraint:
+//! Deploy without `--resolve-image`, or add a constraint on the node's architecture:
 //!
 //! ```yaml good
 //! services:

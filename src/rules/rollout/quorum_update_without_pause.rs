@@ -1,10 +1,9 @@
-//! Update can stop the majority of a cluster.
+//! Detects a rolling update that might stop most of a cluster's members at the same time.
 //!
 //! ## Why
 //!
-//! Swarm replaces the next member as soon as the process of the last one runs, even if that member
-//! has not joined the cluster again. When the majority of the members is down, the whole service is
-//! down.
+//! Swarm moves on to the next replica as soon as the previous one's process is running, even if that member hasn't
+//! rejoined the cluster yet. Once the cluster loses its quorum, the whole service is unavailable.
 //!
 //! ## Example
 //!
@@ -19,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Add a delay. A health check must not need the quorum, because members find only healthy tasks:
+//! Set `update_config.delay` to the time that a member needs to rejoin the cluster:
 //!
 //! ```yaml good
 //! services:
@@ -30,6 +29,9 @@
 //!       placement: {max_replicas_per_node: 1}
 //!       update_config: {delay: 30s}
 //! ```
+//!
+//! If you add a health check, make sure that it can pass without a quorum. Members can only find each other through
+//! Swarm's DNS once they are healthy.
 //!
 //! ## Source
 //!

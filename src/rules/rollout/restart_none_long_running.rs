@@ -1,9 +1,9 @@
-//! Swarm does not replace a published service that stops.
+//! Detects a service that publishes a port, but that Swarm won't restart if it stops.
 //!
 //! ## Why
 //!
-//! With `condition: none`, Swarm never replaces a task that ends. After a crash, or if the node
-//! fails or is drained, the service stays down.
+//! With `condition: none`, Swarm never replaces a task that has stopped. If the task crashes, or its node fails or
+//! is drained, the service stays down.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the condition. The default is `any`:
+//! Remove the restart policy, so that Swarm uses the default condition, `any`:
 //!
 //! ```yaml good
 //! services:

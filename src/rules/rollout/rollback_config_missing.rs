@@ -1,9 +1,9 @@
-//! Rollback does not use the order of the update.
+//! Detects a service that uses `start-first` for updates, but not for rollbacks.
 //!
 //! ## Why
 //!
-//! `rollback_config` does not inherit from `update_config`. By default, a rollback stops each old
-//! task before it starts the new one, even if updates use `start-first`.
+//! `rollback_config` doesn't inherit its settings from `update_config`. By default, a rollback stops each task
+//! before it starts the replacement, which can cause the downtime that `start-first` was meant to avoid.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Set the order of the rollback:
+//! Set `order: start-first` in `rollback_config` too:
 //!
 //! ```yaml good
 //! services:

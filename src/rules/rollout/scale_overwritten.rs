@@ -1,9 +1,9 @@
-//! Deploy overwrites the result of `docker service scale`.
+//! Detects a deployment that will undo the result of `docker service scale`.
 //!
 //! ## Why
 //!
-//! Each deploy sets the number of replicas to the value in the file, or to 1 if the file has none.
-//! This overwrites the number that was set with `docker service scale`.
+//! Every deployment resets the number of replicas to the value in the stack file, or to 1 if the file doesn't
+//! specify one. If someone has scaled the service by hand, that change is lost.
 //!
 //! ## Example
 //!
@@ -33,7 +33,7 @@
 //!
 //! ## Fix
 //!
-//! Write the number that you need into the file:
+//! To keep the five replicas that are running, add that number to the stack file:
 //!
 //! ```yaml good
 //! services:
@@ -44,8 +44,8 @@
 //!
 //! ## Details
 //!
-//! A number counts as set by hand if none of the last 30 revisions deploys the service with it. Without that history, as
-//! in a shallow clone, the rule reports only a file without `replicas`.
+//! swarm-plan assumes that the service was scaled by hand if none of the last 30 revisions has the running number
+//! of replicas. Without that history, as in a shallow clone, it only reports services that don't set `replicas`.
 //!
 //! ## Source
 //!

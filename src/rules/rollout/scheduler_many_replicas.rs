@@ -1,9 +1,9 @@
-//! Several replicas of a scheduler repeat each job.
+//! Detects a Celery scheduler that runs with more than one replica.
 //!
 //! ## Why
 //!
-//! Each process of `celery beat` sends every scheduled task, so 2 replicas send each task twice. The same
-//! holds for workers with the option `--beat`.
+//! Each `celery beat` process sends every scheduled task, so with two replicas, every task runs twice. The same
+//! applies to workers that use the `--beat` option.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Run the scheduler as a separate service with 1 replica:
+//! Run the scheduler as its own service, with a single replica:
 //!
 //! ```yaml good
 //! services:

@@ -1,11 +1,16 @@
-//! Service does not run, and this deploy does not fix it.
+//! Detects a service that is down and will still be down after the deployment.
 //!
 //! ## Why
 //!
-//! A deploy succeeds even if the tasks of a service keep failing, if a global service matches no node, or if the same version
-//! has failed before. After `condition: none` or the last of `max_attempts`, it starts no task at all.
+//! `docker stack deploy` succeeds even if a service's tasks keep failing, a global service matches no node, or the
+//! same version has already failed.
+//!
+//! If the service has `condition: none` or has used up its `max_attempts`, deploying it unchanged doesn't even
+//! start a new task.
 //!
 //! ## Example
+//!
+//! In this snapshot, the only task of `shop_web` has failed, and the stack file has the same version.
 //!
 //! ```json nodes.yml
 //! {
@@ -37,7 +42,8 @@
 //!
 //! ## Fix
 //!
-//! Find the cause with `docker service ps --no-trunc shop_web`, and deploy the repair:
+//! Run `docker service ps --no-trunc shop_web` to see why the task failed, then deploy a version that fixes the
+//! problem:
 //!
 //! ```yaml good
 //! services:
@@ -47,8 +53,9 @@
 //!
 //! ## Details
 //!
-//! The finding is only info if the deploy supplies what the service lacks, such as a service that it calls or new registry
-//! credentials. `diff --live --new` does not fail for a service that the deploy leaves as it is.
+//! The finding is info-level if the deployment provides something that the service is missing, such as a service
+//! that it calls or new registry credentials. `diff --live --new` doesn't fail because of a service that the
+//! deployment leaves unchanged.
 //!
 //! ## Source
 //!

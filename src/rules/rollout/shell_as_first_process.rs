@@ -1,10 +1,10 @@
-//! Shell might not forward the stop signal to the application.
+//! Detects a command that runs in a shell, which might not forward the stop signal.
 //!
 //! ## Why
 //!
-//! Swarm sends the stop signal only to the first process of the container. If this is a shell, the
-//! program might not get the signal. Docker then kills it after `stop_grace_period`, even while it
-//! writes data.
+//! Docker only sends the stop signal to the container's first process. If that process is a shell, your application
+//! might never get the chance to shut down cleanly. Docker then kills it after `stop_grace_period`, even if it is
+//! still writing data.
 //!
 //! ## Example
 //!
@@ -17,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Replace the shell with the program by using `exec`, or add `init: true`:
+//! Put `exec` before the command, so that the application replaces the shell. Alternatively, add `init: true` to
+//! the service:
 //!
 //! ```yaml good
 //! services:

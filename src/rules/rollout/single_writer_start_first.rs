@@ -1,12 +1,9 @@
-//! Update runs 2 copies of a database on the same data.
+//! Detects an update that will run two copies of a database on the same data.
 //!
 //! ## Why
 //!
-//! With `order: start-first`, the new task starts while the old one still runs. Both processes then
-//! use the same data: the new one does not start, or the data is damaged.
-//!
-//! - This includes applications with a built-in SQLite database, such as Uptime Kuma.
-//! - The same happens if the service gets a new name, and the deploy has no `--prune`.
+//! With `order: start-first`, the new task starts while the old one is still running. Both then use the same data
+//! directory, so the new task either fails to start or corrupts the data.
 //!
 //! ## Example
 //!
@@ -24,7 +21,7 @@
 //!
 //! ## Fix
 //!
-//! Stop the old task first:
+//! Use `order: stop-first`, so that the old task stops before the new one opens the data:
 //!
 //! ```yaml good
 //! services:
@@ -37,6 +34,13 @@
 //! volumes:
 //!   data: {}
 //! ```
+//!
+//! ## Details
+//!
+//! This rule also covers applications with a built-in SQLite database, such as Uptime Kuma.
+//!
+//! Renaming the service causes the same problem if you deploy without `--prune`, because the old service keeps
+//! running.
 //!
 //! ## Source
 //!

@@ -1,11 +1,10 @@
-//! Deploy follows `docker stack rm` without waiting.
+//! Detects a script that deploys a stack right after removing it with `docker stack rm`.
 //!
 //! ## Why
 //!
-//! `docker stack rm` returns before the networks of the stack are gone, even with `--detach=false`,
-//! which waits only for the tasks. A deploy that follows directly still finds a network, does not
-//! create it, and then fails with `network shop_default not found`. The old services are gone by
-//! then, so nothing runs.
+//! `docker stack rm` returns before the stack's networks are gone. Even with `--detach=false`, it only waits for
+//! the tasks. If you deploy straight away, Docker sees the old network and doesn't create a new one, then fails
+//! with `network shop_default not found`. By then, your old services have been removed, so the whole stack is down.
 //!
 //! ## Example
 //!
@@ -22,14 +21,14 @@
 //!
 //! ## Fix
 //!
-//! Deploy over the running stack, which also keeps unchanged services up. `--prune` removes the
-//! services that this file lacks, and a config then needs a new name for each content:
+//! Deploy without removing the stack, which also keeps unchanged services running. Add `--prune` to remove services
+//! that are no longer in the file. From then on, you need to rename a config whenever you edit it:
 //!
 //! ```sh deploy.sh good
 //! docker stack deploy --prune -c stack.yml shop
 //! ```
 //!
-//! If the stack has to go first, and can be down during each deploy, wait for its networks:
+//! If you have to remove the stack and can accept the downtime, wait until its networks are gone:
 //!
 //! ```sh deploy.sh good
 //! docker stack rm shop

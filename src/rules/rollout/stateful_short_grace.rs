@@ -1,10 +1,9 @@
-//! Database has only 10s to stop.
+//! Detects a database that only has the default 10 seconds to shut down.
 //!
 //! ## Why
 //!
-//! Docker kills the process after `stop_grace_period`, which is 10s by default. If the database
-//! still writes data, it has to repair the data at the next start, which can take longer than a
-//! clean stop.
+//! Docker kills a container that hasn't stopped within its `stop_grace_period`. If a database is still writing at
+//! that point, it has to recover its data at the next start, which can take longer than a clean shutdown.
 //!
 //! ## Example
 //!
@@ -20,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Allow up to 1 minute. During an update, Swarm does not wait longer than that for the old task:
+//! Set `stop_grace_period` to one minute, which is the longest that Swarm waits for an old task during an update:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Published service is down during each update.
+//! Detects a published service that will be down during every update.
 //!
 //! ## Why
 //!
-//! With 1 replica and the default `order: stop-first`, the service is down from the moment the old
-//! task stops until the new one runs. The node also pulls the image during this time.
+//! By default, Swarm stops the old task before it starts the new one. A service with a single replica is therefore
+//! down until the new task is running, including any time that the node spends pulling the image.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Start the new task first, or run 2 replicas, if the program supports it:
+//! If two copies of the application can run at the same time, use `order: start-first` or add a second replica:
 //!
 //! ```yaml good
 //! services:

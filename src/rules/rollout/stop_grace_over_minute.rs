@@ -1,10 +1,10 @@
-//! New task can start while the old one is still stopping.
+//! Detects a `stop_grace_period` that is longer than Swarm will wait for the old task.
 //!
 //! ## Why
 //!
-//! During an update with `order: stop-first`, and when a node is drained, Swarm waits at most 1
-//! minute for the old task. With a longer `stop_grace_period`, the new task starts while the old
-//! one is still stopping, and both can write to the same volume.
+//! During a `stop-first` update, or when you drain a node, Swarm waits at most one minute for the old task to stop.
+//! With a longer grace period, the new task can start while the old one is still shutting down, and both might
+//! write to the same volume.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Use 1 minute or less, or make sure that 2 tasks can run at the same time:
+//! Reduce `stop_grace_period` to one minute or less, unless two tasks can safely run at the same time:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Swarm rolls back only if a new version crashes within 5s.
+//! Detects an automatic rollback that only catches crashes in the first 5 seconds.
 //!
 //! ## Why
 //!
-//! Swarm counts an update as failed only if the new task ends within `monitor`, which is 5s by
-//! default. Without a health check, a version that crashes later is not rolled back.
+//! Swarm only considers an update failed if a new task exits within the `monitor` period, which is 5 seconds by
+//! default. Without a health check, a version that takes longer to crash won't be rolled back.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Set `monitor` to the time in which a bad version usually crashes, or add a health check:
+//! Add a health check, or set `monitor` to a period that is long enough for a broken version to crash:
 //!
 //! ```yaml good
 //! services:

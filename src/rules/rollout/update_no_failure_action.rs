@@ -1,9 +1,9 @@
-//! Failed update is not rolled back.
+//! Detects a service that Swarm won't roll back if an update fails.
 //!
 //! ## Why
 //!
-//! By default, Swarm pauses a failed update. Some tasks then run the new version and others the old
-//! one, and the broken tasks restart every few seconds until the next deploy.
+//! By default, Swarm pauses a failed update, which leaves some tasks on the new version and others on the old one.
+//! The broken tasks restart every few seconds until you deploy again.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Roll back after a failure:
+//! Add `failure_action: rollback`, and use `monitor` to set how long Swarm watches each new task for failures:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Update stops all replicas at the same time.
+//! Detects update settings that stop all of a service's replicas at the same time.
 //!
 //! ## Why
 //!
-//! With `order: stop-first`, `parallelism` is the number of tasks that Swarm stops at the same
-//! time, and 0 means all. If it covers every replica, the service is down until the new tasks run.
+//! With the default `order: stop-first`, `parallelism` is the number of tasks that Swarm stops together. If it is
+//! 0, or at least the number of replicas, Swarm stops them all, and the service is down until the new tasks are
+//! running.
 //!
 //! ## Example
 //!
@@ -18,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Replace fewer tasks at a time, or start the new ones first:
+//! Lower `parallelism` so that some replicas keep running, or use `order: start-first`:
 //!
 //! ```yaml good
 //! services:

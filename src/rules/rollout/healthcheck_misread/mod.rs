@@ -1,23 +1,19 @@
-//! Health check does not work.
+//! Detects a health check that Docker will reject, skip, or run differently than you intended.
 //!
 //! ## Why
 //!
-//! Docker reads a health check in ways that are easy to miss:
+//! If a health check always fails, Swarm keeps replacing the task. If it never runs, Swarm considers each task
+//! healthy as soon as its process starts. These are the common causes:
 //!
-//! - A string always runs in a shell, and the shell has no program `CMD`.
-//! - After `CMD`, each item of the list is one word. No shell reads `||` or `>`.
-//! - After `CMD-SHELL`, the shell runs only the next item.
-//! - A list that starts with neither `CMD` nor `CMD-SHELL` never runs. Swarm treats each task as
-//!   healthy as soon as its process starts.
-//! - `[CMD]` alone crashes the Docker daemon of the node at the first check. `[CMD-SHELL]` alone,
-//!   or the string `NONE`, always fails.
-//! - Other tasks can find a task by name only after its health check passes. A check that uses the
-//!   name of its own service therefore always fails. Checks of several services that call each
-//!   other fail too, once all of these services are down.
-//! - Docker refuses a check that has both `disable: true` and a `test`, and Swarm refuses times
-//!   shorter than 1ms.
-//!
-//! If a check always fails, Swarm stops the task and starts a new one, again and again.
+//! - A string always runs in a shell. If it starts with `CMD`, the shell looks for a program with that name.
+//! - A list that starts with `CMD` runs without a shell. Each item is one argument, and `||` and `>` don't work.
+//! - In a list that starts with `CMD-SHELL`, the shell only runs the next item.
+//! - A list that starts with neither `CMD` nor `CMD-SHELL` never runs.
+//! - `[CMD]` on its own crashes the node's Docker daemon at the first check. `[CMD-SHELL]` on its own and the
+//!   string `NONE` always fail.
+//! - A service's name only leads to tasks that are already healthy, so a check can't reach its own task by that
+//!   name. Services whose checks call each other also fail once all of them are down.
+//! - Docker rejects a check that has both `disable: true` and a `test`, and Swarm rejects durations below 1ms.
 //!
 //! ## Example
 //!
@@ -73,8 +69,8 @@
 //!
 //! ## Fix
 //!
-//! Write a string without `CMD`, or a list with one item for each word. Use `localhost`, and check
-//! only whether this one process answers:
+//! Write `test` as a string without `CMD`, or as a list with `CMD` followed by one item per argument. Connect to
+//! `localhost`, so that you only check this container, and use durations of at least 1ms:
 //!
 //! ```yaml good
 //! services:
@@ -93,7 +89,7 @@
 //!       test: [CMD, curl, -f, "http://localhost:8080/"]
 //! ```
 //!
-//! To turn off the check of the image:
+//! To turn off the image's own health check, use `disable: true` without a `test`:
 //!
 //! ```yaml good
 //! services:
