@@ -1,9 +1,9 @@
-//! Placement constraint allows only 1 node.
+//! Detects a placement constraint that restricts a service to a single node.
 //!
 //! ## Why
 //!
-//! If this node fails, the tasks stay pending until it is back. This is right if the data of the
-//! service is on this node. Otherwise, use a label that several nodes have.
+//! If that node fails, Swarm can't move the tasks elsewhere, so the service is down until the node comes back. This
+//! is only necessary if the service keeps its data on that node.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Add a label to the nodes that can run the service:
+//! Label several nodes with `docker node update --label-add web=true NODE`, and use that label in the constraint:
 //!
 //! ```yaml good
 //! services:

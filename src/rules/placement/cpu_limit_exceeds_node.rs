@@ -1,9 +1,9 @@
-//! CPU limit is higher than the number of CPUs of a node.
+//! Detects a CPU limit that is higher than the number of CPUs on a node.
 //!
 //! ## Why
 //!
-//! Docker refuses to create a container with a limit of more CPUs than the node has. Swarm does not
-//! compare limits with nodes: it sends the task there, the node rejects it, and Swarm tries again.
+//! Docker can't create a container whose limit exceeds the node's CPU count. Swarm doesn't consider limits when it
+//! chooses a node, so it can keep sending the task to a node that rejects it.
 //!
 //! ## Example
 //!
@@ -23,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Use a lower limit, or add a constraint for larger nodes:
+//! Lower the limit to the two CPUs that `m1` has, or add a constraint that selects larger nodes:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,12 @@
-//! Docker on a node is too old for the service.
+//! Detects a service that uses a setting that a node's Docker version doesn't support.
 //!
 //! ## Why
 //!
-//! Older versions of Docker ignore newer settings of a service, and print no warning. Managers
-//! before Docker 28.3 can also hang while they choose a node for a service with several `spread`
-//! preferences: the search never ends and uses a whole CPU.
+//! Older versions of Docker silently ignore service settings that were added later, such as `start_interval` in a
+//! health check.
+//!
+//! Before Docker 28.3, a manager can also hang while it chooses a node for a service with several `spread`
+//! preferences. The search never finishes, and uses a whole CPU.
 //!
 //! ## Example
 //!
@@ -25,7 +27,8 @@
 //!
 //! ## Fix
 //!
-//! Update Docker on the node, or add a constraint for nodes with a newer version:
+//! Upgrade Docker on `w1`, or add a constraint that keeps the service on newer nodes. In this example, those are
+//! the managers:
 //!
 //! ```yaml good
 //! services:

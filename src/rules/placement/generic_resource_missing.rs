@@ -1,9 +1,9 @@
-//! No node has the reserved resource.
+//! Detects a reservation for a generic resource, such as a GPU, that no suitable node offers.
 //!
 //! ## Why
 //!
-//! The configuration of each Docker daemon lists the generic resources of its node, such as GPUs.
-//! If no suitable node has the resource, the tasks stay pending forever.
+//! Each node lists its generic resources in its Docker daemon's configuration. If no suitable node offers the
+//! resource that a service reserves, the tasks stay pending indefinitely.
 //!
 //! ## Example
 //!
@@ -25,8 +25,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the name of the resource, which is case-sensitive, or add the resource to
-//! `node-generic-resources` in the `daemon.json` of a node:
+//! Resource names are case-sensitive, so change `gpu` to `GPU`:
 //!
 //! ```yaml good
 //! services:
@@ -38,6 +37,8 @@
 //!           generic_resources:
 //!             - discrete_resource_spec: {kind: GPU, value: 1}
 //! ```
+//!
+//! If the name is correct, add the resource to `node-generic-resources` in the node's `daemon.json`.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Several nodes can run a task with a local volume.
+//! Detects a service with a local volume whose constraints match more than one node.
 //!
 //! ## Why
 //!
-//! The service starts with an empty volume when its task is replaced on another node. The constraints do not
-//! prevent this, because several nodes of the inventory meet them.
+//! A local volume exists on a single node. If several nodes in your inventory match the constraints, Swarm can move
+//! the task to another one, where the service starts with an empty volume.
 //!
 //! ## Example
 //!
@@ -26,7 +26,7 @@
 //!
 //! ## Fix
 //!
-//! Use a label that only one node has:
+//! Use a label that only the node with the data has. In this example, only `m3` has the `wiki` label:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Update with `start-first` exceeds `max_replicas_per_node`.
+//! Detects a `start-first` update that `max_replicas_per_node` will block.
 //!
 //! ## Why
 //!
-//! `max_replicas_per_node` counts old and new tasks. With `order: start-first`, Swarm starts the
-//! new task while the old one still runs. If every node already has the maximum, the new task stays
-//! pending, and the update neither fails nor rolls back.
+//! With `order: start-first`, Swarm starts the new task while the old one is still running, and both count toward
+//! `max_replicas_per_node`. If every node is already at the limit, the new task stays pending, and the update
+//! neither fails nor rolls back.
 //!
 //! ## Example
 //!
@@ -24,7 +24,7 @@
 //!
 //! ## Fix
 //!
-//! Use `order: stop-first`, increase `max_replicas_per_node`, or add a node:
+//! Use `order: stop-first`, or make room for the extra task by raising `max_replicas_per_node` or adding a node:
 //!
 //! ```yaml good
 //! services:

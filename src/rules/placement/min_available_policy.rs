@@ -1,9 +1,10 @@
-//! Fewer tasks run than `min-available` requires.
+//! Detects a service that can have fewer running tasks than your `min-available` setting requires.
 //!
 //! ## Why
 //!
-//! `min-available` in the settings is the number of tasks of a service that must always run: after
-//! a deploy, during an update, and after each failure that `survive` names.
+//! The `min-available` setting in `swarm-plan.toml` specifies how many of a service's tasks must be running at all
+//! times. swarm-plan checks this after a deployment, during an update, and after each failure that you list in the
+//! `survive` setting.
 //!
 //! ## Example
 //!
@@ -28,7 +29,7 @@
 //!
 //! ## Fix
 //!
-//! Run more replicas, update fewer at a time, or use `order: start-first`:
+//! In this example, an update stops the only task of `web`. Add a second replica, so that one keeps running:
 //!
 //! ```yaml good
 //! services:
@@ -37,6 +38,8 @@
 //!     deploy:
 //!       replicas: 2
 //! ```
+//!
+//! You can also use `order: start-first`, or lower `parallelism` if the service updates several tasks at a time.
 //!
 //! ## Source
 //!

@@ -1,11 +1,10 @@
-//! Network sends larger packets than the nodes accept.
+//! Detects an overlay network whose packets are too large for the network between your nodes.
 //!
 //! ## Why
 //!
-//! An overlay network adds 50 bytes to each packet. It expects that the network between the nodes
-//! accepts packets of 1500 bytes, unless `com.docker.network.driver.mtu` has another value. If the
-//! nodes accept less, small packets arrive and large ones are lost: connections open, and then
-//! hang.
+//! An overlay network adds 50 bytes to each packet. By default, it assumes that the network between your nodes can
+//! carry packets of 1500 bytes. If the real limit (the MTU) is lower, small packets arrive but large ones are lost,
+//! so connections open and then hang.
 //!
 //! ## Example
 //!
@@ -25,8 +24,8 @@
 //!
 //! ## Fix
 //!
-//! Set `com.docker.network.driver.mtu` to the MTU of the network between the nodes. Docker
-//! subtracts what the overlay network needs:
+//! Set `com.docker.network.driver.mtu` to the MTU of the network between your nodes, which is 1450 in this example.
+//! Docker subtracts the overlay's overhead for you:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Service on another node is not seen by nginx-proxy.
+//! Detects a service that nginx-proxy can't discover because it can run on a different node.
 //!
 //! ## Why
 //!
-//! nginx-proxy lists the containers of its own node, not the services of the swarm. If the service has no
-//! task on that node, its address answers with status 503.
+//! nginx-proxy only sees the containers on its own node. If a service has no task on that node, requests for its
+//! hostname fail with status 503.
 //!
 //! ## Example
 //!
@@ -26,7 +26,8 @@
 //!
 //! ## Fix
 //!
-//! Run both services on the same node, or use a proxy that reads services, such as Traefik:
+//! Constrain `web` to the same node as the proxy, or switch to a proxy that supports Swarm services, such as
+//! Traefik:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,9 @@
-//! Remaining nodes cannot run all tasks if one node fails.
+//! Detects tasks that would have nowhere to run if one node failed.
 //!
 //! ## Why
 //!
-//! If a node fails or is drained, Swarm starts its tasks on other nodes. If no other node has the
-//! reserved resources, a free port or the right labels, the tasks stay pending until the node is
-//! back.
+//! When a node fails or is drained, Swarm moves its tasks to other nodes. If none of them has enough unreserved
+//! resources, a free port or the right labels, the tasks stay pending until the node comes back.
 //!
 //! ## Example
 //!
@@ -26,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Reserve less, run fewer replicas, or add a node:
+//! In this example, one node only has enough CPUs for two of the three replicas. Run fewer replicas, reserve less,
+//! or add a node:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Agent for every node runs on some of them.
+//! Detects a monitoring or logging agent that doesn't run on every node.
 //!
 //! ## Why
 //!
-//! The measurements or logs of the other nodes are missing. Such a program only sees the node on which it runs, so
-//! it needs one task on every node.
+//! An agent such as node-exporter can only see the node that it runs on. Unless it has a task on every node, you
+//! won't get metrics or logs from the others.
 //!
 //! ## Example
 //!
@@ -15,6 +15,9 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Set `mode: global` to run one task on each node. Swarm can't change the mode of an existing service, so remove
+//! the service first if it is already deployed:
 //!
 //! ```yaml good
 //! services:

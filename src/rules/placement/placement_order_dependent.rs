@@ -1,11 +1,9 @@
-//! Order of the deploy decides whether all tasks can run.
+//! Detects a stack whose tasks only fit if Docker happens to create the services in the right order.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` creates the services in random order, and Swarm chooses nodes for each
-//! service immediately. On a nearly full swarm, a service that can run anywhere can use the
-//! resources that another service needs. If no order has room for all tasks, `unplaceable-task`
-//! reports an error instead.
+//! `docker stack deploy` creates services in random order, and Swarm places each one immediately. On a nearly full
+//! swarm, a service that could run anywhere might take the resources that another service needs on a specific node.
 //!
 //! ## Example
 //!
@@ -34,8 +32,8 @@
 //!
 //! ## Fix
 //!
-//! Add constraints that keep other services off the nodes that `db` needs, reserve less, or add a
-//! node:
+//! In this example, `db` needs both CPUs of `w1`. Add a constraint that keeps `api` off that node. You can also
+//! reserve less, or add a node:
 //!
 //! ```yaml good
 //! services:
@@ -55,6 +53,10 @@
 //!       resources:
 //!         reservations: {cpus: "2"}
 //! ```
+//!
+//! ## Details
+//!
+//! If the tasks don't fit in any order, `unplaceable-task` reports an error instead.
 //!
 //! ## Source
 //!

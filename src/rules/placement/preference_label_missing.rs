@@ -1,9 +1,9 @@
-//! No node has the label of a placement preference.
+//! Detects a placement preference for a label that no node has.
 //!
 //! ## Why
 //!
-//! Swarm treats all nodes without the label as one group. If no node has the label, the preference
-//! has no effect, and all tasks can run in the same zone.
+//! Swarm treats all nodes that lack the label as one group. If no node has the label, the preference has no effect,
+//! so all tasks might end up in the same rack or zone.
 //!
 //! ## Example
 //!
@@ -23,8 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Correct the name of the label, or add the label to the nodes with `docker node update
-//! --label-add rack=r1 m1`:
+//! Use a label that your nodes have, such as `zone`, or add the missing label with
+//! `docker node update --label-add rack=r1 m1`:
 //!
 //! ```yaml good
 //! services:

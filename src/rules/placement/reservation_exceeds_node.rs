@@ -1,9 +1,9 @@
-//! No node is large enough for the reservation.
+//! Detects a resource reservation that is too large for every node.
 //!
 //! ## Why
 //!
-//! Swarm starts a task only on a node that has all the reserved resources free. If even the largest
-//! node has less, the tasks stay pending forever.
+//! Swarm only starts a task on a node that can provide everything that the task reserves. If even the largest node
+//! is too small, the task stays pending indefinitely.
 //!
 //! ## Example
 //!
@@ -23,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Reserve less, or let the service run on a larger node:
+//! Reduce the reservation to fit the 4 GiB that `m1` has, or let the service run on a larger node:
 //!
 //! ```yaml good
 //! services:

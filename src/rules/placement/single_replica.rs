@@ -1,9 +1,9 @@
-//! Published service has only 1 replica.
+//! Detects a published service that has only one replica.
 //!
 //! ## Why
 //!
-//! If the node fails, Swarm needs about 15s to notice it. Only then does it start a new task. With
-//! a second replica the service stays available, if the program supports 2 copies.
+//! If the replica's node fails, Swarm takes about 15 seconds to notice, and only then starts a new task. The
+//! service is down in the meantime.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Run 2 replicas on 2 nodes:
+//! If the application supports it, run two replicas on different nodes:
 //!
 //! ```yaml good
 //! services:

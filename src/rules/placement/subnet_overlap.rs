@@ -1,10 +1,11 @@
-//! Subnet is already in use.
+//! Detects a subnet that overlaps another network's subnet or contains a node's address.
 //!
 //! ## Why
 //!
-//! 2 overlay networks cannot use the same addresses: Swarm does not create the second network, and
-//! its tasks never start. If a subnet contains the address of a node, containers on this network
-//! cannot connect to that node.
+//! Two overlay networks can't use the same addresses. Swarm won't set up the second network, so the tasks that use
+//! it never start.
+//!
+//! If a subnet contains a node's address, containers on that network can't connect to the node.
 //!
 //! ## Example
 //!
@@ -28,7 +29,7 @@
 //!
 //! ## Fix
 //!
-//! Choose a different subnet, or remove it and let Swarm choose one:
+//! Choose a subnet that doesn't overlap that of `proxy`, or remove the `ipam` section and let Swarm choose one:
 //!
 //! ```yaml good
 //! services:

@@ -1,12 +1,10 @@
-//! Network does not have enough addresses.
+//! Detects a network whose subnet doesn't have enough addresses for its services.
 //!
 //! ## Why
 //!
-//! Each task needs an address, and so does each service and each node that runs a task. An update
-//! needs 2 more for the tasks that it replaces. Without an address, a task stays in the state
-//! `New`, and only the log of the manager says why.
-//!
-//! Without an inventory, the rule reports a subnet that is too small even on a single node.
+//! A network needs an address for each task, each service, and each node that runs one of the tasks. An update
+//! needs two more for the tasks that it replaces. When the addresses run out, tasks stay in the `New` state, and
+//! the reason only appears in the manager's log.
 //!
 //! ## Example
 //!
@@ -30,8 +28,8 @@
 //!
 //! ## Fix
 //!
-//! Use a larger subnet, or several networks. To change an existing network, remove it first.
-//! Services with `endpoint_mode: dnsrr` do not need an address for the service:
+//! Use a larger subnet, such as a `/24`, or split the services across several networks. Docker can't change an
+//! existing network, so remove it first if it is already deployed:
 //!
 //! ```yaml good
 //! services:
@@ -45,6 +43,12 @@
 //!       config:
 //!         - subnet: 10.5.0.0/24
 //! ```
+//!
+//! ## Details
+//!
+//! A service with `endpoint_mode: dnsrr` only needs addresses for its tasks.
+//!
+//! Without an inventory, the rule only reports a subnet that would be too small even on a single node.
 //!
 //! ## Source
 //!

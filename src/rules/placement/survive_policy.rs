@@ -1,10 +1,10 @@
-//! Stack does not survive a failure that `survive` names.
+//! Detects a stack that wouldn't survive one of the failures in your `survive` setting.
 //!
 //! ## Why
 //!
-//! `survive` in the settings names the failures that the stack must survive, such as `any-node`,
-//! `any-zone` or the name of a node. After this failure, some tasks stay pending, are not replaced,
-//! or start without the data that is on the failed node.
+//! The `survive` setting in `swarm-plan.toml` lists the failures that your stack must tolerate, such as `any-node`,
+//! `any-zone` or the name of a node. swarm-plan simulates each failure, and reports tasks that would stay pending,
+//! not be replaced, or start without their data.
 //!
 //! ## Example
 //!
@@ -31,8 +31,8 @@
 //!
 //! ## Fix
 //!
-//! Keep enough resources free for the tasks of one more node, allow more nodes, or store the data
-//! where every node can use it:
+//! In this example, the remaining node only has enough CPUs for two of the three replicas. Run fewer replicas, or
+//! free up enough resources for the failed node's tasks:
 //!
 //! ```yaml good
 //! services:
@@ -43,6 +43,8 @@
 //!       resources:
 //!         reservations: {cpus: "1"}
 //! ```
+//!
+//! If a task can't move for other reasons, relax its constraints, or store its data where every node can reach it.
 //!
 //! ## Source
 //!

@@ -25,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Reserve less, free a port, run fewer replicas, or add a suitable node:
+//! In this example, three replicas reserve 3 GiB in total, but the only node has 2 GiB. Reserve less, run fewer
+//! replicas, or add a suitable node:
 //!
 //! ```yaml good
 //! services:
@@ -36,6 +37,8 @@
 //!       resources:
 //!         reservations: {memory: 512M}
 //! ```
+//!
+//! If the task is waiting for a host port instead, free that port.
 //!
 //! ## Source
 //!

@@ -1,10 +1,10 @@
-//! Update with `start-first` cannot finish.
+//! Detects a `start-first` update that can't finish because no node has room for the new task.
 //!
 //! ## Why
 //!
-//! With `order: start-first`, Swarm starts the new task before it stops the old one. If the old
-//! tasks use the memory or the port that the new task needs, the new task stays pending. Swarm
-//! waits forever: the update neither fails nor rolls back.
+//! With `order: start-first`, Swarm starts the new task before it stops the old one. If the old tasks hold the
+//! memory or the port that the new task needs, the new task stays pending. Swarm waits indefinitely, so the update
+//! neither fails nor rolls back.
 //!
 //! ## Example
 //!
@@ -25,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Use `order: stop-first`, or keep resources free for 1 more task:
+//! In this example, the old task reserves all of the node's memory. Use `order: stop-first`, or leave enough
+//! resources free for one extra task:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Service runs on managers without a reason.
+//! Detects a service that is restricted to managers but doesn't appear to need one.
 //!
 //! ## Why
 //!
-//! If a service uses all memory or disk space of a manager, the whole swarm is affected. Only
-//! services that use the Docker API need a manager.
+//! If a service uses up a manager's memory or disk space, it can disrupt the whole swarm. Only services that use
+//! the Docker API need to run on a manager.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use workers, or remove the constraint:
+//! Run the service on workers instead, or remove the constraint:
 //!
 //! ```yaml good
 //! services:

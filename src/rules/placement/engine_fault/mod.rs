@@ -1,21 +1,24 @@
-//! Docker on a node has a known bug that affects the stack.
+//! Detects a node whose Docker version has a known bug that affects your stack.
 //!
 //! ## Why
 //!
-//! Some releases of Docker break a feature of Swarm, and nothing in a deploy shows it. A fault is reported only
-//! if the stack uses the feature, and the inventory or `--live` has the versions. The table is from 2026-12-26,
-//! and covers Docker up to 29.9.
+//! Some Docker releases break a Swarm feature without causing any error during the deployment. This rule knows
+//! about the following bugs:
 //!
-//! - 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 pass no traffic on an encrypted network to other versions.
-//! - 25.0.13, 25.0.14 and 29.0.0 to 29.1.4 cut open connections through the routing mesh when a task stops.
-//! - 29.6.0 to 29.6.2 can reject a task if the pull is unauthorized, although the node has the image.
-//! - 28.2.2 loses connections between nodes in some swarms. This is an info.
-//! - 29.6.2 to 29.7.2 can forget the names of services after a node was briefly unreachable. This is an info.
-//!   Earlier releases of Docker 29 were not tested.
-//! - 29.8 does not let a task reach a port of the routing mesh at the address of its own node. Behind ufw, nor does 29.9.
-//! - 29.8 and newer refuse the network name `container`.
-//! - In an encrypted network, releases before 25.0.19 and from 26 to 29.8.1 let users of a node forge traffic. Before
-//!   29.9.3, firewalld can remove its rules, and 29.8 can send packets in plain text. These are info.
+//! - Versions 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 can't exchange traffic with other versions on an
+//!   encrypted network.
+//! - Versions 25.0.13, 25.0.14 and 29.0.0 to 29.1.4 cut open connections through the routing mesh when a task
+//!   stops.
+//! - Versions 29.6.0 to 29.6.2 can reject a task if the pull is unauthorized, even though the node has the image.
+//! - Version 28.2.2 loses connections between nodes in some swarms. This finding is info-level.
+//! - Versions 29.6.2 to 29.7.2 can forget service names after a node was briefly unreachable. This finding is
+//!   info-level. Earlier releases of Docker 29 weren't tested.
+//! - In version 29.8, a task can't reach a routing mesh port at its own node's address. This also affects 29.9 if
+//!   the node uses ufw.
+//! - Versions 29.8 and newer reject the network name `container`.
+//! - On an encrypted network, versions before 25.0.19 and from 26 to 29.8.1 let a node's users forge traffic.
+//!   Before 29.9.3, firewalld can remove the network's firewall rules, and 29.8 can send packets unencrypted. These
+//!   findings are info-level.
 //!
 //! ## Example
 //!
@@ -38,7 +41,7 @@
 //!
 //! ## Fix
 //!
-//! Update Docker on the nodes:
+//! Upgrade Docker on the affected nodes, and update the versions in your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -46,6 +49,11 @@
 //!   m2: {role: manager, engine: 29.9.3}
 //!   m3: {role: manager, engine: 29.9.3}
 //! ```
+//!
+//! ## Details
+//!
+//! A bug is only reported if your stack uses the affected feature, and swarm-plan knows the nodes' versions from an
+//! inventory or `--live`. The list dates from 2026-12-26 and covers Docker up to 29.9.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Service has more replicas than its nodes can run.
+//! Detects a service that has more replicas than `max_replicas_per_node` allows on its nodes.
 //!
 //! ## Why
 //!
-//! `max_replicas_per_node` limits the number of tasks on each node. Only nodes that match the
-//! constraints can run the service. All other replicas stay pending.
+//! A service can only run on nodes that match its constraints, and `max_replicas_per_node` limits how many tasks
+//! each of those nodes takes. Any replicas beyond that total stay pending.
 //!
 //! ## Example
 //!
@@ -34,7 +34,8 @@
 //!
 //! ## Fix
 //!
-//! Run fewer replicas, increase `max_replicas_per_node`, or let the service run on more nodes:
+//! Run fewer replicas, raise `max_replicas_per_node`, or let the service run on more nodes. In the second example,
+//! the only node can take two replicas:
 //!
 //! ```yaml good
 //! services:
