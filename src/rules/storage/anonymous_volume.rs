@@ -1,10 +1,11 @@
-//! Volume has no name.
+//! Detects an anonymous volume, whose data won't carry over to the next task.
 //!
 //! ## Why
 //!
-//! Docker creates a new, empty volume for each new task, for example after an update. The old
-//! volumes stay on the nodes and fill their disks. The same happens for each `VOLUME` of the image
-//! at which the service mounts nothing.
+//! If a volume has no name, Docker creates a new, empty one for every task, so the service loses its data with each
+//! update. The old volumes stay on the nodes and fill up their disks.
+//!
+//! The same happens if the image declares a `VOLUME` and the service doesn't mount anything at that path.
 //!
 //! ## Example
 //!
@@ -17,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Name the volume, and add it under the top-level `volumes`:
+//! Give the volume a name, and declare it under the top-level `volumes` key. Add a constraint as well, to keep the
+//! service on the node that has the data:
 //!
 //! ```yaml good
 //! services:
@@ -31,7 +33,8 @@
 //!
 //! ## Details
 //!
-//! A temporary directory is not reported. With `read_only`, only a directory that is known to hold data is.
+//! Temporary directories aren't reported. If the service is `read_only`, the rule only reports directories that are
+//! known to hold data.
 //!
 //! ## Source
 //!

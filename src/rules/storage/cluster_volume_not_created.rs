@@ -1,9 +1,11 @@
-//! Service uses a cluster volume that no deploy creates.
+//! Detects a cluster volume that the stack expects Docker to create, or mounts with the wrong type.
 //!
 //! ## Why
 //!
-//! The tasks stay pending, because Docker never creates cluster volumes from a stack file. A cluster volume also
-//! needs a mount of the type `cluster`. With any other type each node creates an empty local volume.
+//! Docker never creates cluster volumes from a stack file, so tasks that need the volume stay pending.
+//!
+//! You must also mount a cluster volume with `type: cluster`. Otherwise, each node creates an empty local volume
+//! instead.
 //!
 //! ## Example
 //!
@@ -19,7 +21,7 @@
 //! ## Fix
 //!
 //! Create the volume with `docker volume create --type mount --driver csi-store vault-data`, and declare it as
-//! external. Without `--type`, the command creates a volume on one node.
+//! external. Don't omit `--type`, or the command will only create a volume on one node.
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,8 @@
-//! Database keeps its data in memory.
+//! Detects a database whose data directory is on a `tmpfs` mount or volume.
 //!
 //! ## Why
 //!
-//! The data is lost when the task stops. A `tmpfs` mount or volume is memory of the node, and it is empty at each
-//! start.
+//! A `tmpfs` keeps its files in the node's memory, so the database loses all of its data whenever the task stops.
 //!
 //! ## Example
 //!
@@ -20,6 +19,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Mount a named volume instead. The volume will start empty, so back up any data that you need before you deploy:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Database has no password, so it does not start.
+//! Detects a database that won't start because it has no administrator password.
 //!
 //! ## Why
 //!
-//! The official images of PostgreSQL, MySQL and MariaDB do not create a new data directory without
-//! a password for the administrator. The container stops, and Swarm restarts it again and again.
+//! The official PostgreSQL, MySQL and MariaDB images need an administrator password to initialize a new data
+//! directory. Without one, the container exits, and Swarm keeps restarting it.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Set the password from a Docker secret:
+//! Store the password in a Docker secret, and point `POSTGRES_PASSWORD_FILE` at it:
 //!
 //! ```yaml good
 //! services:

@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! The container can see the device but cannot open it: `Operation not permitted`. A mount does not
-//! give the permission to use a device, and Swarm ignores `devices`, which would.
+//! A bind mount makes the device visible in the container, but doesn't grant permission to use it, so opening it
+//! fails with `Operation not permitted`. The `devices` key would grant that permission, but Swarm ignores it.
 //!
 //! ## Example
 //!

@@ -1,15 +1,13 @@
-//! Config or secret has the path of a mount.
+//! Detects a config or secret that has the same path in the container as a mount.
 //!
 //! ## Why
 //!
-//! A config or secret is a file, and a volume or tmpfs is a directory. Docker deploys a service that has both at
-//! one path, and every task fails with "not a directory".
-//!
-//! - Without `target`, a config is the file `/NAME`.
-//! - A task also fails if a mount is inside a read-only bind mount that lacks its directory, because Docker
-//!   cannot create it there.
+//! A config or secret is a file, while a volume or `tmpfs` is a directory. If both have the same path, the
+//! deployment succeeds, but every task fails with `not a directory`.
 //!
 //! ## Example
+//!
+//! A config without a `target` is mounted at `/NAME`, so this one collides with the `tmpfs` at `/cache`.
 //!
 //! ```yaml bad
 //! services:
@@ -23,7 +21,7 @@
 //!
 //! ## Fix
 //!
-//! Add the name of the file to its `target`. It can be inside the mount:
+//! Set the config's `target` to the full path of a file. That file can be inside the mount:
 //!
 //! ```yaml good
 //! services:
@@ -37,7 +35,11 @@
 //!
 //! ## Details
 //!
-//! For a bind mount the finding is a warning: if its source is a file, one of the two only hides the other.
+//! A collision with a bind mount is only a warning. If the mount's source is a file, the task starts, but one file
+//! hides the other.
+//!
+//! The rule also reports a mount inside a read-only bind mount that lacks a directory for it. Docker can't create
+//! the directory there, so the task fails.
 //!
 //! ## Source
 //!

@@ -1,9 +1,10 @@
-//! Application reads a changed variable only at its first start.
+//! Detects a change to a variable that the application only reads the first time it starts.
 //!
 //! ## Why
 //!
-//! The images of many databases use their password, user and database name only to create the data directory. After
-//! a change, the tasks restart, but the database keeps the old password. Clients that get the new one are refused.
+//! Many database images only use their password, user and database name variables to initialize the data directory.
+//! If you change the password later, the task restarts, but the database keeps the old one and rejects clients that
+//! use the new one.
 //!
 //! ## Example
 //!
@@ -37,8 +38,8 @@
 //!
 //! ## Fix
 //!
-//! Make the same change in the running program, for example with `ALTER ROLE`, and then deploy. If the change was
-//! not meant, keep the old value:
+//! Make the same change in the running database before you deploy, for example with PostgreSQL's `ALTER ROLE`. If
+//! you didn't mean to change the password, go back to the old secret:
 //!
 //! ```yaml good
 //! services:

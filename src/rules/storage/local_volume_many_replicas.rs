@@ -19,7 +19,8 @@
 //!
 //! ## Fix
 //!
-//! Use a volume that every node can reach, or one volume for each task:
+//! Use a volume that every node can reach, such as an NFS volume. If the replicas don't need to share files, give
+//! each task its own volume instead:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Path in the container is not absolute.
+//! Detects a mount whose path in the container isn't absolute.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts the path, but the nodes cannot create the container. No task of
-//! the service can start.
+//! `docker stack deploy` accepts a relative target, but nodes can't create a container with one, so none of the
+//! service's tasks will start.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Start the path with `/`:
+//! Start the target with `/`. This example also limits the size of the `tmpfs`, which is optional:
 //!
 //! ```yaml good
 //! services:

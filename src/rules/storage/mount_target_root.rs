@@ -1,9 +1,8 @@
-//! Mount replaces the whole file system of the container.
+//! Detects a mount whose target is the container's root directory.
 //!
 //! ## Why
 //!
-//! Every node rejects the tasks of the service. A mount needs a directory in the container as its target, and
-//! this cannot be `/`.
+//! Docker doesn't allow a mount at `/`, so every node will reject the service's tasks.
 //!
 //! ## Example
 //!
@@ -18,6 +17,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Mount the volume at a subdirectory, such as `/tools`:
 //!
 //! ```yaml good
 //! services:

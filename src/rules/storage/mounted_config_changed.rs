@@ -1,13 +1,10 @@
-//! Mounted config changes, but its service does not restart.
+//! Detects an edit to a bind-mounted configuration file whose service won't be restarted.
 //!
 //! ## Why
 //!
-//! Swarm does not look into a bind mount, so the deploy restarts nothing. Most programs read their settings only when they
-//! start, and the edit takes effect at some later restart. The rule skips an application that is known to reload the file,
-//! and a service that the deploy script restarts or reloads, for example with `docker service update --force`.
-//!
-//! A reload is not enough for a file that is mounted without its directory. Git replaces the file, but the container keeps
-//! the old one until it restarts. Prometheus also refuses a request to `/-/reload` unless it has `--web.enable-lifecycle`.
+//! Swarm doesn't track the contents of bind mounts, so deploying the edit doesn't restart the service. Most
+//! applications only read their configuration at startup, which means that your edit won't take effect until some
+//! later restart.
 //!
 //! ## Example
 //!
@@ -37,7 +34,8 @@
 //!
 //! ## Fix
 //!
-//! Restart the service after the deploy. With a config that gets a new name for each version, the deploy does that:
+//! Restart the service after you deploy, with `docker service update --force shop_web`. Alternatively, use a Docker
+//! config and rename it with each edit, so that the deployment restarts the service for you:
 //!
 //! ```yaml good
 //! services:
@@ -47,6 +45,15 @@
 //! configs:
 //!   site_2: {file: ./site.conf}
 //! ```
+//!
+//! ## Details
+//!
+//! The rule skips applications that are known to reload the file themselves, and services that your deploy script
+//! restarts or reloads.
+//!
+//! A reload isn't enough if you mount a single file rather than its directory. Git replaces the file, but the
+//! container keeps seeing the old one until it restarts. Prometheus also rejects requests to `/-/reload` unless you
+//! start it with `--web.enable-lifecycle`.
 //!
 //! ## Source
 //!

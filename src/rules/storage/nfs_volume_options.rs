@@ -1,14 +1,12 @@
-//! Volume on a file server has a missing or unsafe option.
+//! Detects an NFS or CIFS volume with a missing or unsafe option.
 //!
 //! ## Why
 //!
-//! The `local` driver passes the options to `mount`. Without `device`, or for NFS without `addr` in
-//! `o`, no node can mount the volume, and each task is rejected. With `soft`, a write fails if the
-//! server is slow, and many programs ignore that.
+//! Docker's `local` driver passes the volume's options to `mount`. It needs a `device`, and for NFS, an `addr` in
+//! `o`. If either is missing, no node can mount the volume, and every task is rejected.
 //!
-//! - `soft` is only info if no service can write to the volume.
-//! - With `type: nfs4`, `addr` must be an IP address. Docker looks up a host name only for `type: nfs`.
-//! - `credentials=FILE` does not work for CIFS. Only the program `mount.cifs` reads it, and Docker does not run that.
+//! The `soft` option is unsafe because it makes writes fail when the server is slow, and many applications ignore
+//! such errors.
 //!
 //! ## Example
 //!
@@ -24,7 +22,7 @@
 //!
 //! ## Fix
 //!
-//! Add the address of the server, and let programs wait for it:
+//! Add the server's address to `o`. Use `hard` rather than `soft`, so that applications wait for a slow server:
 //!
 //! ```yaml good
 //! services:
@@ -38,6 +36,15 @@
 //!       o: addr=10.0.0.9,nfsvers=4.2,hard
 //!       device: ":/data"
 //! ```
+//!
+//! ## Details
+//!
+//! The finding about `soft` is info-level if no service can write to the volume.
+//!
+//! With `type: nfs4`, `addr` must be an IP address, because Docker only resolves hostnames for `type: nfs`.
+//!
+//! For CIFS, `credentials=FILE` doesn't work. Only the `mount.cifs` program reads that option, and Docker doesn't
+//! run it.
 //!
 //! ## Source
 //!

@@ -1,10 +1,9 @@
-//! RabbitMQ starts without its data after each update.
+//! Detects a RabbitMQ service that has no fixed hostname.
 //!
 //! ## Why
 //!
-//! RabbitMQ names its data directory after the host name. Without `hostname`, each new container
-//! has a new host name, so RabbitMQ starts with an empty directory. Queues and users are still in
-//! the old one.
+//! RabbitMQ names its data directory after its hostname. Unless you set `hostname`, every new container gets a
+//! different one, so RabbitMQ starts empty after each update. Your queues and users remain in the old directory.
 //!
 //! ## Example
 //!
@@ -20,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Set a host name:
+//! Set a fixed `hostname`. This also changes the directory's name, so RabbitMQ will start empty one last time:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,9 @@
-//! Replicas of a database do not share their data.
+//! Detects a database with several replicas that aren't configured as a cluster.
 //!
 //! ## Why
 //!
-//! Swarm starts the same program several times and spreads the connections over all of them. This
-//! does not make a cluster. Each replica has its own data, so a client finds its data only
-//! sometimes.
+//! Swarm's replicas are independent copies of a container, and Swarm spreads connections across them. Each replica
+//! keeps its own data, so a client only finds what it stored if it happens to reach the same replica again.
 //!
 //! ## Example
 //!
@@ -17,8 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Run 1 replica. If you need more, set up replication as the manual of the database describes,
-//! with one service for each member:
+//! Remove `replicas` to run a single task. If you need more, set up replication as the database's documentation
+//! describes, with one service for each member:
 //!
 //! ```yaml good
 //! services:

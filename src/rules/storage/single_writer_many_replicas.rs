@@ -1,10 +1,10 @@
-//! Several replicas of a database write to the same data.
+//! Detects a database whose replicas all mount the same data directory.
 //!
 //! ## Why
 //!
-//! Only one database process can use a data directory. A second one does not start, or it damages
-//! the data. If the replicas run on different nodes with local volumes, each of them has different
-//! data.
+//! Only one database process can use a data directory at a time. A second process either fails to start or corrupts
+//! the data. If the replicas run on different nodes with local volumes, each of them ends up with different data
+//! instead.
 //!
 //! ## Example
 //!
@@ -22,7 +22,7 @@
 //!
 //! ## Fix
 //!
-//! Run 1 replica. For a cluster, create one service and one volume for each member:
+//! Remove `replicas` to run a single task. If you need a cluster, give each member its own service and volume:
 //!
 //! ```yaml good
 //! services:

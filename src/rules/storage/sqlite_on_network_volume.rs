@@ -1,9 +1,9 @@
-//! SQLite database is on a network volume.
+//! Detects an application that keeps its SQLite database on a network volume.
 //!
 //! ## Why
 //!
-//! SQLite relies on file locks and shared memory, which NFS and CIFS do not provide reliably. The program
-//! reports "database is locked", or the database becomes corrupt.
+//! SQLite relies on file locks and shared memory, which NFS and CIFS don't provide reliably. The application might
+//! fail with `database is locked`, or the database might become corrupt.
 //!
 //! ## Example
 //!
@@ -19,8 +19,8 @@
 //!
 //! ## Fix
 //!
-//! Keep the database on a local volume and the service on that node, or use a database server. Other
-//! files can stay on the file server:
+//! Move `/config`, which holds the database, to a local volume, and constrain the service to that node. Other files
+//! can stay on the file server:
 //!
 //! ```yaml good
 //! services:
@@ -33,6 +33,8 @@
 //!   shared:
 //!     driver_opts: {type: nfs, o: "addr=192.0.2.20,nfsvers=4", device: ":/library"}
 //! ```
+//!
+//! Alternatively, configure the application to use a database server.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! `tmpfs` has no size limit.
+//! Detects a `tmpfs` mount that has no size limit.
 //!
 //! ## Why
 //!
-//! A `tmpfs` is in memory, and can grow to half of the node's memory. Its files count toward the
-//! memory limit of the service.
+//! A `tmpfs` keeps its files in memory, and by default it can grow to half of the node's memory. Its files also
+//! count toward the service's memory limit.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Add a size in bytes:
+//! Set `tmpfs.size` to a number of bytes. This example allows 64 MiB:
 //!
 //! ```yaml good
 //! services:

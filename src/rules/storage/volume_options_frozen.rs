@@ -1,9 +1,9 @@
-//! Nodes keep the old options of an existing volume.
+//! Detects a change to a volume's driver or options that won't apply to the existing volume.
 //!
 //! ## Why
 //!
-//! Each node creates the volume when a task first needs it, and never changes it afterwards. The
-//! task starts with the old driver and the old options, such as the old address of a file server.
+//! Each node creates a volume when a task first needs it, and never updates it afterwards. New tasks on that node
+//! keep using the old driver and options, such as a file server's old address.
 //!
 //! ## Example
 //!
@@ -29,7 +29,9 @@
 //!
 //! ## Fix
 //!
-//! Give the volume a new name. Unless its files are on a server, it starts empty, so copy them first:
+//! Give the volume a new name, so that the nodes create it with the new options. In this example, the files stay on
+//! the NFS server. A volume that stores its files on the node would start empty, so you would need to copy them
+//! first:
 //!
 //! ```yaml good
 //! services:

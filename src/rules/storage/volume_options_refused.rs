@@ -1,9 +1,10 @@
-//! Nodes cannot create a volume with these options.
+//! Detects volume options that Docker's `local` driver will reject.
 //!
 //! ## Why
 //!
-//! Every node rejects the tasks that use the volume. The `local` driver has only the options `type`, `device`,
-//! `o` and `size`. It needs `type` and `device` together, and both for `o`.
+//! The `local` driver only supports the options `type`, `device`, `o` and `size`. You must set `type` and `device`
+//! together, and `o` requires both of them. If the options are invalid, every node rejects the tasks that use the
+//! volume.
 //!
 //! ## Example
 //!
@@ -19,6 +20,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Add the missing `type`. To mount a directory of the node, use `type: none`:
 //!
 //! ```yaml good
 //! services:

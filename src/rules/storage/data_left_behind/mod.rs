@@ -1,13 +1,13 @@
-//! Service starts without its data after this change.
+//! Detects a change that will make a service start without its existing data.
 //!
 //! ## Why
 //!
-//! If a local volume gets another name, node or stack, Docker creates a new, empty one,
-//! and a database starts as if it were new.
-//! The same happens if its data was in a bind mount or in the task, or if it now looks in another directory.
+//! If you rename a local volume, or move its service to another node or stack, Docker creates a new, empty volume.
+//! A database then starts as if it had just been installed. The same happens if the data used to be in a bind mount
+//! or inside the container, or if the application now looks in a different directory.
 //!
-//! Every restart can be such a move: the old task still counts on its node, so another node that
-//! matches the constraints looks emptier to Swarm.
+//! Even a restart can move a service, if its constraints match several nodes. Swarm still counts the old task when
+//! it places the new one, so the other nodes look less busy.
 //!
 //! ## Example
 //!
@@ -31,7 +31,7 @@
 //!
 //! ## Fix
 //!
-//! Copy the data before the deploy, or keep the old volume:
+//! Keep the volume's old name, or copy the data from `shop_data` to `shop_pgdata` before you deploy:
 //!
 //! ```yaml good
 //! services:
@@ -42,8 +42,8 @@
 //! volumes: {data: {}}
 //! ```
 //!
-//! If you are reverting such a change, copy nothing: the earlier volume still has the data. With `--live`, swarm-plan recognizes
-//! the return, and reports it as info if it undoes the last deploy.
+//! If you are reverting such a change, don't copy anything, because the earlier volume still has its data. With
+//! `--live`, swarm-plan recognizes a revert, and makes the finding info-level if it undoes the last deployment.
 //!
 //! ## Details
 //!

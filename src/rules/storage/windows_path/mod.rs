@@ -1,11 +1,11 @@
-//! Mount has a Windows path, or a name that looks like one.
+//! Detects a mount with a Windows path, or a volume name that Docker mistakes for a drive letter.
 //!
 //! ## Why
 //!
-//! A Linux node does not have such a path, so it rejects each task.
+//! Linux nodes don't have paths such as `C:\data`, so they reject the service's tasks.
 //!
-//! In the short form, Docker also reads `a:/data` as a Windows path. It does not mount the volume `a`,
-//! and a Linux node rejects each task, because that path is not absolute.
+//! A volume with a one-letter name has the same problem. Docker reads `a:/data` as a path on drive `a:` rather than
+//! as a mount of the volume `a`, and Linux nodes reject that path because it isn't absolute.
 //!
 //! ## Example
 //!
@@ -27,7 +27,7 @@
 //!
 //! ## Fix
 //!
-//! Write a path that the nodes have:
+//! For the first example, use a path that exists on the nodes:
 //!
 //! ```yaml good
 //! services:
@@ -37,7 +37,7 @@
 //!     deploy: {placement: {constraints: [node.labels.data == true]}}
 //! ```
 //!
-//! Give the volume a longer name, or use the long form of the mount:
+//! For the second example, give the volume a longer name, or use the long mount syntax:
 //!
 //! ```yaml good
 //! services:
