@@ -1,10 +1,9 @@
-//! Heap or cache is larger than the memory limit.
+//! Detects a heap or cache size that doesn't fit within the service's memory limit.
 //!
 //! ## Why
 //!
-//! The program expects that it can use the whole heap or cache. When the container reaches its
-//! memory limit, the kernel kills the program. Every program also needs some memory outside its
-//! heap.
+//! An application assumes that it can fill its whole heap or cache, and it needs some additional memory as well. If
+//! the container reaches its memory limit first, the kernel kills the application.
 //!
 //! ## Example
 //!
@@ -20,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Use a memory limit that is higher than the heap or cache:
+//! Raise the memory limit well above the 2 GiB heap that `-Xmx2g` allows, or reduce the heap:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Log has no size limit.
+//! Detects a service whose logs have no size limit.
 //!
 //! ## Why
 //!
-//! The logging driver `json-file`, which is the default, stores everything that a container prints.
-//! When the disk of the node is full, all tasks on the node can fail.
+//! The default logging driver, `json-file`, keeps everything that a container prints. If the logs fill the node's
+//! disk, every task on that node can fail.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Limit the size of the log, here or in `daemon.json` on each node:
+//! Set `max-size` in the service's logging options, or under `log-opts` in each node's `daemon.json`:
 //!
 //! ```yaml good
 //! services:

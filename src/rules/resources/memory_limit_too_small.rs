@@ -1,9 +1,9 @@
-//! Memory limit is smaller than nodes accept.
+//! Detects a memory limit that is below Docker's minimum of 6 MiB.
 //!
 //! ## Why
 //!
-//! Every node rejects the tasks of the service. The managers accept a limit of 4 MiB or more, but a node needs
-//! at least 6 MiB for a container.
+//! Managers accept a limit as low as 4 MiB, but a node needs at least 6 MiB to create a container. With a limit
+//! between the two, the deployment succeeds, but every node rejects the service's tasks.
 //!
 //! ## Example
 //!
@@ -15,6 +15,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Raise the limit to at least 6 MiB, and to more if the application needs it:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! Elasticsearch cannot lock its memory.
+//! Detects an Elasticsearch or OpenSearch service that isn't allowed to lock its memory.
 //!
 //! ## Why
 //!
-//! With `bootstrap.memory_lock`, Elasticsearch and OpenSearch lock their whole heap. A container can lock
-//! only a few megabytes, unless Docker on the node has another default. A member of a cluster then stops
-//! with "memory locking requested but memory is not locked".
+//! With `bootstrap.memory_lock`, these applications lock their whole heap in memory. A container can only lock a
+//! few megabytes, unless the node's Docker daemon has a different default. A member of a cluster then exits with
+//! "memory locking requested but memory is not locked".
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the limit:
+//! Set the `memlock` ulimit to `-1`, which means unlimited:
 //!
 //! ```yaml good
 //! services:
@@ -32,7 +32,7 @@
 //!
 //! ## Details
 //!
-//! A single node only logs a warning.
+//! An instance that isn't part of a cluster only logs a warning.
 //!
 //! ## Source
 //!

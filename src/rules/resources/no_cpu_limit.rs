@@ -1,9 +1,9 @@
-//! Service has no CPU limit.
+//! Detects a service that has no CPU limit.
 //!
 //! ## Why
 //!
-//! Under load, the service can slow down everything else on its node, including Docker. A limit
-//! also has a cost: it slows down the service even if other CPUs are idle.
+//! Under load, a service without a limit can slow down everything else on its node, including Docker itself.
+//! However, a limit also has a cost, because it throttles the service even when other CPUs are idle.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Add a limit:
+//! Set `limits.cpus` to the number of CPUs that the service is allowed to use:
 //!
 //! ```yaml good
 //! services:

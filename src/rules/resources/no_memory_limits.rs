@@ -1,9 +1,9 @@
-//! Most services have no memory limit.
+//! Detects a stack in which most services have no memory limit.
 //!
 //! ## Why
 //!
-//! Without a limit, one program can use all memory of its node. The kernel then stops other
-//! processes, possibly Docker itself.
+//! A container without a limit can use up all the memory on its node. The kernel then kills processes to free
+//! memory, which can affect other services or Docker itself.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Add limits that are higher than the usual memory use:
+//! Give each service a limit comfortably above its normal memory use, which you can measure with `docker stats`:
 //!
 //! ```yaml good
 //! services:

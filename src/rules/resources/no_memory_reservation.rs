@@ -1,9 +1,9 @@
-//! Service does not reserve memory.
+//! Detects a service that doesn't reserve any memory.
 //!
 //! ## Why
 //!
-//! Swarm compares reservations, not the memory that is in use. Without reservations, it can start
-//! as many tasks on a small node as on a large one.
+//! When Swarm chooses a node, it looks at how much memory is reserved there, not at how much is in use. Without
+//! reservations, it can place as many tasks on a small node as on a large one.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Reserve the memory that the program usually uses:
+//! Reserve the amount of memory that the application normally uses:
 //!
 //! ```yaml good
 //! services:

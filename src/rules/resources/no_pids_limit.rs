@@ -1,9 +1,9 @@
-//! Service has no limit for processes.
+//! Detects a service that can start an unlimited number of processes.
 //!
 //! ## Why
 //!
-//! A program that starts too many processes can use all process numbers of its node. Then no other
-//! program on the node can start a process.
+//! An application that starts too many processes can use up all the process IDs on its node. Nothing else on that
+//! node can then start a process.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Add a limit:
+//! Set `limits.pids` above the number of processes and threads that the application needs:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Reservation is larger than the limit.
+//! Detects a resource reservation that is larger than the service's limit.
 //!
 //! ## Why
 //!
-//! Swarm reserves the full amount on the node, but the container can use only its limit. No other
-//! service can reserve the difference. Often, the 2 values are swapped.
+//! Swarm sets aside the full reservation on the node, but the container can never use more than its limit. The
+//! difference is wasted, because no other service can reserve it.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Increase the limit, or reserve less:
+//! Raise the limit or lower the reservation. Often, as in this example, the two values have been swapped:
 //!
 //! ```yaml good
 //! services:

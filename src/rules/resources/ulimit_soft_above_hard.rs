@@ -1,9 +1,9 @@
-//! Soft limit is higher than the hard limit.
+//! Detects a ulimit whose soft limit is higher than its hard limit.
 //!
 //! ## Why
 //!
-//! Docker and Swarm accept these values, but Linux refuses them with `invalid argument`, so no task
-//! of the service starts. -1 means no limit, which is higher than every number.
+//! Docker accepts these values when you deploy, but Linux rejects them with `invalid argument`, so none of the
+//! service's tasks will start. A value of `-1` means unlimited, so it counts as higher than any other number.
 //!
 //! ## Example
 //!
@@ -16,6 +16,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Make sure that the soft limit doesn't exceed the hard limit. In this example, swap the two values:
 //!
 //! ```yaml good
 //! services:
