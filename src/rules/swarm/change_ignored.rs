@@ -1,8 +1,9 @@
-//! Docker ignores the change of an existing object.
+//! Detects a change to an existing config or secret that Docker will ignore.
 //!
 //! ## Why
 //!
-//! Docker updates only the labels of a config or a secret. The deploy succeeds, but the object keeps its old driver.
+//! Docker can only update the labels of an existing config or secret. If you change its driver or template driver,
+//! the deployment succeeds, but the object keeps its old settings.
 //!
 //! ## Example
 //!
@@ -33,7 +34,7 @@
 //!
 //! ## Fix
 //!
-//! Give the object a new name:
+//! Give the config a new `name`, so that Docker creates a new one with the template driver:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Network already belongs to another stack.
+//! Detects a network that more than one stack tries to create.
 //!
 //! ## Why
 //!
-//! A network with its own `name` belongs to the stack that creates it. Docker does not create it again
-//! for another stack: the deploy stops, and Docker reports that the network already exists.
+//! A network with an explicit `name` belongs to the first stack that creates it. If another stack defines a network
+//! with the same name, its deployment fails because the network already exists.
 //!
 //! ## Example
 //!
@@ -27,7 +27,7 @@
 //!
 //! ## Fix
 //!
-//! Create the network in one stack, and mark it as external in the others:
+//! Let one stack create the network, and mark it as `external` in the others:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Content of an existing secret changed.
+//! Detects a secret whose contents have changed while its name has stayed the same.
 //!
 //! ## Why
 //!
-//! Swarm does not change the content of an existing secret. The deploy stops here: networks are
-//! already created, but no service is updated.
+//! Swarm secrets are immutable. If you edit a secret's file and redeploy it under the same name, the deployment
+//! stops after creating any new networks, and none of your services are updated.
 //!
 //! ## Example
 //!
@@ -35,7 +35,7 @@
 //!
 //! ## Fix
 //!
-//! Use a new name for each new content:
+//! Give the secret a new `name` whenever you edit its file. Services can still refer to it as `key`:
 //!
 //! ```yaml good
 //! services:

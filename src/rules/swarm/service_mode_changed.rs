@@ -1,10 +1,10 @@
-//! Mode of an existing service cannot change.
+//! Detects a change to the mode of an existing service.
 //!
 //! ## Why
 //!
-//! Swarm cannot change the mode of a service, for example from replicated to global. The deploy
-//! stops at this service. Docker updates services in random order, so other services might already
-//! be updated.
+//! Swarm can't change a service's mode, for example from replicated to global, so the deployment fails when it
+//! reaches that service. Docker updates services in random order, so some of the others might already have been
+//! updated.
 //!
 //! ## Example
 //!
@@ -23,7 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the service with `docker service rm` before the deploy, or use a new name:
+//! Remove the service with `docker service rm shop_agent` before you deploy, or give it a new name:
 //!
 //! ```yaml good
 //! services:
@@ -31,6 +31,8 @@
 //!     image: nginx:1.27
 //!     deploy: {mode: global}
 //! ```
+//!
+//! If you rename the service, the old one keeps running until you remove it or deploy with `--prune`.
 //!
 //! ## Source
 //!

@@ -1,10 +1,10 @@
-//! Swarm itself uses the published port.
+//! Detects a published port that Swarm needs for its own traffic.
 //!
 //! ## Why
 //!
-//! Swarm uses 2377/tcp for cluster management, 7946/tcp and 7946/udp for node discovery, and
-//! 4789/udp for overlay network traffic, unless the swarm has a different data path port. If a
-//! service publishes one of these ports, its tasks fail, or the nodes lose their connection.
+//! Swarm uses 2377/tcp for cluster management, and 7946/tcp and 7946/udp for node discovery. It also uses 4789/udp
+//! for overlay networks, unless you chose a different data path port. If a service publishes one of these ports,
+//! its tasks fail or the nodes lose contact with each other.
 //!
 //! ## Example
 //!

@@ -1,10 +1,10 @@
-//! External volume lacks the prefix of its stack.
+//! Detects an external volume that refers to another stack's volume without the stack's prefix.
 //!
 //! ## Why
 //!
-//! Docker puts the name of a stack before the name of each volume that it creates. Another stack must
-//! use that full name. Docker does not check an external volume, so the node creates an empty one
-//! under the short name.
+//! Docker prefixes each volume with the name of its stack, so `uploads` in the `blog` stack becomes `blog_uploads`.
+//! Other stacks must use that full name. Docker doesn't check that an external volume exists, so if you use the
+//! short name, the node creates a new, empty volume.
 //!
 //! ## Example
 //!
@@ -28,7 +28,7 @@
 //!
 //! ## Fix
 //!
-//! Add the name that the volume has on the node:
+//! Set `name` to the volume's full name:
 //!
 //! ```yaml good
 //! services:
@@ -41,7 +41,7 @@
 //!
 //! ## Details
 //!
-//! A common name such as `data` is reported only if the service mounts it read-only.
+//! A volume with a common name, such as `data`, is only reported if the service mounts it read-only.
 //!
 //! ## Source
 //!

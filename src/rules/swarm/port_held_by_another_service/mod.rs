@@ -1,10 +1,9 @@
-//! Published port is already used by another service.
+//! Detects a published port that another service in the swarm already uses.
 //!
 //! ## Why
 //!
-//! Only one service can publish a port, unless all of them publish it in host mode. Swarm refuses
-//! the second service, and the deploy stops after other parts of the stack are already created. A
-//! service keeps its port until Docker updates or removes it.
+//! Two services can't publish the same port, unless both use host mode. Swarm rejects the second service, so the
+//! deployment fails after other parts of the stack have already been created.
 //!
 //! ## Example
 //!
@@ -24,8 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Publish a different port, or free the port in an earlier deploy. If the other service has an old
-//! name of this stack, remove it first:
+//! Publish a different port, such as 8080:
 //!
 //! ```yaml good
 //! services:
@@ -33,6 +31,9 @@
 //!     image: nginx:1.27
 //!     ports: ["8080:80"]
 //! ```
+//!
+//! To use the same port, free it in an earlier deployment. A service keeps its port until Docker updates or removes
+//! it, so if you have renamed a service, remove the old one first.
 //!
 //! ## Source
 //!

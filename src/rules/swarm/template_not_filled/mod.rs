@@ -1,10 +1,11 @@
-//! Swarm does not replace a template placeholder.
+//! Detects a template placeholder in a place where Swarm won't replace it.
 //!
 //! ## Why
 //!
-//! Swarm replaces template placeholders only in environment variables, the hostname and mounts. In
-//! a command, a label or an image, the program gets the braces. In a config or secret, Swarm
-//! replaces them only with `template_driver: golang`.
+//! Swarm replaces placeholders such as `{{.Node.Hostname}}` in environment variables, the hostname and mounts. In a
+//! command, a label or an image name, the text is used literally, braces included.
+//!
+//! In a config or secret, Swarm only replaces placeholders if you set `template_driver: golang`.
 //!
 //! ## Example
 //!
@@ -30,7 +31,7 @@
 //!
 //! ## Fix
 //!
-//! Use the placeholder in an environment variable, and let a shell read the variable:
+//! For the command, move the placeholder to an environment variable, and let a shell expand that variable:
 //!
 //! ```yaml good
 //! services:
@@ -40,7 +41,7 @@
 //!     command: [sh, -c, 'exec serve --name "$$NODE"']
 //! ```
 //!
-//! Set the template driver of the config:
+//! For the config, set `template_driver`. It also needs a new name, because Swarm can't change an existing config:
 //!
 //! ```yaml good
 //! services:
