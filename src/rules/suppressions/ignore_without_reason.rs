@@ -1,9 +1,9 @@
-//! Ignore comment does not give a reason.
+//! Detects an ignore comment that doesn't give a reason.
 //!
 //! ## Why
 //!
-//! Later readers cannot know whether the exception was a decision, or whether somebody only wanted
-//! to hide a finding.
+//! Without a reason, later readers can't tell whether the exception was a considered decision or just a way to hide
+//! a finding.
 //!
 //! ## Example
 //!
@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Write the reason after the bracket:
+//! Add the reason after the closing bracket:
 //!
 //! ```yaml good
 //! services:

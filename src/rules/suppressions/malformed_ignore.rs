@@ -1,8 +1,8 @@
-//! Ignore comment cannot be read.
+//! Detects a `# swarm-plan:` comment that isn't a valid ignore comment.
 //!
 //! ## Why
 //!
-//! Such a comment has no effect, so swarm-plan still reports the findings.
+//! A comment with a syntax error has no effect, so swarm-plan still reports the findings that you meant to ignore.
 //!
 //! ## Example
 //!
@@ -14,13 +14,16 @@
 //!
 //! ## Fix
 //!
-//! Write `ignore[RULE]` on the line or above the block, or `ignore-file[RULE]` above the first key:
+//! In this example, change `ingore` to `ignore`:
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:latest  # swarm-plan: ignore[image-latest-tag] the test site follows it
 //! ```
+//!
+//! Put `ignore[RULE]` on the line of the finding or above its block. To ignore a rule in the whole file, put
+//! `ignore-file[RULE]` above the first key.
 //!
 //! ## Source
 //!

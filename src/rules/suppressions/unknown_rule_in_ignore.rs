@@ -1,8 +1,8 @@
-//! Ignore comment names an unknown rule.
+//! Detects an ignore comment that names a rule that doesn't exist.
 //!
 //! ## Why
 //!
-//! The comment has no effect, so swarm-plan still reports the finding.
+//! The comment has no effect, so swarm-plan still reports the finding that you meant to ignore.
 //!
 //! ## Example
 //!
@@ -14,7 +14,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the name. `swarm-plan rules` lists all rules:
+//! Correct the rule's ID, which is `image-latest-tag` in this example. To list all IDs, run `swarm-plan rules`:
 //!
 //! ```yaml good
 //! services:

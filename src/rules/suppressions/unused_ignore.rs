@@ -1,9 +1,9 @@
-//! Ignore comment has no effect.
+//! Detects an ignore comment that doesn't match any finding.
 //!
 //! ## Why
 //!
-//! The problem is already fixed, or the comment is in the wrong place. If it stays, it can hide a
-//! new finding. Docker does not read the comment, so it never turns off what Docker refuses.
+//! Either the problem has been fixed, or the comment is in the wrong place. If you leave the comment there, it
+//! might hide a new problem later.
 //!
 //! ## Example
 //!
@@ -15,13 +15,19 @@
 //!
 //! ## Fix
 //!
-//! Remove the comment, or move it to the line of the finding:
+//! Remove the comment, or move it to the line that has the finding. The comment in this example is only needed on
+//! an image that uses `latest`:
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:latest  # swarm-plan: ignore[image-latest-tag] the test site follows it
 //! ```
+//!
+//! ## Details
+//!
+//! An ignore comment can't turn off an error that makes Docker reject the stack, because Docker doesn't read
+//! comments.
 //!
 //! ## Source
 //!
