@@ -1,12 +1,16 @@
-//! Docker rejects the output of `docker compose config`.
+//! Detects a deploy command that passes output from `docker compose config` which Docker will
+//! reject.
 //!
 //! ## Why
 //!
-//! `docker compose config` prints some values in forms that `docker stack deploy` does not accept,
-//! even if it accepts the file as written. The output always has a top-level `name`, so the pipeline
-//! never works without a filter.
+//! `docker compose config` rewrites some values into forms that `docker stack deploy` doesn't
+//! accept, even if the original file is valid. It also always adds a top-level `name`, so its
+//! output can't be deployed without a filter.
 //!
 //! ## Example
+//!
+//! This script removes `name`, but Compose also prints the published port as a string, where Docker
+//! needs a number.
 //!
 //! ```sh deploy.sh
 //! docker compose -f stack.yml config | sed '/^name:/d' | docker stack deploy -c - shop
@@ -21,14 +25,15 @@
 //!
 //! ## Fix
 //!
-//! Repair the output before Docker reads it, or deploy the file without Compose:
+//! Pass the stack file directly to `docker stack deploy`, or extend the filter to remove the quotes
+//! from published ports:
 //!
 //! ```sh deploy.sh good
 //! docker compose -f stack.yml config | sed -e '/^name:/d' -e '/published:/s/"//g' |
 //!   docker stack deploy -c - shop
 //! ```
 //!
-//! For an exact answer, pipe the real output to `swarm-plan check -`.
+//! To check exactly what Docker will receive, pipe the filtered output to `swarm-plan check -`.
 //!
 //! ## Source
 //!

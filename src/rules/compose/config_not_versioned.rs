@@ -1,9 +1,9 @@
-//! Config or secret has no version in its name.
+//! Detects a config or secret whose name doesn't include a version.
 //!
 //! ## Why
 //!
-//! Swarm cannot change the content of a config or secret. If the file changes, the next deploy
-//! stops with `only updates to Labels are allowed`, and a part of the stack is already deployed.
+//! Swarm can't change the content of an existing config or secret. If you edit the file but keep
+//! the name, the next deployment fails partway through with `only updates to Labels are allowed`.
 //!
 //! ## Example
 //!
@@ -22,7 +22,7 @@
 //!
 //! ## Fix
 //!
-//! Add a version, or a hash of the content, to the name:
+//! Add a version or a hash of the content to the name, and change it whenever you edit the file:
 //!
 //! ```yaml good
 //! services:
@@ -35,11 +35,11 @@
 //!     file: ./site.conf
 //! ```
 //!
-//! `check --fix --select config-not-versioned` adds the first digits of the SHA-256 hash of the
-//! content to the name. If the content changes later, the same command updates the name. Docker
-//! then creates a new config and replaces the tasks that use it. The old config stays for a rollback.
+//! `swarm-plan check --fix --select config-not-versioned` does this for you by appending the first
+//! digits of the file's SHA-256 hash. Run it again after each edit to update the name. Docker then
+//! creates a new config, replaces the tasks that use it, and keeps the old config for a rollback.
 //!
-//! The fix does not change the names of secrets, because a hash could help to guess a weak secret.
+//! The automatic fix doesn't rename secrets, because a hash could help someone guess a weak secret.
 //!
 //! ## Source
 //!

@@ -1,8 +1,9 @@
-//! Config has no target path.
+//! Detects a config that is mounted without a `target` path.
 //!
 //! ## Why
 //!
-//! Without `target`, the file is `/NAME` in the container. Few programs look for it there.
+//! By default, Docker mounts a config in the container's root directory, so `site` becomes `/site`.
+//! Few programs look for their configuration there.
 //!
 //! ## Example
 //!
@@ -17,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Add the path that the program reads:
+//! Set `target` to the path that the program reads:
 //!
 //! ```yaml good
 //! services:

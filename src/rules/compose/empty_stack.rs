@@ -1,9 +1,9 @@
-//! Stack has no services.
+//! Detects a stack that has no services.
 //!
 //! ## Why
 //!
-//! The deploy succeeds and does nothing. Usually a key is at the wrong level, or the file is the
-//! wrong one.
+//! Deploying the stack succeeds, but doesn't start anything. This usually means that a key is
+//! indented incorrectly, or that you passed the wrong file.
 //!
 //! ## Example
 //!
@@ -14,7 +14,7 @@
 //!
 //! ## Fix
 //!
-//! Declare the services:
+//! Define your services under the top-level `services` key:
 //!
 //! ```yaml good
 //! services:

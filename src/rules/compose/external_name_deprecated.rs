@@ -1,8 +1,9 @@
-//! `external.name` is deprecated.
+//! Detects the deprecated `external.name` syntax.
 //!
 //! ## Why
 //!
-//! Docker still supports `external: {name: …}`, but prints a warning.
+//! Docker still accepts a `name` that is nested under `external`, but prints a deprecation warning
+//! when you deploy.
 //!
 //! ## Example
 //!
@@ -16,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Move the name next to `external`:
+//! Set `external: true`, and move `name` to the same level:
 //!
 //! ```yaml good
 //! services: {}

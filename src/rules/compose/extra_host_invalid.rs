@@ -1,9 +1,9 @@
-//! Extra host has no valid address.
+//! Detects an `extra_hosts` entry that doesn't have a valid IP address.
 //!
 //! ## Why
 //!
-//! Every node rejects the tasks of the service. An entry of `extra_hosts` gives a name to an IP address. It
-//! cannot give a name to another name.
+//! An `extra_hosts` entry maps a hostname to an IP address, and can't point to another hostname. If
+//! the address is invalid, every node rejects the service's tasks.
 //!
 //! ## Example
 //!
@@ -15,6 +15,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Replace the part after the colon with the host's IP address:
 //!
 //! ```yaml good
 //! services:

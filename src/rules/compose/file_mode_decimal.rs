@@ -1,9 +1,10 @@
-//! File mode has no leading zero.
+//! Detects a file `mode` that is missing its leading zero.
 //!
 //! ## Why
 //!
-//! YAML reads `440` as a decimal number, which is the mode `0670`. The group can then change the
-//! file, and the owner can run it.
+//! File modes are octal, but YAML reads a number without a leading zero as decimal. `440` therefore
+//! becomes the mode `0670`, which gives the owner and the group write permission, and lets the
+//! group execute the file.
 //!
 //! ## Example
 //!
@@ -18,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Add a leading zero:
+//! Add a leading zero, so that YAML reads the mode as octal:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! `dns` is not an IP address.
+//! Detects a `dns` entry that isn't an IP address.
 //!
 //! ## Why
 //!
-//! Docker 29 ignores such an entry and prints no warning. Docker 28 sends it, and the container
-//! cannot use it.
+//! A DNS server must be specified by its IP address. Docker 29 silently ignores any other entry.
+//! Docker 28 passes it on, but the container can't use it.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Use the IP address of the server:
+//! Replace the hostname with the DNS server's IP address:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Logging driver rejects an option.
+//! Detects logging options that the service's logging driver will reject.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts every option, but the nodes reject the tasks. Each driver has its own
-//! options: `max-size`, for example, is only for `json-file` and `local`.
+//! Each logging driver has its own options. For example, only `json-file` and `local` support
+//! `max-size`. `docker stack deploy` doesn't validate these options, so the deployment succeeds,
+//! but the nodes then reject the service's tasks.
 //!
 //! ## Example
 //!
@@ -18,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Correct or remove the option:
+//! Correct or remove the option. In this example, `max_size` should be `max-size`:
 //!
 //! ```yaml good
 //! services:
@@ -31,9 +32,11 @@
 //!
 //! ## Details
 //!
-//! A missing option is a warning, because `/etc/docker/daemon.json` on the nodes can set it. The options
-//! of plugins are not checked. If the inventory has the versions of Docker, the rule also reports options that
-//! a node does not have yet, or no longer has.
+//! A missing option is only a warning, because it might be set in `/etc/docker/daemon.json` on the
+//! nodes. The options of logging plugins aren't checked.
+//!
+//! If your inventory includes the nodes' Docker versions, the rule also reports options that a node
+//! doesn't support yet, or no longer supports.
 //!
 //! ## Source
 //!

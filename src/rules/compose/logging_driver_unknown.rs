@@ -1,10 +1,8 @@
-//! Logging driver is unknown.
+//! Detects a logging driver that looks like a misspelling of one of Docker's built-in drivers.
 //!
 //! ## Why
 //!
-//! No task can start if its node does not have the driver. Plugins can have any name, but this name
-//! is almost the same as one of Docker's own drivers. With the versions of Docker in the inventory, the rule
-//! also reports `logentries`, which Docker 25 removed.
+//! A task can't start on a node that doesn't have its logging driver.
 //!
 //! ## Example
 //!
@@ -18,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the name:
+//! Correct the driver's name:
 //!
 //! ```yaml good
 //! services:
@@ -27,6 +25,12 @@
 //!     logging:
 //!       driver: json-file
 //! ```
+//!
+//! ## Details
+//!
+//! Logging plugins can have any name, so the rule only reports names that are close to a built-in
+//! driver. If your inventory includes the nodes' Docker versions, it also reports `logentries`,
+//! which was removed in Docker 25.
 //!
 //! ## Source
 //!

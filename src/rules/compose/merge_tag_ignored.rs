@@ -1,9 +1,10 @@
-//! Docker ignores `!reset` and `!override`.
+//! Detects the `!reset` and `!override` tags, which `docker stack deploy` ignores.
 //!
 //! ## Why
 //!
-//! In Compose, these tags remove or replace the value of an earlier file. `docker stack deploy` merges the
-//! files as if the tag were not there, so it still publishes a port that the tag should remove.
+//! In `docker compose`, these tags remove or replace a value from an earlier file.
+//! `docker stack deploy` merges the files as if the tags weren't there. For example, it still
+//! publishes a port that you meant to remove.
 //!
 //! ## Example
 //!
@@ -16,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Move the earlier value to a file that this deploy does not use, and remove the tag:
+//! Remove the tag. Then move the value that you wanted to replace out of the earlier file, into one
+//! that this deployment doesn't use:
 //!
 //! ```yaml good
 //! services:

@@ -2,7 +2,8 @@
 //!
 //! ## Why
 //!
-//! The file has the keys of another program, such as Kubernetes or GitHub Actions. Docker rejects it.
+//! Other tools, such as Kubernetes and GitHub Actions, also use YAML files. Docker doesn't
+//! recognize their keys, so it rejects such a file.
 //!
 //! ## Example
 //!
@@ -14,7 +15,8 @@
 //!
 //! ## Fix
 //!
-//! Pass the stack file, or exclude this file in the settings:
+//! Exclude this file in `swarm-plan.toml`, or pass your stack file instead. A stack file defines
+//! its services under `services`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Swarm ignores the address of a published port.
+//! Detects a published port that is bound to an IP address, which Swarm ignores.
 //!
 //! ## Why
 //!
-//! Swarm publishes a port on all addresses of all nodes. With `127.0.0.1:5432:5432`, everyone who
-//! can reach a node can connect to the port.
+//! Swarm publishes a port on every address of every node. A port such as `127.0.0.1:8080:80` looks
+//! private, but anyone who can reach a node can connect to it.
 //!
 //! ## Example
 //!
@@ -16,8 +16,9 @@
 //!
 //! ## Fix
 //!
-//! Remove the port. Services on the same network can connect without it. If you need the port,
-//! limit access with rules in the firewall chain `DOCKER-USER` on the nodes.
+//! If you need to publish the port, restrict access with firewall rules in the `DOCKER-USER` chain
+//! on each node. Otherwise, remove it. Services that share a network can reach each other without a
+//! published port:
 //!
 //! ```yaml good
 //! services:

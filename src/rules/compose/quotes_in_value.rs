@@ -1,12 +1,14 @@
-//! Quotes become a part of the value.
+//! Detects quotes that will become part of a value.
 //!
 //! ## Why
 //!
-//! YAML removes quotes only around a whole value, not around a part of a list item or of
-//! `${NAME:-"value"}`. The user is then named `"app"`, with the quotes, and an option gets a path
-//! that does not exist.
+//! YAML only removes quotes that surround a whole value. Quotes in the middle of a list item, or in
+//! a default such as `${NAME:-"value"}`, are passed on to the container. The application then
+//! receives a username or a path that contains quotes, and probably doesn't exist.
 //!
 //! ## Example
+//!
+//! This sets `DB_USER` to `"app"`, including the quotes:
 //!
 //! ```yaml bad
 //! services:
@@ -18,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the quotes, or move them around the whole item:
+//! Remove the quotes, or put them around the whole item:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! `docker stack deploy` replaces the value of a label.
+//! Detects a label that `docker stack deploy` will overwrite.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` always sets `com.docker.stack.namespace` to the name of the stack, and
-//! `com.docker.stack.image` to the image in the file.
+//! Docker always sets `com.docker.stack.namespace` to the stack's name, and
+//! `com.docker.stack.image` to the image in the stack file. Any value that you give these labels is
+//! lost.
 //!
 //! ## Example
 //!
@@ -18,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Use a different name:
+//! Remove the label, or give it a name of your own:
 //!
 //! ```yaml good
 //! services:

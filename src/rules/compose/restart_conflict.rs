@@ -1,9 +1,9 @@
-//! `restart` and `deploy.restart_policy` are different.
+//! Detects a service whose `restart` contradicts its `deploy.restart_policy`.
 //!
 //! ## Why
 //!
-//! Docker uses `restart` only if `deploy.restart_policy` is missing. A reader can expect the wrong
-//! behavior.
+//! When a service has both keys, Docker ignores `restart`. This misleads anyone who reads the file:
+//! the service below says `restart: "no"`, but Swarm will always restart it.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Remove `restart`:
+//! Remove `restart`, and check that `condition` has the value that you want:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,10 @@
-//! `restart` is used instead of `deploy.restart_policy`.
+//! Detects a service that uses `restart` instead of `deploy.restart_policy`.
 //!
 //! ## Why
 //!
-//! Docker prints a warning that it ignores `restart`, but it uses the key if
-//! `deploy.restart_policy` is missing. If the policy is set, Docker ignores `restart`, even with an
-//! invalid value.
+//! `restart` behaves confusingly in a stack. Docker warns that it ignores the key, but actually
+//! applies it if the service has no `deploy.restart_policy`. If the service does have a policy,
+//! Docker ignores `restart`, even when its value is invalid.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use `deploy.restart_policy`:
+//! Replace `restart` with the equivalent `deploy.restart_policy`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Sysctl cannot be set for a container.
+//! Detects a sysctl that can't be set for an individual container.
 //!
 //! ## Why
 //!
-//! Only `net.*`, `fs.mqueue.*` and the IPC settings can be different for each container. With any
-//! other sysctl, no task can start.
+//! Only `net.*`, `fs.mqueue.*` and the IPC settings can differ between containers. Other sysctls
+//! apply to the whole node, and a service that sets one can't start any tasks.
 //!
 //! ## Example
 //!
@@ -17,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Set the sysctl on the nodes, for example in `/etc/sysctl.d`:
+//! Remove `vm.max_map_count` from the service, and set it on each node instead, for example in a
+//! file under `/etc/sysctl.d`. Only settings such as `net.core.somaxconn` belong under `sysctls`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Capability does not exist.
+//! Detects a Linux capability that doesn't exist.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts every name, but the nodes reject the tasks. No task of the service
-//! can start.
+//! `docker stack deploy` doesn't validate the names of capabilities. The deployment succeeds, but
+//! the nodes reject the service's tasks, so none of them can start.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the name:
+//! Correct the capability's name:
 //!
 //! ```yaml good
 //! services:

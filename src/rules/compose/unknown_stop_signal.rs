@@ -1,9 +1,9 @@
-//! Stop signal does not exist.
+//! Detects a `stop_signal` that isn't a valid signal.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts every string, but the nodes reject the tasks. No task of the
-//! service can start.
+//! `docker stack deploy` doesn't validate the signal. The deployment succeeds, but the nodes reject
+//! the service's tasks, so none of them can start.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the name, or use a number:
+//! Correct the signal's name, or use its number:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Limit under `ulimits` does not exist.
+//! Detects an unknown limit under `ulimits`.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts every name, but the nodes reject the tasks. No task of the service
-//! can start.
+//! `docker stack deploy` doesn't validate the names of limits. The deployment succeeds, but the
+//! nodes reject the service's tasks, so none of them can start.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the name:
+//! Correct the name. The limit on open files is called `nofile`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Environment variable has no name.
+//! Detects an `environment` item that has no variable name before the `=`.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts an item of `environment` that starts with `=`, but the nodes reject the
-//! tasks with "invalid environment variable".
+//! `docker stack deploy` accepts the item, but the nodes reject the service's tasks with
+//! `invalid environment variable`.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Write the name before `=`, or remove the item:
+//! Add the variable's name, or remove the item:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! `version` is obsolete.
+//! Detects a top-level `version` key, which is no longer needed.
 //!
 //! ## Why
 //!
-//! Docker 23 and newer use the latest format if `version` is missing. An old number only makes
-//! Docker refuse newer keys.
+//! Docker 23 and newer use the latest file format if `version` is missing. Specifying an older
+//! version only makes Docker reject newer keys.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Remove `version`, unless a Docker client older than 23 reads the file:
+//! Remove `version`, unless you deploy the file with a Docker client older than 23:
 //!
 //! ```yaml good
 //! services:

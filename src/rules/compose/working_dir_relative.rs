@@ -1,9 +1,9 @@
-//! `working_dir` is not absolute.
+//! Detects a `working_dir` that isn't an absolute path.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` accepts the path, but the nodes reject the tasks. No task of the service
-//! can start.
+//! `docker stack deploy` accepts a relative path, but the nodes reject the service's tasks, so none
+//! of them can start.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Start the path with `/`:
+//! Write the full path, starting with `/`:
 //!
 //! ```yaml good
 //! services:

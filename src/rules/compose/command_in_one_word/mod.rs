@@ -1,14 +1,15 @@
-//! Docker splits a command differently than expected.
+//! Detects a command that Docker will split into different arguments than you intended.
 //!
 //! ## Why
 //!
-//! Docker splits a string into words, but not the items of a list. It does not start a shell,
-//! unless the command contains one. `docker stack config` shows the words.
+//! Docker splits a command into words if it is a string, but passes each item of a list as a single
+//! argument. In neither case does it start a shell, so shell syntax only works if the command runs
+//! a shell itself. To see how Docker splits a command, run `docker stack config`.
 //!
 //! ## Example
 //!
-//! The list item is one word, so Docker looks for a program with this long name. The task fails
-//! with `executable file not found in $PATH`:
+//! This list has only one item, so Docker looks for a program named `serve --port 80`. The task
+//! fails with `executable file not found in $PATH`:
 //!
 //! ```yaml bad
 //! services:
@@ -17,8 +18,8 @@
 //!     command: ["serve --port 80"]
 //! ```
 //!
-//! After `sh -c`, the next word is the whole script. Docker splits the command, so the shell runs
-//! only `sleep`:
+//! `sh -c` expects the whole script in one argument. Docker splits this command into several, so
+//! the shell only runs `sleep`:
 //!
 //! ```yaml bad
 //! services:
@@ -28,8 +29,9 @@
 //!     command: sleep 5 && exec work
 //! ```
 //!
-//! Without a shell, `&&`, `|`, `>` and `$(…)` are arguments of the program. The second command
-//! never runs, and a password becomes the text `$(cat /run/secrets/password)`:
+//! Without a shell, `&&`, `|`, `>` and `$(…)` are passed to the program as ordinary arguments. For
+//! example, `$(cat /run/secrets/password)` arrives as literal text instead of a password. Here,
+//! `npm start` never runs:
 //!
 //! ```yaml bad
 //! services:
@@ -38,9 +40,9 @@
 //!     command: npm run migrate && npm start
 //! ```
 //!
-//! Without a shell, a backslash does not join two lines. The space after it becomes a part of the
-//! next word. In double quotes, Docker removes the backslash, and a shell reads each line as a
-//! separate command:
+//! A backslash doesn't join two lines as it would in a shell. Instead, the space after it becomes
+//! part of the next argument. Inside double quotes, Docker removes the backslash, so a shell would
+//! run each line as a separate command:
 //!
 //! ```yaml bad
 //! services:
@@ -51,8 +53,8 @@
 //!       --appendonly yes
 //! ```
 //!
-//! Docker ignores the text after ` #`. If YAML joins the lines, this includes all lines below a
-//! comment:
+//! Docker treats a `#` after a space as the start of a comment, and drops the rest of the command.
+//! If YAML has joined several lines into one, that includes all of the lines below the comment:
 //!
 //! ```yaml bad
 //! services:
@@ -63,7 +65,7 @@
 //!
 //! ## Fix
 //!
-//! Write one item for each word:
+//! Write each argument as its own list item, and put an argument that contains `#` in quotes:
 //!
 //! ```yaml good
 //! services:
@@ -72,7 +74,7 @@
 //!     command: [serve, --port, "80", --title, "Shop #1"]
 //! ```
 //!
-//! Pass a script to a shell, as one item:
+//! If you need shell syntax, run `sh -c` and pass the whole script as one item:
 //!
 //! ```yaml good
 //! services:
@@ -81,7 +83,7 @@
 //!     command: [sh, -c, "npm run migrate && exec npm start"]
 //! ```
 //!
-//! Remove backslashes at the end of lines. YAML and Docker already join the lines:
+//! Remove backslashes from the ends of lines. YAML and Docker already join the lines for you:
 //!
 //! ```yaml good
 //! services:

@@ -1,14 +1,15 @@
-//! Value is lost when Docker merges files or lists.
+//! Detects a value that is lost when Docker merges stack files or repeated list items.
 //!
 //! ## Why
 //!
-//! Docker prints no warning when a value is lost. `docker stack config` shows the result of the
-//! merge.
+//! Docker drops these values without a warning, so the deployed service differs from what your
+//! files say. To see the merged result, run `docker stack config`.
 //!
 //! ## Example
 //!
-//! If several list items set the same name, Docker uses only the last one. A second list of Traefik
-//! middlewares can remove the one that asks for a password:
+//! If several list items set the same name, Docker only uses the last one. With Traefik labels, for
+//! example, a second list of middlewares can replace the one that requires authentication. Here,
+//! `LOG_LEVEL=info` is lost:
 //!
 //! ```yaml bad
 //! services:
@@ -19,9 +20,10 @@
 //!       - LOG_LEVEL=debug
 //! ```
 //!
-//! If two files have the same service, Docker keeps only 1 port for each published number, and only
-//! 1 mount of each secret or config. It also removes the aliases of a network that the later file
-//! has as a mapping, and ignores log options if the first file has none:
+//! When two files define the same service, Docker keeps only one port for each published number,
+//! and one mount of each secret or config. It also drops a network's aliases if the later file has
+//! that network as a mapping, and ignores logging options if the first file has none. Here, the TCP
+//! port is lost:
 //!
 //! ```yaml override.yml
 //! services:
@@ -38,8 +40,8 @@
 //!       - "5353:5353/udp"
 //! ```
 //!
-//! A network, volume, secret or config in a later file replaces the whole definition, even if it is
-//! empty:
+//! A network, volume, secret or config in a later file replaces the earlier definition completely,
+//! even if the later one is empty. Here, `front` loses its encryption:
 //!
 //! ```yaml stack.yml
 //! services:
@@ -58,8 +60,8 @@
 //!   front: {}
 //! ```
 //!
-//! In a later file, Docker reads `false`, `0`, `""` and `0s` as missing, so the earlier value
-//! stays:
+//! Docker treats `false`, `0`, `""` and `0s` in a later file as if they weren't set, so they can't
+//! override an earlier value. Here, the service stays read-only:
 //!
 //! ```yaml stack.yml
 //! services:
@@ -74,7 +76,8 @@
 //!     read_only: false
 //! ```
 //!
-//! Docker adds the words of the later health check to the earlier one, as arguments:
+//! If both files have a health check, Docker appends the later command to the earlier one as extra
+//! arguments:
 //!
 //! ```yaml stack.yml
 //! services:
@@ -93,7 +96,12 @@
 //!
 //! ## Fix
 //!
-//! Write each value only once, in the file that needs it:
+//! Set each value in only one place. Remove repeated list items, and keep all of a service's ports
+//! in one file, as well as the whole definition of a network. If a value differs between
+//! environments, move it from the base file to their override files.
+//!
+//! In the last example, remove the health check from the override, and use that file only for other
+//! settings:
 //!
 //! ```yaml override.yml good
 //! services:

@@ -1,13 +1,14 @@
-//! Docker ignores a part of a mount, a port or a list.
+//! Detects a part of a mount, port or list item that Docker silently ignores.
 //!
 //! ## Why
 //!
-//! Docker refuses unknown keys in most places, but not here. It prints no warning, and the service
-//! runs differently than the file says.
+//! Docker rejects unknown keys in most places, but not in these. The deployment succeeds without a
+//! warning, and the service doesn't get the setting that you wrote.
 //!
 //! ## Example
 //!
-//! `docker compose` supports more keys of a mount than `docker stack deploy`, which ignores them:
+//! `docker stack deploy` ignores mount options that only `docker compose` supports, such as the
+//! `mode` of a `tmpfs` mount:
 //!
 //! ```yaml bad
 //! services:
@@ -19,8 +20,9 @@
 //!         tmpfs: {size: 67108864, mode: 0700}
 //! ```
 //!
-//! The short form of a mount supports `ro`, `rw`, `nocopy` and propagation modes such as `rslave`.
-//! `z` and `Z` have no effect, and a misspelled `ro` leaves the mount writable:
+//! The short syntax for mounts supports `ro`, `rw`, `nocopy` and propagation modes such as
+//! `rslave`. Other options, including `z` and `Z`, have no effect, so a misspelled `ro` leaves the
+//! mount writable:
 //!
 //! ```yaml bad
 //! services:
@@ -29,7 +31,8 @@
 //!     volumes: ["/srv/web:/web:ro,z"]
 //! ```
 //!
-//! A secret or config with an unknown key gets the default owner and mode:
+//! Docker ignores an unknown key on a secret or config, so this file keeps its default owner and
+//! mode:
 //!
 //! ```yaml bad
 //! services:
@@ -41,7 +44,8 @@
 //!   key: {external: true}
 //! ```
 //!
-//! Swarm uses TCP for an unknown protocol, and the routing mesh for an unknown mode:
+//! Swarm falls back to TCP if a port's `protocol` is unknown, and to the routing mesh if its `mode`
+//! is unknown:
 //!
 //! ```yaml bad
 //! services:
@@ -50,7 +54,7 @@
 //!     ports: [{target: 53, published: 5353, protocol: upd}]
 //! ```
 //!
-//! The container cannot find a host without an address:
+//! An `extra_hosts` entry has no effect without an IP address:
 //!
 //! ```yaml bad
 //! services:
@@ -59,8 +63,8 @@
 //!     extra_hosts: [db.example.com]
 //! ```
 //!
-//! Without `=`, the whole item is a name. A label gets no value, and Docker looks for a variable
-//! with this long name in the shell:
+//! If a list item has no `=`, Docker treats the whole item as a name. A label ends up without a
+//! value, and an environment variable is looked up in your shell under that name:
 //!
 //! ```yaml bad
 //! services:
@@ -72,7 +76,9 @@
 //!
 //! ## Fix
 //!
-//! Correct the key or word, or remove it:
+//! Correct or remove the part that Docker ignores. In these examples, remove the `tmpfs` mode and
+//! the `z` option, rename `permissions` to `mode`, add the host's address, and write the variable
+//! with `=`:
 //!
 //! ```yaml good
 //! services:
@@ -90,6 +96,8 @@
 //! secrets:
 //!   key: {external: true}
 //! ```
+//!
+//! For the port, correct the spelling of `udp`:
 //!
 //! ```yaml good
 //! services:
