@@ -1,11 +1,14 @@
-//! Change closes a published port that is still called.
+//! Detects a change that stops publishing a port which is still in use.
 //!
 //! ## Why
 //!
-//! A service that calls the address of a node goes through the published port. So does the Engine when it sends logs or
-//! pulls from a registry in the swarm, because it is on no overlay network. Callers outside the files are not known.
+//! A service that connects to a node's address depends on the published port. So does the Docker
+//! daemon when it sends logs to a service or pulls from a registry in the swarm, because the daemon
+//! isn't on any overlay network. These connections fail once the port is closed.
 //!
 //! ## Example
+//!
+//! This change removes port 24224 from `collector`, but Docker still sends the logs of `web` to it.
 //!
 //! ```yaml old.yml
 //! services:
@@ -32,7 +35,9 @@
 //!
 //! ## Fix
 //!
-//! Keep the port for the Engine. A service can call the name of the other on a common network instead.
+//! If the Docker daemon uses the port, as it does here, keep publishing it. If the client is
+//! another service, you can instead put both services on the same network and connect by service
+//! name.
 //!
 //! ```yaml good
 //! services:
@@ -45,6 +50,10 @@
 //!       driver: fluentd
 //!       options: {fluentd-address: "localhost:24224", fluentd-async: "true"}
 //! ```
+//!
+//! ## Details
+//!
+//! swarm-plan only knows about clients that appear in your files.
 //!
 //! ## Source
 //!

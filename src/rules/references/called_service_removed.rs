@@ -1,13 +1,15 @@
-//! Change removes a service that another still calls.
+//! Detects a change that removes a service which another service still connects to.
 //!
 //! ## Why
 //!
-//! If a deploy removes, renames or stops a service, drops one of its aliases or takes it off a network, the name
-//! no longer resolves for its callers in this and other stacks. They often fail only at their next
-//! connection, long after the deploy has succeeded. Without `--prune`, the old service answers until
-//! someone removes it.
+//! A hostname stops resolving when you remove, rename or stop its service, drop an alias, or take
+//! the service off a network. Clients in this and other stacks often fail only when they next
+//! connect, long after the deployment has succeeded. If you deploy without `--prune`, a removed
+//! service keeps answering until someone deletes it.
 //!
 //! ## Example
+//!
+//! This change removes `queue`, but `web` still connects to it.
 //!
 //! ```yaml old.yml
 //! services:
@@ -27,7 +29,7 @@
 //!
 //! ## Fix
 //!
-//! Change the callers in the same deploy or before it:
+//! Point the clients to the new address, either in the same deployment or in an earlier one:
 //!
 //! ```yaml good
 //! services:
@@ -36,7 +38,7 @@
 //!     environment: {QUEUE_URL: "amqp://queue.example.org:5672"}
 //! ```
 //!
-//! A renamed service can keep its old name as an alias:
+//! If you renamed the service, you can keep its old name as a network alias:
 //!
 //! ```yaml good
 //! services:

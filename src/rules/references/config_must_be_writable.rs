@@ -1,9 +1,10 @@
-//! Application writes into its config.
+//! Detects a file that is mounted as a config or secret, although the application needs to write to
+//! it.
 //!
 //! ## Why
 //!
-//! The program does not start. Docker mounts configs and secrets read-only, and Redis Sentinel checks that it can
-//! write its file.
+//! Docker mounts configs and secrets read-only. Redis Sentinel saves its state in its configuration
+//! file, and refuses to start if it can't write to that file.
 //!
 //! ## Example
 //!
@@ -19,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Copy the file first:
+//! Mount the config at another path, and copy it to a writable location before the application
+//! starts:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,11 @@
-//! Image does not read a config at this path.
+//! Detects a config that is mounted at a path which the image doesn't read.
 //!
 //! ## Why
 //!
-//! The program starts with its default settings and prints no error. Each image looks for its file at one path,
-//! or only reads a file that the command names. A config without `target` is the file `/NAME`, which these images
-//! never read by themselves.
+//! Some images look for their configuration at one fixed path, and others only read a file that you
+//! name in the command. If the file is anywhere else, the program silently starts with its default
+//! settings. A config without a `target` is mounted at `/NAME`, where these images never look by
+//! default.
 //!
 //! ## Example
 //!
@@ -18,6 +19,9 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Mount the config where the image expects it, or pass its path in the command. Redis only reads a
+//! file that is named in the command:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Deploy needs something that the change removes.
+//! Detects a change that removes a file or variable which the deployment still needs.
 //!
 //! ## Why
 //!
-//! A script that names a deleted or renamed file fails, and so does a clone that lacks a file which was never added to Git.
-//! A variable that is no longer set gets its default, or becomes empty. Files that Git ignores are not reported.
+//! A deploy script fails if it refers to a file that was deleted or renamed. It also fails in a
+//! fresh clone if the file was never added to Git. A variable that is no longer set falls back to
+//! its default, or becomes empty.
 //!
 //! ## Example
 //!
@@ -31,7 +32,7 @@
 //!
 //! ## Fix
 //!
-//! Restore the file, or change the command in the same commit:
+//! Restore `production.yml`, or remove it from the deploy command in the same commit:
 //!
 //! ```sh deploy.sh good
 //! docker stack deploy -c stack.yml shop
@@ -39,7 +40,8 @@
 //!
 //! ## Details
 //!
-//! It is an error if the change removes a file that a command certainly reads, and that no step can create.
+//! The finding is an error if a command is certain to read the removed file, and no step could
+//! create it. Files that Git ignores aren't reported.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Service connects to `localhost` instead of another service.
+//! Detects a service that uses `localhost` to connect to another service.
 //!
 //! ## Why
 //!
-//! In a container, `localhost` is the container itself. Another service is reached by its name, also if
-//! both run on the same node or the other service publishes its port.
+//! Inside a container, `localhost` refers to the container itself. The connection won't reach the
+//! other service, even if that service runs on the same node or publishes its port.
 //!
 //! ## Example
 //!
@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Use the name of the service:
+//! Replace `localhost` with the name of the other service:
 //!
 //! ```yaml good
 //! services:

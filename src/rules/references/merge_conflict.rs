@@ -1,9 +1,11 @@
-//! Input of the deploy has a conflict of an unfinished merge.
+//! Detects unresolved Git conflict markers in a deploy script, its env files, a config or a stack
+//! file.
 //!
 //! ## Why
 //!
-//! A shell stops at the first marker, and a program refuses its config. Other readers of env files take the
-//! last value, whichever was meant. The rule searches deploy scripts, their env files, configs and stack files.
+//! A shell stops at the first conflict marker, and an application rejects a config that contains
+//! one. Other tools that read env files use the last value, whether or not it is the one that you
+//! wanted.
 //!
 //! ## Example
 //!
@@ -26,7 +28,7 @@
 //!
 //! ## Fix
 //!
-//! Keep one version:
+//! Keep the version that you want, and delete the other one along with the marker lines:
 //!
 //! ```text limits.txt good
 //! workers 8

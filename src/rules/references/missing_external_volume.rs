@@ -1,11 +1,13 @@
-//! External volume is not in the inventory.
+//! Detects an external volume that isn't listed in your inventory.
 //!
 //! ## Why
 //!
-//! Docker does not check external volumes. A node without the volume creates an empty one, and the
-//! service starts without its data.
+//! Docker doesn't check that an external volume exists. If a node doesn't have the volume, it
+//! creates an empty one, and the service starts without its data.
 //!
 //! ## Example
+//!
+//! The volume is named `shop_data`, but the stack refers to `shop-data`:
 //!
 //! ```yaml nodes.yml
 //! nodes:

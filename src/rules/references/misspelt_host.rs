@@ -1,12 +1,9 @@
-//! Host name is similar to the name of a service.
+//! Detects a hostname that looks like a mistake for the name of a service.
 //!
 //! ## Why
 //!
-//! Docker's DNS server knows the names of the services on a network. It cannot find a misspelled
-//! name, the name of an image, or a `container_name`.
-//!
-//! A misspelling is only an info if another stack can have a service of that name, because the service
-//! is on an external network.
+//! Services find each other by service name through Docker's DNS server. The lookup fails if you
+//! misspell the name, or use the image's name or a `container_name` instead.
 //!
 //! ## Example
 //!
@@ -21,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Write the name of the service:
+//! Use the exact name of the service. In this example, `databse` should be `database`:
 //!
 //! ```yaml good
 //! services:
@@ -31,6 +28,11 @@
 //!   database:
 //!     image: example/database:4.2
 //! ```
+//!
+//! ## Details
+//!
+//! A misspelling is only info-level if the client is on an external network, where another stack
+//! might have a service with that name.
 //!
 //! ## Source
 //!

@@ -1,10 +1,11 @@
-//! Upstream is resolved once, to tasks that an update replaces.
+//! Detects an nginx upstream whose addresses will be out of date after a service update.
 //!
 //! ## Why
 //!
-//! nginx resolves the hosts in `proxy_pass` and `upstream` once, when it starts. `tasks.NAME`, and the name of a
-//! service with `endpoint_mode: dnsrr`, give it the addresses of the present tasks. New tasks get other addresses, so
-//! after an update nginx answers 502 until it is restarted itself.
+//! nginx resolves the hostnames in `proxy_pass` and `upstream` only once, at startup. For
+//! `tasks.NAME`, or a service with `endpoint_mode: dnsrr`, it gets the addresses of the tasks that
+//! are running at that moment. An update replaces them with tasks at new addresses, so nginx
+//! returns 502 errors until you restart it.
 //!
 //! ## Example
 //!
@@ -28,7 +29,8 @@
 //!
 //! ## Fix
 //!
-//! Use the virtual address of the service, which does not change:
+//! Remove `endpoint_mode: dnsrr`, so that the name resolves to the service's virtual IP address,
+//! which doesn't change:
 //!
 //! ```yaml good
 //! services:
@@ -41,7 +43,8 @@
 //!   site: {file: ./site.conf}
 //! ```
 //!
-//! If nginx must reach the tasks, let it resolve the name again:
+//! If nginx needs to connect to the tasks directly, add a resolver and put the name in a variable,
+//! so that nginx keeps looking it up:
 //!
 //! ```text
 //! resolver 127.0.0.11 valid=5s;

@@ -1,15 +1,15 @@
-//! Upstream does not resolve, so nginx does not start.
+//! Detects an nginx upstream whose hostname won't resolve, which prevents nginx from starting.
 //!
 //! ## Why
 //!
-//! nginx resolves the hosts in `proxy_pass` and `upstream` once, when it starts, and exits with "host not found
-//! in upstream" if one is missing. Swarm resolves the name of a service only while the service has a running
-//! task, and only on a network that both services are on.
-//!
-//! - Docker passes other names to the name servers of the node.
-//! - `haproxy` exits in the same way for a `server`, unless `init-addr` lets it start without one.
+//! nginx resolves the hostnames in `proxy_pass` and `upstream` at startup, and exits with
+//! `host not found in upstream` if a lookup fails. Swarm only resolves a service's name while that
+//! service has a running task and shares a network with nginx. Docker forwards all other names to
+//! the node's DNS servers.
 //!
 //! ## Example
+//!
+//! nginx forwards requests to `reports`, which has no replicas.
 //!
 //! ```nginx site.conf
 //! server {
@@ -31,7 +31,8 @@
 //!
 //! ## Fix
 //!
-//! Correct the name, share a network, or start the service:
+//! Check that the name is correct, that both services share a network, and that the upstream
+//! service is running. In this example, give `reports` a replica:
 //!
 //! ```yaml good
 //! services:
@@ -45,13 +46,19 @@
 //!   site: {file: ./site.conf}
 //! ```
 //!
-//! If the service can be absent, let nginx resolve the name for each request:
+//! If nginx should start even when the service is down, add a resolver and put the name in a
+//! variable. nginx then resolves it when a request arrives:
 //!
 //! ```text
 //! resolver 127.0.0.11 valid=5s;
 //! set $target reports:8000;
 //! proxy_pass http://$target;
 //! ```
+//!
+//! ## Details
+//!
+//! `haproxy` exits in the same way if it can't resolve a `server`, unless `init-addr` allows it to
+//! start without an address.
 //!
 //! ## Source
 //!

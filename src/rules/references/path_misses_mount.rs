@@ -1,10 +1,11 @@
-//! Path narrowly misses the mount that it means.
+//! Detects a path that seems to be meant for a mount, but doesn't match the mount's location in the
+//! container.
 //!
 //! ## Why
 //!
-//! A program sees only the paths inside its container. With the path of the node, it does not find its data, or
-//! writes it where it is lost with the task. A path that differs a little from the `target` of a config does not
-//! exist, and nothing reads the config.
+//! A program can only see paths inside its container. If you give it the path on the node, it won't
+//! find its data, or will write data that is lost when the task is replaced. Similarly, if a path
+//! differs slightly from a config's `target`, the program never reads that config.
 //!
 //! ## Example
 //!
@@ -19,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Use the path inside the container:
+//! Use the path inside the container. Here, `/srv/notes/data` on the node is mounted at
+//! `/var/lib/notes`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Script has no permission to be executed.
+//! Detects a script that is mounted from a config or secret without permission to execute it.
 //!
 //! ## Why
 //!
-//! The container stops with "permission denied", or the image ignores the script. Docker gives configs and secrets
-//! the mode `0444`, unless the stack file has another one.
+//! By default, Docker mounts configs and secrets with the mode `0444`, which isn't executable. A
+//! container that tries to run such a script stops with `permission denied`. Some images silently
+//! skip the script instead.
 //!
 //! ## Example
 //!
@@ -18,6 +19,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Add `mode: 0555` where the service mounts the script:
 //!
 //! ```yaml good
 //! services:

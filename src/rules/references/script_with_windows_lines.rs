@@ -1,12 +1,14 @@
-//! Script has the line ends of Windows.
+//! Detects a script that has Windows line endings.
 //!
 //! ## Why
 //!
-//! The container stops with "no such file or directory", because Linux looks for the program `/bin/sh` with a
-//! carriage return at its end. A shell that reads the script adds the carriage return to the last word of each
-//! line.
+//! Windows ends each line with an extra carriage return. Linux reads it as part of the
+//! interpreter's name in `#!/bin/sh`, so the container stops with `no such file or directory`. If
+//! you pass the script to a shell instead, the carriage return becomes part of the last word on
+//! each line.
 //!
-//! - Editors on Windows can also start a file with a byte order mark. nginx takes it for a directive, and exits.
+//! Windows editors can also add a byte order mark to the start of a file. nginx mistakes it for a
+//! directive and exits.
 //!
 //! ## Example
 //!
@@ -30,6 +32,8 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Convert the script to Unix line endings:
 //!
 //! ```console good
 //! $ dos2unix start.sh

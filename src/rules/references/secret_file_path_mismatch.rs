@@ -1,10 +1,10 @@
-//! Secret file does not exist in the container.
+//! Detects a variable or command that refers to a secret file which won't exist in the container.
 //!
 //! ## Why
 //!
-//! Docker mounts each secret at `/run/secrets/` and its name or `target`. A variable or a command names
-//! another file, so the program usually stops. Other paths that nothing mounts get a warning if the image is known to
-//! read the variable, or if only the directory is wrong, as in `/run/secret/db_password`.
+//! Docker mounts each secret at `/run/secrets/NAME`, where `NAME` is the secret's name or its
+//! `target`. If you point a program to a different file, it can't read the secret, and usually
+//! exits.
 //!
 //! ## Example
 //!
@@ -20,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Use the path of a secret that the service has:
+//! Use the path of a secret that the service mounts. In this example, the secret is named
+//! `db_password`, not `db_pass`:
 //!
 //! ```yaml good
 //! services:
@@ -31,6 +32,11 @@
 //! secrets:
 //!   db_password: {external: true}
 //! ```
+//!
+//! ## Details
+//!
+//! A path outside `/run/secrets` that nothing mounts gets a warning if the image is known to read
+//! the variable, or if only the directory is wrong, as in `/run/secret/db_password`.
 //!
 //! ## Source
 //!

@@ -1,11 +1,10 @@
-//! Name with `tasks.` belongs to no service.
+//! Detects a `tasks.NAME` hostname that doesn't match any service.
 //!
 //! ## Why
 //!
-//! Swarm answers `tasks.NAME` with the addresses of a service's tasks, where `NAME` is its short name, its
-//! full name or an alias. No other name server knows such names, so the lookup fails after the service is
-//! renamed. A caller on an external or attachable network is not reported, because another stack can have
-//! the service.
+//! Swarm resolves `tasks.NAME` to the addresses of a service's tasks, where `NAME` is the service's
+//! short name, full name or alias. No other DNS server knows these hostnames, so the lookup fails
+//! if there is no such service, for example after a rename.
 //!
 //! ## Example
 //!
@@ -19,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Write the name of the service:
+//! Put the service's current name after `tasks.`:
 //!
 //! ```yaml good
 //! services:
@@ -28,6 +27,11 @@
 //!     environment: {CLUSTER_ADDR: tasks.node-agent}
 //!     deploy: {mode: global}
 //! ```
+//!
+//! ## Details
+//!
+//! The rule doesn't report clients on an external or attachable network, because the service might
+//! belong to another stack.
 //!
 //! ## Source
 //!

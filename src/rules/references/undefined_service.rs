@@ -1,9 +1,9 @@
-//! `depends_on` or `links` names an unknown service.
+//! Detects a `depends_on` or `links` entry that refers to a service which doesn't exist.
 //!
 //! ## Why
 //!
-//! Docker ignores both keys in a swarm, so the deploy does not fail. Usually the name is misspelled
-//! or old, and other values can contain the same mistake.
+//! Swarm ignores both keys, so the deployment still succeeds. However, the name is usually
+//! misspelled or out of date, and the same mistake might appear in settings that do matter.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the key, which has no effect:
+//! Remove the key, since it has no effect, and check whether you use the wrong name anywhere else:
 //!
 //! ```yaml good
 //! services:

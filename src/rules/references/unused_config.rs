@@ -1,9 +1,9 @@
-//! Config is not used by any service.
+//! Detects a config that is declared but not used by any service.
 //!
 //! ## Why
 //!
-//! Docker creates the config anyway. Either it is not needed any more, or it is missing in a
-//! service.
+//! An unused config might be a leftover, which Docker still creates unless it is external. It might
+//! also mean that you forgot to add the config to a service, which then runs without it.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the config, or add it to the service that needs it:
+//! Remove the declaration, or list the config under the service that needs it. Here, it is renamed
+//! to `back` and mounted in `web`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Network is not used by any service.
+//! Detects a network that is declared but not used by any service.
 //!
 //! ## Why
 //!
-//! Docker creates a network only if a service uses it. Either it is not needed any more, or a
-//! service is not on it and cannot connect to the others.
+//! Docker only creates a network when a service uses it. An unused declaration might be a harmless
+//! leftover. It might also mean that you forgot to attach a service, which then can't reach the
+//! others.
 //!
 //! ## Example
 //!
@@ -18,7 +19,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the network, or add it to the service that needs it:
+//! Remove the declaration, or list the network under the service that needs it. Here, it is renamed
+//! to `back` and attached to `web`:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,9 @@
-//! Secret is not used by any service.
+//! Detects a secret that is declared but not used by any service.
 //!
 //! ## Why
 //!
-//! Docker creates the secret anyway. Either it is not needed any more, or it is missing in a
-//! service.
+//! An unused secret might be a leftover, which Docker still creates unless it is external. It might
+//! also mean that you forgot to add the secret to a service, which then can't read it.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the secret, or add it to the service that needs it:
+//! Remove the declaration, or list the secret under the service that needs it. Here, it is renamed
+//! to `back` and mounted in `web`:
 //!
 //! ```yaml good
 //! services:
