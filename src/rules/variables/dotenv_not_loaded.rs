@@ -1,9 +1,9 @@
-//! Variable is set only in `.env`, which Docker ignores.
+//! Detects a variable that is only set in `.env`, which `docker stack deploy` doesn't read.
 //!
 //! ## Why
 //!
-//! `docker compose` reads the file `.env` next to the stack file, but `docker stack deploy` does
-//! not. The variables in it are not set, and Docker prints no error.
+//! `docker compose` automatically loads the `.env` file next to your stack file, but
+//! `docker stack deploy` doesn't. It treats the variables as unset, without printing an error.
 //!
 //! ## Example
 //!
@@ -20,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Export the variables before the deploy with `set -a; . ./.env; set +a`, or write defaults:
+//! Export the variables before you deploy, by running `set -a; . ./.env; set +a`. Alternatively,
+//! put a default or the value itself in the stack file:
 //!
 //! ```yaml good
 //! services:

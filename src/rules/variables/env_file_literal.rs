@@ -1,10 +1,13 @@
-//! `env_file` keeps quotes, variables and comments in values.
+//! Detects quotes, variables and comments in an `env_file` that will become part of a value.
 //!
 //! ## Why
 //!
-//! The program gets the quotes, the text `${NAME}` and a comment at the end of the line as a part of the
-//! value. `docker compose` removes quotes and comments and replaces variables in an `env_file`, but
-//! `docker stack deploy` does not. A shell that sources a file with CR LF line ends keeps the CR in each value.
+//! `docker compose` removes quotes and trailing comments from the values in an `env_file`, and
+//! substitutes variables such as `${NAME}`. `docker stack deploy` does none of this, so the
+//! application receives the text exactly as you wrote it.
+//!
+//! Similarly, if a shell sources a file with Windows line endings, each value ends in a carriage
+//! return.
 //!
 //! ## Example
 //!
@@ -22,6 +25,9 @@
 //! ```
 //!
 //! ## Fix
+//!
+//! Write each value exactly as the application should receive it. In this example, replace
+//! `${HOST}` with the hostname, and remove the quotes:
 //!
 //! ```env web.env good
 //! HOST=shop.example.com

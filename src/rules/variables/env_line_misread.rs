@@ -1,9 +1,10 @@
-//! Deploy misreads a line of an env file.
+//! Detects a line in an env file that your deploy script will read incorrectly.
 //!
 //! ## Why
 //!
-//! A shell runs a sourced file as a script. `OPTS=-Xms1g -Xmx2g` starts a command called `-Xmx2g` and sets
-//! nothing, and a URL is lost at its `&`. The deploy goes on without the value, or stops if the script has `set -e`.
+//! When a shell sources an env file, it runs each line as a command. `OPTS=-Xms1g -Xmx2g` tries to
+//! start a program named `-Xmx2g` and leaves `OPTS` unset. An unquoted URL that contains `&` is
+//! lost too. The deployment then continues without the value, or stops if the script uses `set -e`.
 //!
 //! ## Example
 //!
@@ -26,12 +27,15 @@
 //!
 //! ## Fix
 //!
+//! If your script sources the file, put the value in single quotes:
+//!
 //! ```env production.env good
 //! OPTS='-Xms1g -Xmx2g'
 //! ```
 //!
-//! Quotes do not help with `export $(xargs < FILE)`, which splits each value at its spaces and expands no
-//! variable. Source the file instead. `$(cat FILE)`, Make's `include` and `$GITHUB_ENV` keep quotes in the value.
+//! Quotes don't help with `export $(xargs < FILE)`, which splits each value at its spaces and
+//! doesn't expand variables. Source the file instead. If you load the file with `$(cat FILE)`,
+//! Make's `include` or `$GITHUB_ENV`, the quotes become part of the value.
 //!
 //! ## Source
 //!

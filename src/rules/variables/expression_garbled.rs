@@ -1,10 +1,10 @@
-//! Docker garbles an expression that it does not know.
+//! Detects an unsupported `$` expression that Docker will turn into the wrong text.
 //!
 //! ## Why
 //!
-//! Docker has no `${NAME:+text}`, and no other form of the shell besides defaults and required values. It
-//! usually refuses such a string. If a valid variable follows, it only drops the `$`: `${A:+x${A}}` becomes
-//! `{A:+xVALUE}`.
+//! Docker supports defaults and required variables, but no other shell expansions, such as
+//! `${NAME:+text}`. It normally rejects them. However, if a valid variable follows in the same
+//! value, Docker just drops the first `$`, so `${A:+x${A}}` becomes `{A:+xVALUE}`.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Compute the value before the deploy, or write `$$` to leave the expression to a shell in the container:
+//! Compute the value in your deploy script, or write `$$` to leave the expression to a shell in the
+//! container. In this example, a plain default is enough:
 //!
 //! ```yaml good
 //! services:

@@ -1,9 +1,10 @@
-//! Deploy replaces variables twice.
+//! Detects a deploy command that substitutes variables twice, which undoes `$$` escapes.
 //!
 //! ## Why
 //!
-//! `docker stack config` prints `$$` as `$`. If its output is deployed, Docker replaces variables again, so
-//! the container gets a value of the deploying shell, or nothing.
+//! `docker stack config` turns `$$` into `$`. If you pipe its output to `docker stack deploy`,
+//! Docker substitutes variables a second time. A variable that was meant for the container then
+//! gets its value from the shell where you deploy, or becomes empty.
 //!
 //! ## Example
 //!
@@ -20,7 +21,8 @@
 //!
 //! ## Fix
 //!
-//! Give the files to `docker stack deploy` itself, or add `--skip-interpolation`:
+//! Pass the files directly to `docker stack deploy`, or add `--skip-interpolation` to
+//! `docker stack config`:
 //!
 //! ```sh deploy.sh good
 //! docker stack config --skip-interpolation -c stack.yml | docker stack deploy -c - shop

@@ -1,9 +1,10 @@
-//! Docker does not check a required variable.
+//! Detects a required variable that Docker won't enforce, because another variable follows it.
 //!
 //! ## Why
 //!
-//! If a value contains several variables, Docker reports an error only for the last one. If `A` is
-//! missing in `${A:?} ${B}`, Docker uses an empty string and prints no error.
+//! `${NAME:?}` should stop the deployment if `NAME` is missing. However, when a value contains
+//! several variables, Docker only reports an error for the last one. If `A` is missing in
+//! `${A:?} ${B}`, Docker silently uses an empty string.
 //!
 //! ## Example
 //!
@@ -21,7 +22,7 @@
 //!
 //! ## Fix
 //!
-//! Require the variable in a value of its own:
+//! Require the variable in a separate value, such as a top-level `x-required` key:
 //!
 //! ```yaml good
 //! x-required: ["${NAME:?}"]

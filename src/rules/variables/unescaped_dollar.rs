@@ -1,12 +1,14 @@
-//! Docker replaces a variable that the container needs.
+//! Detects a `$` that is meant for the container, but that Docker will substitute when you deploy.
 //!
 //! ## Why
 //!
-//! Docker replaces each `$NAME` with a variable of the shell that runs the deploy. If a variable is
-//! for the container, or `$` is a part of a password or of a hash such as `$apr1$…`, write `$$`.
-//! Otherwise the password `k7$Vq9tLm2Xw4` becomes `k7`.
+//! Docker replaces every `$NAME` in a stack file with a variable from the shell where you deploy,
+//! not from the container's environment. This also corrupts passwords and hashes that contain a
+//! dollar sign, such as `$apr1$…`. For example, the password `k7$Vq9tLm2Xw4` becomes `k7`.
 //!
 //! ## Example
+//!
+//! `DB_NAME` is only set in the container, so Docker replaces it with an empty string:
 //!
 //! ```yaml bad
 //! services:
@@ -18,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Double the dollar sign:
+//! Write `$$`, which Docker passes to the container as a single `$`:
 //!
 //! ```yaml good
 //! services:

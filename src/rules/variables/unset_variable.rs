@@ -1,9 +1,10 @@
-//! Variable has no value and no default.
+//! Detects a variable that isn't set and has no default.
 //!
 //! ## Why
 //!
-//! Docker uses an empty string instead, and prints no error. If an image, a port or a number needs
-//! the variable, Docker refuses the file. `docker stack deploy` does not read `.env`.
+//! Docker silently replaces an unset variable with an empty string. If that leaves an invalid
+//! image, port or number, Docker rejects the file. Setting the variable in `.env` isn't enough,
+//! because `docker stack deploy` doesn't read that file.
 //!
 //! ## Example
 //!
@@ -15,8 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Export the variable before the deploy, or write a default unless it is a secret. For this check, you can also use
-//! `--env-file FILE`:
+//! Export the variable before you deploy. If the value isn't a secret, you can give it a default
+//! instead:
 //!
 //! ```yaml good
 //! services:
@@ -24,7 +25,8 @@
 //!     image: "nginx:${TAG:-1.27}"
 //! ```
 //!
-//! If the deploy sets the variable, for example in CI, declare that in `swarm-plan.toml`:
+//! If the variable is set when you deploy, for example in CI, pass its value to swarm-plan with
+//! `--env-file FILE`, or declare it in `swarm-plan.toml`:
 //!
 //! ```toml
 //! given = ["TAG"]
@@ -32,8 +34,9 @@
 //!
 //! ## Details
 //!
-//! If swarm-plan found the stack by itself, the deploy can export any variable. The rule then reports
-//! only a name that nearly matches a variable that is set. `--strict` reports all of them.
+//! When swarm-plan discovers a stack automatically, it assumes that your deployment might export
+//! any variable. It then only reports likely typos, where the name is close to that of a variable
+//! which is set. To report every unset variable, pass `--strict`.
 //!
 //! ## Source
 //!

@@ -1,9 +1,10 @@
-//! Default of a variable contains another variable.
+//! Detects a variable that is nested in the default value of another variable.
 //!
 //! ## Why
 //!
-//! Docker does not replace variables in a default. In the container, `${A:-${B}}` becomes the text
-//! `${B}`. The default ends at the first `}`, so if `A` is set, a stray `}` follows its value.
+//! Docker doesn't substitute variables inside a default. If `A` is unset, `${A:-${B}}` becomes the
+//! literal text `${B}`. If `A` is set, its value is followed by a stray `}`, because Docker ends
+//! the expression at the first closing brace.
 //!
 //! ## Example
 //!
@@ -17,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Compute the value in the deploy script, or write it in full unless it is a secret:
+//! Compute the value in your deploy script. If it isn't a secret, you can instead write out the
+//! default in full:
 //!
 //! ```yaml good
 //! services:

@@ -1,12 +1,14 @@
-//! Variable is set, but does not reach Docker.
+//! Detects a variable that your deploy script sets, but doesn't pass to Docker.
 //!
 //! ## Why
 //!
-//! Docker sees only exported variables. An assignment or `source` does not export them, and `sudo`
-//! drops them unless it is configured otherwise. Docker then uses the default or an empty string,
-//! and prints no error.
+//! Docker only sees variables that are exported. Assigning a variable or loading it with `source`
+//! doesn't export it, and `sudo` drops even exported variables by default. Docker then silently
+//! uses the variable's default, or an empty string.
 //!
 //! ## Example
+//!
+//! The script sets `TAG` to 1.28 without exporting it, so Docker deploys 1.27.
 //!
 //! ```sh deploy.sh
 //! TAG=1.28
@@ -21,22 +23,24 @@
 //!
 //! ## Fix
 //!
-//! Export the variable, or run `set -a` before `source`:
+//! Export the variable. If you load variables with `source`, run `set -a` first to export all of
+//! them:
 //!
 //! ```sh deploy.sh good
 //! export TAG=1.28
 //! docker stack deploy -c stack.yml shop
 //! ```
 //!
-//! With `sudo`, name each variable, as in `sudo --preserve-env=TAG,PORT`. If sudoers only allows you certain
-//! commands, their rule needs the tag `SETENV:` for that. Avoid `sudo -E`, because sudo-rs, the default since
-//! Ubuntu 25.10, ignores it. A variable that relies on it gets an info-level finding.
+//! If you use `sudo`, list the variables to keep, as in `sudo --preserve-env=TAG,PORT`. If sudoers
+//! restricts you to certain commands, their entry needs the `SETENV:` tag to allow this. Avoid
+//! `sudo -E`, because it is ignored by sudo-rs, the default since Ubuntu 25.10. A variable that
+//! relies on `sudo -E` gets an info-level finding.
 //!
 //! ## Details
 //!
-//! The rule also reports a variable without a default that the env file of one environment sets, and that
-//! of another does not. And it reports a command that deploys a stack without the env file that another command
-//! for that stack loads.
+//! The rule also reports a variable that has no default, and is set in one environment's env file
+//! but missing from another's. If several commands deploy the same stack, it reports a command that
+//! doesn't load the env file that another one uses.
 //!
 //! ## Source
 //!

@@ -1,11 +1,13 @@
-//! `~` does not become the expected home directory.
+//! Detects a `~` in a path that won't expand to the home directory that you expect.
 //!
 //! ## Why
 //!
-//! Docker replaces `~` with the variable `HOME`. If `HOME` is not set, as in many CI jobs, Docker
-//! reads the path as a relative one and mounts the wrong directory.
+//! Docker replaces `~` with the value of `HOME` in the shell where you deploy. If `HOME` isn't set,
+//! as in many CI jobs, Docker treats the path as relative and mounts the wrong directory.
 //!
 //! ## Example
+//!
+//! This stack is deployed without `HOME`:
 //!
 //! ```yaml bad
 //! services:
@@ -14,8 +16,8 @@
 //!     volumes: ["~/data:/data"]
 //! ```
 //!
-//! A shell reads `~anna` as the home directory of Anna. Docker replaces only `~`, with the home
-//! directory of the user who deploys: `~anna/data` becomes `/home/benanna/data`.
+//! In a shell, `~anna` means Anna's home directory. Docker only replaces the `~`, so if Ben deploys
+//! the stack, `~anna/data` becomes `/home/benanna/data`.
 //!
 //! ```console
 //! $ export HOME=/home/ben
@@ -30,7 +32,7 @@
 //!
 //! ## Fix
 //!
-//! Write the full path:
+//! Replace `~` with the absolute path of the directory:
 //!
 //! ```yaml good
 //! services:

@@ -1,13 +1,15 @@
-//! Docker reads a variable differently than expected.
+//! Detects a variable that Docker will interpret differently than you might expect.
 //!
 //! ## Why
 //!
-//! Docker uses other rules than a shell. It prints no error, and the container gets a wrong value.
+//! Docker's variable syntax looks like a shell's, but follows different rules. In the cases below,
+//! the container gets the wrong value, and Docker doesn't print an error.
 //!
 //! ## Example
 //!
-//! Docker reads `-` and `?` after a name as in `${HOST-default}`. The text after it is a default or
-//! a message, not a part of the value:
+//! Even without braces, Docker treats a `-` or `?` after a variable's name as the start of a
+//! default or an error message. It reads this value like `${HOST-default}`, instead of joining the
+//! host and the port:
 //!
 //! ```yaml bad
 //! services:
@@ -17,7 +19,8 @@
 //!       ADDRESS: $HOST-$PORT
 //! ```
 //!
-//! Docker replaces variables only in values, not in keys. This label has a dollar sign in its name:
+//! Docker substitutes variables in values, but not in keys. The name of this label will contain the
+//! literal text `${NAME}`:
 //!
 //! ```yaml bad
 //! services:
@@ -28,8 +31,8 @@
 //!         com.example.${NAME}.on: "yes"
 //! ```
 //!
-//! Docker looks for `-` before it looks for `?`. Here it finds a variable `TAG:?set` with the
-//! default `it`, so nothing is required:
+//! Docker looks for `-` before it looks for `?`. It reads this expression as a variable named
+//! `TAG:?set` with the default `it`, so `TAG` is neither used nor required:
 //!
 //! ```console
 //! $ export TAG=1.27
@@ -41,8 +44,8 @@
 //!     image: "nginx:${TAG:?set-it}"
 //! ```
 //!
-//! A variable without a value, or with `""`, gets the value of the shell that runs the deploy. This
-//! can be a private token:
+//! If an `environment` entry has no value or is `""`, Docker fills it in from the shell where you
+//! deploy. This can pass a private value, such as a token, to the container:
 //!
 //! ```console
 //! $ export HTTP_PROXY=http://proxy.example.com:3128
@@ -58,7 +61,7 @@
 //!
 //! ## Fix
 //!
-//! Put the name in braces:
+//! Put each variable's name in braces:
 //!
 //! ```yaml good
 //! services:
@@ -68,7 +71,7 @@
 //!       ADDRESS: ${HOST:-localhost}-${PORT:-80}
 //! ```
 //!
-//! Write the message without `-`:
+//! Don't use `-` in the error message of a required variable:
 //!
 //! ```yaml good
 //! services:
@@ -76,8 +79,9 @@
 //!     image: "nginx:${TAG:?set it}"
 //! ```
 //!
-//! Unset the variable before the deploy, or remove the line from the file. For a variable in a key,
-//! write the list form, in which the whole entry is a value:
+//! To keep an empty variable from being filled in, unset it in your shell before you deploy, or
+//! remove the entry. To use a variable in a key, switch to the list syntax, in which the whole
+//! entry is a value:
 //!
 //! ```yaml good
 //! services:
