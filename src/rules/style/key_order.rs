@@ -1,8 +1,9 @@
-//! Top-level keys are not in the usual order.
+//! Detects top-level keys that aren't in the conventional order.
 //!
 //! ## Why
 //!
-//! Readers expect the services first, and the networks, volumes and other objects below them.
+//! A stack file is easier to read if its services come first, followed by the networks, volumes and
+//! other objects that they use. The order makes no difference to Docker.
 //!
 //! ## Example
 //!
@@ -17,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Put the services first:
+//! Move `services` above `volumes`:
 //!
 //! ```yaml good
 //! services:

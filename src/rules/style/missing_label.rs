@@ -1,9 +1,9 @@
-//! Required label is missing.
+//! Detects a service that lacks a label which your settings require.
 //!
 //! ## Why
 //!
-//! `require` in the settings lists the labels that each service of a team must have, such as its
-//! owner or a contact.
+//! Some teams want every service to have certain labels, such as an owner or a contact. To enforce
+//! this, list the labels in this rule's `require` option in `swarm-plan.toml`.
 //!
 //! ## Example
 //!

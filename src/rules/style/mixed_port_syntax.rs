@@ -1,8 +1,8 @@
-//! Ports use both the short and the long form.
+//! Detects a stack that uses both the short and the long syntax for ports.
 //!
 //! ## Why
 //!
-//! A file with only one form is easier to read and to search.
+//! Ports are easier to read and search for if they are all written in the same way.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Use one form:
+//! Choose one syntax and use it for every port. This example switches to the long syntax:
 //!
 //! ```yaml good
 //! services:

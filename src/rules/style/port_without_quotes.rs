@@ -1,9 +1,9 @@
-//! Port is not in quotes.
+//! Detects a port mapping that isn't in quotes.
 //!
 //! ## Why
 //!
-//! Docker reads the port correctly. Other programs follow YAML 1.1, where `22:22` is a number in
-//! base 60.
+//! Docker reads an unquoted port mapping correctly, but other tools might not. A parser that
+//! follows YAML 1.1 reads a value such as `22:22` as a number in base 60.
 //!
 //! ## Example
 //!

@@ -1,8 +1,9 @@
-//! Services are not in alphabetical order.
+//! Detects services that aren't in alphabetical order.
 //!
 //! ## Why
 //!
-//! Readers find a service faster in a sorted file, and there are fewer merge conflicts.
+//! Sorting the services makes them easier to find, and reduces merge conflicts when several people
+//! add new ones.
 //!
 //! ## Example
 //!
@@ -16,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Sort the services:
+//! Sort the services by name:
 //!
 //! ```yaml good
 //! services:

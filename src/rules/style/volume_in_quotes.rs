@@ -1,9 +1,9 @@
-//! Volume has unnecessary quotes.
+//! Detects unnecessary quotes around an entry in a service's `volumes`.
 //!
 //! ## Why
 //!
-//! Both forms mean the same. Most paths are easier to read without quotes. This rule is for teams
-//! that agreed on it.
+//! The quotes make no difference to Docker, and most paths are easier to read without them. Enable
+//! this rule if your team prefers that style.
 //!
 //! ## Example
 //!
