@@ -104,8 +104,6 @@ configs: {jobs: {file: jobs.yml}}
 
 #[test]
 fn diff_names_the_callers_only_if_the_service_is_down() {
-    let line =
-        "Used by shop_api. Requests to shop.example.org might fail while no task is running.";
     let placed = "deploy: {placement";
     for nodes in ["", " -n cluster.yml"] {
         for (before, after, is_down) in [
@@ -123,11 +121,8 @@ fn diff_names_the_callers_only_if_the_service_is_down() {
             let folder =
                 Repository::with(&[("old.yml", &old), ("new.yml", &new), ("cluster.yml", NODES)]);
             let output = folder.run(&format!("diff -s shop old.yml new.yml{nodes}")).out;
-            assert_eq!(
-                affected(&output, " shop_db ").as_deref(),
-                is_down.then_some(line),
-                "{output}"
-            );
+            let names_users = output.contains("which affects shop.example.org and api");
+            assert!(output.contains(" db will ") && names_users == is_down, "{output}");
         }
     }
 }

@@ -253,7 +253,10 @@ fn reports_and_commands_decide_no_verdict() {
     // The results of these commands don't follow from a list of findings.
     let mut found = files_with(r"clean_if\(", &["Outcome::clean_if("]);
     found.sort();
-    assert_eq!(found, ["cli/convert/mod.rs", "cli/outcome.rs", "cli/ports.rs", "cli/watch/mod.rs"]);
+    assert_eq!(
+        found,
+        ["cli/convert/mod.rs", "cli/lsp.rs", "cli/outcome.rs", "cli/ports.rs", "cli/watch/mod.rs"]
+    );
 }
 
 #[test]

@@ -673,7 +673,7 @@ fn a_snapshot_gives_the_same_diff_as_the_running_swarm() {
         let diff = ["diff", "-s", "shop", &stack, "--images=false", "--format", format];
         let live = out(&run(&[&diff[..], &["--live", "-H", &host]].concat()));
         let saved = out(&run(&[&diff[..], &["--snapshot", &file]].concat()));
-        assert!(live.contains("shop_web"), "{live}");
+        assert!(live.contains("web") && (format == "json" || !live.contains("=sha256:")), "{live}");
         assert_eq!(saved.replace(&file, &host), live, "{format}");
     }
 }

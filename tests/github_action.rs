@@ -199,7 +199,7 @@ fn updates_its_pull_request_comment_instead_of_adding_another() {
     job.run();
     let last = job.comments();
     assert_eq!((last.len(), &last[0]), (2, &first[0]));
-    assert!(last[1].contains("api and web will restart"), "{}", last[1]);
+    assert!(last[1].contains("2 services will restart"), "{}", last[1]);
     let requests = job.github.lock().unwrap().requests.join(" ");
     assert_eq!(requests, "GET POST GET GET PATCH");
 }
@@ -652,7 +652,7 @@ fn push(job: &Job, commands: &str, in_clone: &str) -> [(i32, String); 2] {
 fn a_good_push_and_the_revert_of_a_refused_one_pass() {
     let job = with_database();
     for (commands, expected, words) in [
-        ("sed -i.old s/1.26/1.27/ stack.yml; git commit -qam good", 0, "the new image"),
+        ("sed -i.old s/1.26/1.27/ stack.yml; git commit -qam good", 0, "web will restart"),
         ("sed -i.old s/:16/:17/ stack.yml; git commit -qam bad", 1, "error: PostgreSQL"),
         ("git revert --no-edit HEAD", 0, "probably never ran"),
     ] {
@@ -703,8 +703,7 @@ fn the_comment_has_each_finding_once_at_the_level_of_its_annotation() {
     for (only_new, old) in [("true", 0), ("false", 1)] {
         let (code, log) = job.run_with(&[("SWARM_PLAN_ONLY_NEW", only_new)]);
         let comment = job.comments().remove(0);
-        let counts =
-            ["###", "### ❌", "error: PostgreSQL 17", "warning", "`MAIL_PASSWORD`", "Jd6-"];
+        let counts = ["###", "### ❌", "❌ PostgreSQL 17", "warning", "`MAIL_PASSWORD`", "Jd6-"];
         assert_eq!(counts.map(|it| comment.matches(it).count()), [1, 1, 1, 0, old, 0], "{comment}");
         let annotations = ["::error ", "::warning "].map(|it| log.matches(it).count());
         assert_eq!((code, annotations), (1, [1 + old, 0]), "{log}");

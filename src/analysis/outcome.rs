@@ -281,6 +281,16 @@ impl DeployStatus {
         if is_lost || is_disturbed { Self::of_concern(is_lost) } else { Self::Works }
     }
 
+    /// Returns this sign, or a tick if its cause `is_excused`.
+    pub(crate) fn unless(self, is_excused: bool) -> Self {
+        if is_excused { Self::Works } else { self }
+    }
+
+    /// Returns this sign, but only a risk in place of a failure that is not certain.
+    pub(crate) fn with_certainty(self, is_certain: bool) -> Self {
+        self.min(Self::of_concern(is_certain))
+    }
+
     /// The sign of the maintenance of a swarm whose deploy has this sign. The risks of the deploy do not count.
     pub(crate) fn with_maintenance(
         self,

@@ -94,7 +94,7 @@ fn ports_names_what_can_hide_a_port() {
 }
 
 #[test]
-fn every_form_of_diff_has_the_section() {
+fn every_form_of_diff_has_the_section_on_request() {
     let old = format!("{PLAIN}{WITH_SECRET}");
     let script = "docker stack deploy -c stack.yml shop\ndocker stack deploy -c blog.yml blog\n";
     let folder = repository(&[("deploy.sh", script), ("stack.yml", &old), ("blog.yml", PLAIN)]);
@@ -103,10 +103,7 @@ fn every_form_of_diff_has_the_section() {
     for sides in ["--git main", "--git main shop", "--git main --changed", "old.txt stack.yml"] {
         for format in ["human", "markdown"] {
             let report = folder.run(&format!("diff {sides} --format {format}")).out;
-            assert!(report.contains("\nNot checked: the new image"), "{report}");
-            let gap =
-                if sides.contains("--git") { "1 external secret" } else { "external secret key" };
-            assert_eq!(report.matches(gap).count(), 1, "{report}");
+            assert!(report.contains("1.4 → 1.5") && !report.contains("Not checked"), "{report}");
             let report = folder.run(&format!("diff {sides} --format {format} --show all")).out;
             assert_eq!(report.matches("external secret key").count(), 1, "{report}");
         }

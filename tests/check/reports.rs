@@ -110,8 +110,8 @@ const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["stack.yml"], 41),
     ("output/many", "check", &[], 45),
     ("plan/healthy", "plan", SHOP, 12),
-    ("plan/blocked", "plan", SHOP, 24),
-    ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 2),
+    ("plan/blocked", "plan", SHOP, 25),
+    ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 3),
     ("ports/published", "ports", SHOP, 14),
 ];
 

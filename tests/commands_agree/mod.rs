@@ -10,8 +10,8 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::support::Repository;
 pub use crate::support::repository;
+use crate::support::{Repository, verdict};
 
 const NODES: &str = "\
 nodes:
@@ -70,7 +70,7 @@ fn findings_of_the_old_side_are_not_reported() {
     let folder =
         changed(DATABASE, &format!("# A new line.\n{}", DATABASE.replace("15.8", "15.10")));
     assert_eq!(introduced(&folder), [""; 0]);
-    assert!(folder.run("diff --git main").out.starts_with('✓'));
+    assert!(verdict(&folder.run("diff --git main").out).starts_with('✓'));
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_service_that_loses_its_data_gets_no_green_tick() {
     for new in [renamed, moved, excluded] {
         let output = changed(DATABASE, &new).run("diff --git main");
         assert!(
-            output.out.starts_with('!') && output.out.contains("without its data"),
+            verdict(&output.out).starts_with('!') && output.out.contains("without its data"),
             "{output:?}"
         );
         assert_eq!(output.code, 0);
@@ -97,7 +97,7 @@ fn only_an_error_that_stops_tasks_fails_a_diff() {
     let password = changed(&web(""), &web("    environment: {API_PASSWORD: Kx9-vTq27LmW}\n"));
     let output = password.run("diff --git main");
     assert!(
-        output.out.starts_with('!') && output.out.contains("secret-in-environment"),
+        verdict(&output.out).starts_with('!') && output.out.contains("secret-in-environment"),
         "{output:?}"
     );
     assert!(output.code == 0 && !output.out.contains("Kx9"), "{output:?}");
@@ -131,9 +131,8 @@ fn a_change_to_an_unknown_value_is_not_predicted() {
     let folder = changed(&web(""), &web("").replace("1.4", "${TAG}"));
     let output = folder.run("diff --git main");
     assert!(
-        output.out.starts_with(
-            "? work: web might restart; the effect on `work_web` depends on the value of `TAG`"
-        ),
+        output.out.contains("? web might restart, depending on the value of `TAG`")
+            && verdict(&output.out).starts_with('?'),
         "{output:?}"
     );
 }
@@ -299,7 +298,7 @@ fn the_changes_of_several_stacks_are_saved_and_shown_as_one_page() {
     folder.write("wiki.yml", web("    working_dir: /a\n"));
     folder.write("blog.yml", web("    working_dir: /<b>\n"));
     let page = folder.run("diff --git HEAD --format html").out;
-    assert!(page.contains("wiki_web") && page.contains("/&lt;b&gt;"), "{page}");
+    assert!(page.contains("wiki (wiki.yml)") && page.contains("/&lt;b&gt;"), "{page}");
     assert_eq!(page.matches("<main").count(), 1);
     assert_eq!(folder.run("diff --git HEAD --output saved.json").code, 0);
     assert_eq!(folder.run("diff --git HEAD --check saved.json").code, 0);

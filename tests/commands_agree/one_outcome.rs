@@ -112,7 +112,7 @@ fn a_revision_follows_links() {
     let folder = repository(&[("stack.yml", WITH_CONFIG), ("shared/site.conf", "workers = 2\n")]);
     symlink("shared", folder.path().join("conf")).unwrap();
     commit(folder.path());
-    assert!(folder.run("diff --git main stack.yml").out.contains(": no changes\n"));
+    assert!(folder.run("diff --git main stack.yml").out.contains("✓ no changes\n"));
     folder.write("shared/site.conf", "workers = 4\n");
     let done = folder.run("diff --git main");
     assert!(done.code == 1 && done.out.contains("config-content-changed"), "{done:?}");
@@ -128,7 +128,10 @@ fn filtered_content_is_unknown() {
     ]);
     folder.write("conf/site.conf", "workers = 2\n");
     let done = folder.run("diff --git main stack.yml");
-    assert!(done.code == 0 && done.out.contains("Not checked: the content of"), "{done:?}");
+    assert!(
+        done.code == 0 && done.out.contains("whose earlier content a Git filter hides"),
+        "{done:?}"
+    );
 }
 
 #[test]
@@ -156,9 +159,9 @@ fn an_untouched_stack_that_can_be_deployed_takes_no_line() {
         repository(&[("deploy.sh", script), ("a.yml", broken), ("b.yml", "services: {}\n")]);
     folder.write("b.yml", "services: {web: {image: 'example/web:1'}}\n");
     let all = folder.run("diff --git main").out;
-    assert!(all.starts_with('✓') && !all.contains("shop"), "{all}");
+    assert!(all.contains("\n✓ ") && !all.contains("shop"), "{all}");
     assert!(folder.run("check").out.contains("working_dir"));
-    assert!(folder.run("diff --git main --changed").out.starts_with('✓'));
+    assert!(folder.run("diff --git main --changed").out.contains("\n✓ "));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use serde_json::Value;
 use swarm_plan::rules;
 
-use crate::support::{Case, Repository, Sweep, examples, repository, rule_fixtures};
+use crate::support::{Case, Repository, Sweep, examples, repository, rule_fixtures, verdict};
 
 /// Returns a repository whose last commit has the earlier version of the stack, if there is one.
 fn checkout(case: &Case) -> Repository {
@@ -37,7 +37,7 @@ fn checkout(case: &Case) -> Repository {
 /// Returns the sign of a command, or `None` if it cannot use its input.
 fn sign(folder: &Repository, command: &str) -> Option<char> {
     let output = folder.run(command);
-    let first = output.out.chars().next().filter(|it| "✓!".contains(*it));
+    let first = verdict(&output.out).chars().next().filter(|it| "✓!".contains(*it));
     (output.code < 2).then(|| first.unwrap_or('✗'))
 }
 
@@ -74,7 +74,10 @@ fn signs_agree_with_what_each_rule_stops() {
         // What follows from an earlier version is not known to `check`.
         let commands = if case.old.is_some() { &["plan"][..] } else { &["plan", "diff HEAD"] };
         for command in commands {
-            if let Some(sign) = sign(&folder, command).filter(|it| !allowed.contains(*it)) {
+            // Without a change, `diff` only objects to a deploy that fails.
+            let is_excused = |sign| *command != "plan" && sign == '✓' && allowed != "✗";
+            let is_wrong = |sign: &char| !allowed.contains(*sign) && !is_excused(*sign);
+            if let Some(sign) = sign(&folder, command).filter(is_wrong) {
                 writeln!(wrong, "{id}: `{command}` gives {sign}, not one of {allowed}").unwrap();
             }
         }

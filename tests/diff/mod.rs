@@ -327,7 +327,7 @@ fn saved_diff_is_refused_after_the_swarm_changes() {
     fs::write(folder.path().join("swarm.json"), moved).unwrap();
     let refused = diff(&["--check", "plan.json"]);
     assert_eq!(refused.status.code(), Some(1));
-    assert!(refused.stdout.is_empty());
+    assert!(String::from_utf8_lossy(&refused.stdout).contains("✗"));
     let printed = String::from_utf8_lossy(&refused.stderr);
     assert!(
         printed.contains("service shop_cache was updated after the changes were saved (43 → 99)"),

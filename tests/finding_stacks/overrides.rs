@@ -104,7 +104,8 @@ fn an_unreadable_directory_is_an_error() {
     allow(dir.path().join("closed"), 0o755);
     assert_eq!(code(&output), 2, "{}", err(&output));
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
-    assert_eq!(out(&output).lines().next(), Some("✓ no problems found in stack.yml"));
+    let verdict = "✗ some inputs could not be read or fixed; no problems found in stack.yml";
+    assert_eq!(out(&output).lines().next(), Some(verdict));
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn a_failed_lookup_makes_no_claim() {
 fn an_outage_of_the_registry_gets_no_tick() {
     let (_, project) =
         deployed(Some("old"), |_| error(500, "dial tcp: connect: connection refused"));
-    project.run(DIFF).says("! shop").says("digest");
+    project.run(DIFF).says("! 1 warning").says("digest");
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn a_new_secret_that_does_not_exist_gets_a_fix() {
     folder.write("stack.yml", stack.replace("v1", "v2"));
     let report = folder.run("diff --git main stack.yml").out;
     assert!(report.contains("docker secret create key_v2 FILE"), "{report}");
-    assert!(report.contains("secrets key_v2  added"), "{report}");
+    assert!(report.contains("secrets: key_v1 → key_v2"), "{report}");
 }
 
 #[test]
@@ -59,6 +59,6 @@ fn the_row_of_an_unchanged_stack_says_why_it_fails() {
     ]);
     folder.write("a.yml", format!("# The shop\n{WEB}"));
     let report = folder.run("diff --git main").out;
-    assert!(report.starts_with("✗ a: "), "{report}");
+    assert!(report.ends_with("will still break a\n"), "{report}");
     assert!(report.contains("if `m1` fails, a task of `web` will not be replaced"), "{report}");
 }

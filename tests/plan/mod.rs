@@ -752,7 +752,7 @@ fn survive_setting_of_every_stack_applies() {
         assert_eq!(folder.run(command).code, 0);
         folder.write(&format!("{strict}/swarm-plan.toml"), "[plan]\nsurvive = ['w1']\n");
         let output = folder.run(command);
-        assert!(output.code == 1 && output.out.contains("survive w1"), "{strict}: {output:?}");
+        assert!(output.code == 1 && output.out.contains("if `w1` fails"), "{strict}: {output:?}");
     }
 }
 

@@ -21,7 +21,11 @@ fn constraints_of_a_global_service_start_and_stop_tasks() {
     let manager = Manager::with(&global("node.role == manager"));
     manager.state().task("shop_web.0 n1 running running");
     manager.folder.write("stack.yml", global("node.role == worker"));
-    expect(&manager.run(DIFF), 0, &["no restart", "2 tasks will start and 1 task will stop"]);
+    expect(
+        &manager.run(DIFF),
+        0,
+        &["without a restart", "2 tasks will start and 1 task will stop"],
+    );
 }
 
 #[test]
@@ -38,7 +42,7 @@ fn reports_findings_that_a_change_causes_on_other_lines() {
     let manager = Manager::with(&database(""));
     manager.state().task("shop_web.1 n1 running running");
     manager.folder.write("stack.yml", database("    hostname: db\n"));
-    expect(&manager.run(DIFF), 0, &["hostname", "(existing problem)"]);
+    expect(&manager.run(DIFF), 0, &["hostname", "(not new)"]);
 }
 
 #[test]
@@ -102,11 +106,7 @@ fn compares_the_whole_swarm_with_a_repository() {
     manager.folder.write("deploy.sh", "docker stack deploy -c stack.yml shop\n");
     manager.state().task("shop_web.1 n1 running running");
     let command = "diff --live --exit-code";
-    expect(
-        &manager.run(command),
-        0,
-        &["the swarm matches the stack files", "Not checked:", "variable TAG"],
-    );
+    expect(&manager.run(command), 0, &["✓ no changes, unless TAG has changed"]);
     manager.state().set_last("failed");
     manager.state().task("shop_web.1 - pending running no suitable node");
     expect(&manager.run(command), 1, &["0 of 1 task runs: no suitable node", "not: ✓"]);
@@ -117,6 +117,6 @@ fn compares_the_whole_swarm_with_a_repository() {
     expect(
         &manager.run(command),
         1,
-        &["shop_site content", "stray was created by hand", "shop_web image"],
+        &["config site has changed", "stray was created by hand", "image: other:1"],
     );
 }

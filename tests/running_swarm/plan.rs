@@ -36,7 +36,7 @@ fn a_task_on_a_dead_node_does_not_count_as_running() {
     manager.state().task("shop_web.1 n3 running running");
     manager.state().set_down(2);
     manager.folder.write("stack.yml", "services:\n  web: {image: \"web:2\"}\n");
-    expect(&manager.run("diff --live -s shop -c stack.yml"), 0, &["1 task, down for"]);
+    expect(&manager.run("diff --live -s shop -c stack.yml"), 0, &["will restart and be down for"]);
 }
 
 #[test]

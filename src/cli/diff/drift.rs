@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::plan::diff::Outcome;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -104,6 +105,14 @@ impl SwarmOverview {
             {
                 self.troubles.push((name.to_owned(), missing(&self.swarm, service, &ended)));
             }
+        }
+
+        // The last deploy had values for the variables that are not set here, and those are no difference.
+        let undecided = diff
+            .changes()
+            .filter(|it| it.outcome == Outcome::Unknown && !differences.contains_key(&it.name));
+        for change in undecided.filter(|it| !it.depends_on.is_empty()) {
+            stack.assume_same_values(Namespace(diff.name).strip(&change.name), &change.depends_on);
         }
 
         // The section about the swarm has the state of these services.

@@ -116,7 +116,9 @@ fn help_for_option(option: &str, stack: &Stack) -> String {
         }
         "-e" | "--env" => "remove the option, and export the variable first".to_owned(),
         "-f" | "--file" | "--compose" => format!("replace {name} with `-c`"),
-        "--remove-orphans" => format!("replace {name} with `--prune`"),
+        "--remove-orphans" => {
+            "remove the option; only `--prune` removes services that are not in the file".to_owned()
+        }
         "--wait" => format!("replace {name} with `--detach=false`"),
         "--build" => "remove the option, and build and push the images first".to_owned(),
         "-p" | "--project-name" | "--name" | "--stack" => {

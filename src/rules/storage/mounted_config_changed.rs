@@ -121,11 +121,13 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         }
 
         let guessed_stack = guessed_stack(diff, deployment.stack);
-        let restart = SuggestedCommand::docker(&swarm, "service update --force")
-            .service(&Namespace(deployment.name).name_of(key), guessed_stack);
         let hint = stack_placeholder_hint(guessed_stack);
-        let help = SuggestedAction::Restart(Workload::of(service, deployment.stack))
-            .advise(format!("run `{restart}` after the deploy{hint}"));
+        let help =
+            SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(format!(
+                "run `{}` after the deploy{hint}",
+                SuggestedCommand::docker(&swarm, "service update --force")
+                    .service(&Namespace(deployment.name).name_of(key), guessed_stack)
+            ));
         finding.help(format!("{help}\nor use a config with a new name"));
     }
 }

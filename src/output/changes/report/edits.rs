@@ -84,7 +84,10 @@ impl<'a> EditWriter<'a> {
         }
         let mut unwritten: Vec<_> = fields
             .iter()
-            .filter(|(field, shown)| !edits.iter().any(|it| explains(it, field, shown)))
+            .filter(|(field, shown)| {
+                follows_variable(shown, old, new)
+                    || !edits.iter().any(|it| explains(it, field, shown))
+            })
             .collect();
 
         let mut lines = written::take_moved_labels(&mut edits);
@@ -231,6 +234,13 @@ fn explains(edit: &SettingEdit, field: &diff::Field, shown: &FieldChangeJson) ->
             edit.new.is_none_or(|it| !it.span.contains(span) && !span.contains(it.span))
         });
     is_same_setting(edit, shown) && !is_elsewhere
+}
+
+/// Whether a field is written the same on both sides, with a variable. An edit of a neighboring key does not explain it.
+fn follows_variable(field: &FieldChangeJson, old: Option<&Setting>, new: Option<&Setting>) -> bool {
+    let (key, _) = resolved::key_and_item(field);
+    let [old, new] = [old, new].map(|it| it?.at(key));
+    old == new && new.is_some_and(|it| !variables_in(it).is_empty())
 }
 
 fn uses_variable(edit: &SettingEdit) -> bool {

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::value::sha256;
 
 use crate::change::settings::has_named_entries;
 use crate::deploy::relative;
@@ -106,7 +107,10 @@ fn text(field: &FieldChangeJson, value: &Value) -> String {
     match value {
         // The comparison has `false` for a name without `=`. A literal `false` is a string.
         Value::Bool(_) if field.path.contains(".Env[") => "(no value)".to_owned(),
-        Value::String(text) if text == SAVED_AS_HASH => "***".to_owned(),
+        // The hash of a short password would give it away.
+        Value::String(text) if text == SAVED_AS_HASH || sha256::digits(text).is_some() => {
+            "***".to_owned()
+        }
         Value::String(path) if field.path.ends_with("].Source") => short_path(path),
         _ => written(value, field.unit),
     }

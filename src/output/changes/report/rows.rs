@@ -270,6 +270,8 @@ impl RowBuilder<'_> {
             _ if review.is_old_guessed && is_service => {
                 change.key.as_ref().is_none_or(|it| self.writer.is_edited(it))
             }
+            // Only a deploy that succeeds repeats an unchanged job.
+            Outcome::Restart if change.fields.is_empty() => self.reviewed.diff.succeeds(),
             // A finding explains the rejection, which has no edit if the base had it too.
             Outcome::Fails => {
                 !change.fields.is_empty()

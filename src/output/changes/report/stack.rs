@@ -22,6 +22,7 @@ use crate::output::changes::{RejectedComparison, ReviewedComparison, View, left,
 use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::views::order::CaptionedLines;
 use crate::output::{About, PlanFormat, few};
+use crate::rules::framework::change::ChangeDoubt;
 
 /// The kinds of inputs that have to exist before the deploy.
 const REQUIRED: [GapKind; 4] = [
@@ -216,6 +217,15 @@ impl ComparedStack {
     /// Removes the row that only describes the state of the service with this key.
     pub(crate) fn forget_state(&mut self, service: &str) {
         self.rows.retain(|it| it.effect.kind != EffectKind::Noted || !it.is_of_service(service));
+    }
+
+    /// Removes the row of a service that only changes if these `variables` do, and the doubt about them.
+    pub(crate) fn assume_same_values(&mut self, service: &str, variables: &BTreeSet<String>) {
+        self.rows.retain(|it| !it.is_of_service(service));
+        self.problems.retain(|problem| {
+            !problem.finding.as_ref().is_some_and(|it| matches!(it.doubt, ChangeDoubt::ShownInRows))
+        });
+        self.image_variables.extend(variables.iter().cloned());
     }
 
     /// Adds a sentence to the row of the service with this key.

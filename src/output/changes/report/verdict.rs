@@ -225,7 +225,7 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
     match names.len() {
         0 => "no changes".to_owned(),
         1..=MAX_VARIABLES => format!("no changes, unless {} has changed", either(&names)),
-        many => format!("no changes, unless one of {many} variables in image names has changed"),
+        many => format!("no changes, unless one of {many} variables has changed"),
     }
 }
 

@@ -96,16 +96,12 @@ impl<'a> MaintenanceReport<'a> {
 
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
-        let start = if is_resumed && !maintenance.has_pending {
-            DeployStatus::default()
-        } else {
-            extras.sign
-        };
+        let start = extras.sign.unless(is_resumed && !maintenance.has_pending);
         let deploy_fails = start == DeployStatus::Fails;
 
         // With an inventory that was only half understood, no step fails for certain.
-        let worst = DeployStatus::of_concern(extras.half_read_inventory.is_none());
-        let signs = steps.iter().map(|it| it.sign().min(worst));
+        let signs =
+            steps.iter().map(|it| it.sign().with_certainty(extras.half_read_inventory.is_none()));
         let sign = start.with_maintenance(!extras.assumed.is_empty(), signs);
 
         Self {

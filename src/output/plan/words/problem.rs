@@ -153,6 +153,12 @@ impl SimulatedProblem {
             return;
         }
 
+        // The notes of the simulation say the same as Docker's error, and name the nodes.
+        if !self.block.notes.is_empty() {
+            let FindingBlock { notes, pinned_notes, docker_notes, .. } = finding;
+            notes.retain(|it| !docker_notes.contains(it));
+            pinned_notes.retain(|it| !docker_notes.contains(it));
+        }
         for note in &self.block.notes {
             if !finding.notes.contains(note) && !finding.pinned_notes.contains(note) {
                 finding.pinned_notes.push(note.clone());
@@ -162,7 +168,13 @@ impl SimulatedProblem {
         for fix in &self.block.help {
             let action = fix.text.trim_start_matches("or ");
             let is_known = |own: &HelpLine| {
-                own.text.contains(action) && fix.commands.iter().all(|it| own.text.contains(it))
+                let sets_same_key = own
+                    .text
+                    .split('`')
+                    .nth(1)
+                    .is_some_and(|it| it.contains(": ") && action.contains(it));
+                (own.text.contains(action) || sets_same_key)
+                    && fix.commands.iter().all(|it| own.text.contains(it))
             };
             if action != CORRECT_CONSTRAINT && !finding.help.iter().any(is_known) {
                 let prefix = if finding.help.is_empty() { "" } else { "or " };

@@ -143,7 +143,7 @@ impl StackTraits {
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path
-            || self.is_draft_of(other)
+            || tie != Tie::Nodes && self.is_draft_of(other)
             || self.is_like(other, tie)
             || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
     }

@@ -28,4 +28,4 @@ git checkout -q .
 sed -i s/api.example/data.example/ stack.yml
 gates 1
 printf '[rules]\nroute-removed = "off"\n' > swarm-plan.toml
-gates 0; says '^✓'
+gates 0; verdict ✓
