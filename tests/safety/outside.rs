@@ -84,7 +84,7 @@ fn outside_files_still_count() {
     let repository = repository();
     repository.write("stack.yml", format!("{STACK}    env_file: ../outside.env\n"));
     let said = repository.run("diff --git HEAD");
-    assert!(said.out.contains("↻ restart"), "{said:?}");
+    assert!(said.out.contains("web will restart"), "{said:?}");
     assert!(said.err.contains("outside.env") && said.err.contains("--show-secrets"), "{said:?}");
     assert!(repository.run("diff --git HEAD --show-secrets").out.contains("CANARY"));
 }
