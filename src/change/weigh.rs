@@ -194,7 +194,7 @@ fn might_stop(finding: &Finding, diff: &Diff) -> bool {
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
 fn is_aside(finding: &Finding, diff: &Diff) -> bool {
     let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
-    !finding.is_new() && !(finding.harms_new_tasks() && is_deployed())
+    !(finding.is_new() || finding.harms_new_tasks() && is_deployed())
 }
 
 fn is_about(finding: &Finding, change: &Change) -> bool {

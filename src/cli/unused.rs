@@ -74,7 +74,9 @@ pub(super) fn run(
     let swarm = args.engine.selection();
     match args.format {
         ListFormat::Json => {
-            kept.iter().for_each(|it| terminal::tell(it));
+            if let Some(kept) = &kept {
+                terminal::tell(kept);
+            }
             report.json_for(&swarm, terminal.out())?;
         }
         ListFormat::Human if global.quiet => {}

@@ -74,7 +74,6 @@ impl Comparison<'_> {
 
 impl StackChange {
     /// Renders the comparison of one stack in the given format.
-    #[expect(clippy::needless_pass_by_value, reason = "part of the released API")]
     pub fn compared(
         about: About,
         is_new: bool,

@@ -202,7 +202,8 @@ fn new_variables(stack: &Stack, sources: &Sources, old: &OldState) -> BTreeSet<S
 
 /// Returns the name after each `$` in some files, and what follows that name inside its braces.
 fn variable_uses(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
-    let uses = sources.all().flat_map(|(_, source)| source.text.split('$').skip(1));
+    let uses = sources.all().flat_map(|(_, source)| source.text.split("$$"));
+    let uses = uses.flat_map(|text| text.split('$').skip(1));
     uses.map(|text| {
         let inner = text.trim_start_matches('{');
         let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');

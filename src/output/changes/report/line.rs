@@ -203,10 +203,10 @@ impl Slot<'_> {
 
 /// Splits a value after its separators. Only a word that is too long to be shown whole is split like a path.
 fn split_words(value: &str) -> Vec<&str> {
-    let words = value.split_inclusive([' ', ',', '&', ';']);
+    let words = value.split_inclusive([' ', ',', ';']);
     let split_if_long = |word| {
         let is_long = str::len(word) > WHOLE;
-        str::split_inclusive(word, move |it| is_long && "/:|".contains(it))
+        str::split_inclusive(word, move |it| is_long && "/:|&".contains(it))
     };
     words.flat_map(split_if_long).collect()
 }

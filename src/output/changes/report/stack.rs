@@ -284,7 +284,7 @@ impl ComparedStack {
         if diff.succeeds() && reviewed.might_be_rejected() {
             let name = &self.about.name;
             self.notes.push(format!(
-                "Docker will reject {name}, unless the deploy changes its files first."
+                "Docker rejects the stack `{name}` as it is written, so it needs a step that rewrites it."
             ));
         }
 
@@ -310,7 +310,7 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
         match review.external_objects.get(&(kind, gap.name.clone())) {
             _ if review.is_untouched => {}
             Some(object) if is_new || object.is_newly_used => {
-                needs.add(kind, [mask.text(&object.name)])
+                needs.add(kind, [mask.text(&object.name)]);
             }
             None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),
             _ => {}

@@ -59,7 +59,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
 
     match verdict.reason() {
         Some(Reason::Objection(Objection::Changes)) => {
-            parts.push("this fails with --exit-code".to_owned())
+            parts.push("this fails with --exit-code".to_owned());
         }
         Some(Reason::Objection(Objection::OtherChanges)) => {
             parts.push("this fails with --check, because other changes were saved".to_owned());
