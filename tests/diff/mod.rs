@@ -87,8 +87,8 @@ fn html_is_self_contained() {
         assert!(outside.iter().all(|it| !page.contains(it)), "{fixture}");
         assert!(page.starts_with("<!doctype html>") && page.ends_with("</html>\n"), "{fixture}");
         let diff = json(&fixture);
-        let services =
-            changes(&diff).filter(|it| it["object"] == "service" && it["outcome"] != "none");
+        let services = changes(&diff)
+            .filter(|it| it["object"] == "service" && !list(&it["fields"]).is_empty());
         for change in services {
             let key = change["name"].as_str().unwrap().trim_start_matches("shop_");
             assert!(page.contains(key), "{fixture}: {change}");

@@ -364,7 +364,9 @@ fn finds_the_variables_that_do_not_reach_docker() {
         ("TAG=1\nTAG=$TAG @A", false),
         ("TAG=${TAG:-1}\n@A", false),
         ("TAG=1\nenv TAG=$TAG @A", false),
-        ("set -a; . ./live.env; set +a\nsudo -E @A", false),
+        // sudo-rs ignores `-E`.
+        ("set -a; . ./live.env; set +a\nsudo -E @A", true),
+        ("set -a; . ./live.env; set +a\nsudo --preserve-env=TAG @A", false),
         ("export TAG=1\nsudo TAG=$TAG @A", false),
         (". ./live.env\nexport $(cut -d= -f1 live.env)\n@A", false),
     ] {

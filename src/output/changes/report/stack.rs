@@ -209,8 +209,11 @@ impl ComparedStack {
 
     /// Adds a row about the current state of a service or a stack.
     pub(crate) fn add_state(&mut self, name: String, text: &str) {
-        let name =
-            if text.starts_with("is ") || text.starts_with("has ") { name } else { name + ":" };
+        let name = if ["is ", "has ", "was "].iter().any(|it| text.starts_with(it)) {
+            name
+        } else {
+            name + ":"
+        };
         self.rows.push(Row::new("", name, Effect::new(EffectKind::Noted, text)));
     }
 
