@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Fact, Object, Problem, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{Data, Specs};
@@ -78,16 +79,18 @@ impl Files for Remembered<'_> {
     }
 }
 
-/// Records the size of each config that has no problem yet. The conversion leaves a config that it has read to the
-/// manager, which says nothing about a size that only older versions reject.
-pub(super) fn add_sizes_of_configs(stack: &mut Stack, disk: &dyn Files) {
-    let known: BTreeSet<_> = stack.problems.iter().map(|it| it.span).collect();
-    let files = stack.configs.iter().filter_map(|it| it.value.file.as_ref());
-    let files = files.filter(|it| !known.contains(&it.span()) && !stack.is_unknown(it.span()));
-
-    let sizes = files.filter_map(|file| {
-        let size = disk.size(Path::new(&file.value)).ok().filter(|it| *it > 0)?;
-        Some(Problem::new(Fact::FileSize { object: Object::Config, size }, file.place))
+/// Records the size of each config and secret, from which the rules find those that are empty or too large. The
+/// conversion does that only if it does not read the files.
+pub(super) fn add_file_sizes(stack: &mut Stack, disk: &dyn Files) {
+    let configs = stack.configs.iter().map(|it| (Object::Config, it));
+    let objects = configs.chain(stack.secrets.iter().map(|it| (Object::Secret, it)));
+    let sizes = objects.filter_map(|(object, declared)| {
+        let file = declared.value.file.as_ref().filter(|_| !is_true(&declared.value.external))?;
+        if stack.files_elsewhere.contains(&file.value) || stack.is_unknown(file.span()) {
+            return None;
+        }
+        let size = disk.size(Path::new(&file.value)).ok()?;
+        Some(Problem::new(Fact::FileSize { object, size }, file.place))
     });
     let sizes: Vec<_> = sizes.collect();
     stack.problems.extend(sizes);

@@ -203,10 +203,13 @@ fn convert(
     context: &DeployContext,
 ) -> (Specs, Option<Verdict>) {
     let request = &context.request;
-    let (mut specs, problems) =
+    let ((mut specs, problems), are_files_read) =
         context.contents.with_files(request, |disk, existing, read_data| {
             let namespace = request.stack_name;
-            convert::convert(&convert::Input { stack, namespace, existing, disk, read_data })
+            (
+                convert::convert(&convert::Input { stack, namespace, existing, disk, read_data }),
+                read_data,
+            )
         });
     unknown::withdraw(stack, request.stack_name, &mut specs, facts);
 
@@ -215,7 +218,9 @@ fn convert(
     let refused =
         if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
-    super::contents::add_sizes_of_configs(stack, request.disk);
+    if are_files_read {
+        super::contents::add_file_sizes(stack, request.disk);
+    }
 
     let verdict = certain_verdict(stack, &specs, facts, sources, context);
     drop_consequences(&mut stack.problems);

@@ -114,7 +114,7 @@ fn rows(report: CheckView, found: &[RankedFinding]) -> Vec<String> {
     rows_with(report, found, false, WebLinks::default())
 }
 
-/// Like [`rows`]. If they `have_help`, it follows the message.
+/// Like [`rows`]. If they `have_help`, the rule and the help follow the message.
 fn rows_with(
     report: CheckView,
     found: &[RankedFinding],
@@ -125,6 +125,7 @@ fn rows_with(
         let RankedFinding { stack, finding, .. } = ranked;
         let mut parts = vec![with_code(finding.message())];
         if have_help {
+            parts[0] = format!("{} {}", parts[0], code(finding.rule));
             parts.extend(ranked.compact_block().remarks().iter().map(RemarkLine::markdown));
         }
 

@@ -1,11 +1,13 @@
 //! Sets the ages of the findings that `diff` gets from judging the deploy of one stack.
 
+use std::borrow::Cow;
+
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Sources;
 
-use crate::analysis::Judgment;
-use crate::change::age::age_in_base;
+use crate::analysis::{self, Judgment};
 use crate::change::age::running::SwarmEdits;
+use crate::change::age::{age_in_base, compare_with};
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
 use crate::rules::framework::diagnostic::Severity;
@@ -25,7 +27,11 @@ pub(in crate::change) fn set_ages(
 
     if let Some(old_files) = &old.stack {
         // `Change::compare` has already decided on the findings that `check` reports for this stack.
-        let decided = old.impact.as_ref().map_or(&[][..], |it| &it.findings);
+        let decided = match &old.impact {
+            Some(impact) => Cow::Borrowed(&impact.findings),
+            None => Cow::Owned(findings_on_listed_nodes(inputs, old_files)),
+        };
+        let decided = &decided[..];
         compare_remaining(findings, decided, old_files, least);
         adopt_new_findings(findings, decided, &report.silenced);
     } else {
@@ -35,6 +41,20 @@ pub(in crate::change) fn set_ages(
             finding.settle_age(age);
         }
     }
+}
+
+/// Returns the findings of `check` with their ages, if there is an inventory. A comparison starts from the tasks of the
+/// `old` files, so it misses what only applies to the listed services, or to a first deploy.
+fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Finding> {
+    if inputs.cluster.is_none() || inputs.in_editor {
+        return Vec::new();
+    }
+
+    let analyzed =
+        analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
+    let mut findings = analyzed.unwrap_or_default().report.findings;
+    compare_with(old.findings(), &mut findings);
+    findings
 }
 
 /// Looks in the old files for the findings that are not among the `decided` ones. For example, `check` does not report

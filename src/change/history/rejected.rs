@@ -61,6 +61,12 @@ impl Acceptance {
 
         let mut acceptance = Self::Accepted;
         for problem in &prepared.stack.problems {
+            // The files were not read, so a config that is empty or too large only has its size.
+            let is_size = matches!(problem.fact, Fact::FileSize { .. });
+            if is_size && is_confirmed(problem, Step::Configs, &certain_errors) {
+                return Self::Rejected;
+            }
+
             let Some(refusal) = &problem.refusal else { continue };
             if !is_confirmed(problem, refusal.step, &certain_errors) {
                 continue;

@@ -2,6 +2,8 @@
 //!
 //! That is uncertain if the change reverts a commit that failed CI, or fixes one that Docker stops partway through.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::Specs;
 
@@ -36,6 +38,10 @@ impl UncertainBase {
         let history = old.edited_history()?;
         let diff = outcome.diff.as_ref()?;
         let findings = &outcome.report.findings;
+        if let Some(specs) = specs_before_rejected_base(new, old, history, findings) {
+            return Some(Self { warnings: Vec::new(), specs });
+        }
+
         let is_partial = Acceptance::of(old) == Acceptance::Partial;
         if !is_partial && !findings.iter().any(would_fail) {
             return None;
@@ -167,6 +173,33 @@ impl UncertainBase {
             Object::Network => {}
         }
     }
+}
+
+/// Returns the specs of the version before a base that Docker rejects, if the change returns to exactly those, and only
+/// seems to leave something behind. What the base would have added was never deployed.
+fn specs_before_rejected_base(
+    new: &DeployInputs,
+    old: &OldState,
+    history: &StackHistory,
+    findings: &[Finding],
+) -> Option<Specs> {
+    let is_repair = old.impact.as_ref().is_some_and(|it| it.facts.fixes_rejection);
+    if !is_repair
+        || !findings.iter().any(Finding::is_consequence)
+        || findings.iter().any(would_fail)
+    {
+        return None;
+    }
+
+    let filter = FailureFilter {
+        rules: BTreeSet::new(),
+        least: Severity::Error,
+        depth: PreparationDepth::Specs,
+    };
+    let mut timeline = VersionTimeline::new(new, history, filter)?;
+    let previous = timeline.previous(BASE)?;
+    let specs = timeline.versions[previous].state.specs();
+    (specs == timeline.versions[NEW].state.specs()).then(|| specs.clone())
 }
 
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.

@@ -13,6 +13,10 @@
 //!     image: example/shop:4.2
 //! ```
 //!
+//! ```text live.env
+//! LEVEL=info
+//! ```
+//!
 //! ```sh deploy.sh bad
 //! docker stack deploy --env-file live.env -c stack.yml shop
 //! ```
