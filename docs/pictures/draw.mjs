@@ -106,7 +106,8 @@ const pictures = {
     const { marked } = await import(load.resolve("marked"));
     const style = `body { margin: 0 } main { width: 820px; padding: 1px 20px 8px; border: 1px solid #d1d9e0; font: 14px/1.5 sans-serif }
       table { border-collapse: collapse; margin: 1em 0 } td, th:not(:empty) { padding: 6px 13px; border: 1px solid #d1d9e0 }
-      code { padding: .15em .4em; border-radius: 6px; background: #eff1f3; font: 12px 'DejaVu Sans Mono', monospace }`;
+      code { padding: .15em .4em; border-radius: 6px; background: #eff1f3; font: 12px 'DejaVu Sans Mono', monospace }
+      pre { padding: 12px; border-radius: 6px; background: #f6f8fa } pre code { padding: 0; background: none }`;
     await page.goto("about:blank");
     await page.setContent(`<!doctype html><style>${style}</style><main>${marked.parse(run(upgrade(), "diff", "main", "--format", "markdown"))}</main>`);
     await page.locator("main").screenshot({ path: join(here, "comment.png") });

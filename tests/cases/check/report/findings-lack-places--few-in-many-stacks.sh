@@ -6,7 +6,7 @@ add() {
 }
 add quiet 'container_name: web'
 for number in 1 2 3 4 5; do add "app$number" 'privileged: true'; done
-run check; says 'warning: Swarm ignores `privileged` --> app1.yml:4:5, .*app5.yml:4'; lacks 'ERRORS WARNINGS'
+run check; says 'warning: Swarm ignores `privileged` --> app1.yml:4:5 .*also: .*app5.yml:4'; lacks 'ERRORS WARNINGS'
 for number in 6 7 8 9; do
     { echo services:; printf '  %s: {image: "example/web:1.4", privileged: true}\n' a b c d e; } | put "app$number.yml"
     echo "docker stack deploy -c app$number.yml app$number" >> deploy.sh
