@@ -171,7 +171,8 @@ fn ports_move_between_services_as_diff_predicts() {
         let diff = Diff::live(&swarm, name, &new, &[]);
         let summary = &diff.0["summary"];
         assert_eq!(summary["succeeds"], false, "{name}");
-        assert_eq!(summary["verdict"], if is_refused { "bad" } else { "doubtful" }, "{name}");
+        // A deploy that might stop fails the command too.
+        assert_eq!(summary["verdict"], "bad", "{name}");
         if name.ends_with("freed") {
             let notes = diff.changes().flat_map(|it| list(&it.1["notes"])).map(text);
             let fixes = notes.filter_map(|it| {
