@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
-use crate::support::{Repository, verdict};
+use crate::support::Repository;
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::registry::Registry;
 
@@ -22,6 +22,12 @@ fn run(swarm: &Swarm, folder: &Repository, words: &str) -> (i32, String) {
         .unwrap();
     let output = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
     (done.status.code().unwrap(), output.split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+/// Returns the symbol of the verdict, which is the first one in the output of `plan`, and the last in that of `diff`.
+fn sign(output: &str) -> Option<&str> {
+    let is_sign = |word: &&str| ["✓", "?", "!", "✗"].contains(word);
+    output.split(' ').next().filter(is_sign).or_else(|| output.rsplit(' ').find(is_sign))
 }
 
 fn wait_until(what: &str, is_done: impl Fn() -> bool) {
@@ -75,12 +81,12 @@ fn an_update_moves_a_database_away_from_its_volume() {
             &folder,
             &format!("{command} --live --resolve-image never -c stack.yml shop"),
         );
-        assert!(code == 0 && verdict(&out).starts_with('!') && out.contains(&constraint), "{out}");
+        assert!(code == 0 && sign(&out) == Some("!") && out.contains(&constraint), "{out}");
     }
     swarm.deploy("shop", &file).unwrap();
     let (code, out) = run(&swarm, &folder, "watch -q -c stack.yml shop");
     assert_ne!(nodes_with_tasks(&swarm), before);
-    assert!(code == 0 && verdict(&out).starts_with('!') && out.contains(&constraint), "{out}");
+    assert!(code == 0 && sign(&out) == Some("!") && out.contains(&constraint), "{out}");
 }
 
 /// Returns a stack whose service has a local volume, and one constraint.
@@ -113,7 +119,7 @@ fn a_renamed_service_starts_away_from_its_volume() {
     for command in ["diff", "plan"] {
         let words = format!("{command} --live --prune --resolve-image never -c stack.yml shop");
         let (code, out) = run(&swarm, &folder, &words);
-        assert!(code == 0 && verdict(&out).starts_with('!') && out.contains(&constraint), "{out}");
+        assert!(code == 0 && sign(&out) == Some("!") && out.contains(&constraint), "{out}");
     }
     swarm.deploy_with("shop", &file, &["--prune"]).unwrap();
     wait_until(
@@ -187,18 +193,18 @@ fn a_deploy_during_an_outage_of_the_registry_takes_the_service_down() {
     };
     deploy();
     wait_until("the task did not start", || nodes_with_tasks(&swarm).len() == 1);
-    assert!(verdict(&run(&swarm, &folder, "diff --live -c stack.yml shop").1).starts_with('✓'));
+    assert!(run(&swarm, &folder, "diff --live -c stack.yml shop").1.contains("✓ no changes"));
 
     is_down.store(true, Ordering::SeqCst);
     wait_until("the registry still answers", || TcpStream::connect(&address).is_err());
     let (_, out) = run(&swarm, &folder, "diff --live -c stack.yml shop");
     assert!(
-        verdict(&out).starts_with('!') && out.contains("will no longer be pinned to a digest"),
+        sign(&out) == Some("!") && out.contains("will no longer be pinned to a digest"),
         "{out}"
     );
     assert!(out.contains("`--resolve-image changed`"), "{out}");
     let (_, out) = run(&swarm, &folder, "diff --live --resolve-image changed -c stack.yml shop");
-    assert!(verdict(&out) == "✓ no changes", "{out}");
+    assert!(out.contains("✓ no changes"), "{out}");
 
     deploy();
     wait_until("the service stayed up", || {

@@ -95,7 +95,10 @@ impl User {
         let start = format!("{client} ");
         let rests = report.match_indices(&start).map(|(at, _)| &report[at + start.len()..]);
         let mut printed = rests.filter_map(|it| it.split(['`', '\n']).next());
-        let Some(printed) = printed.find(|it| is_of_kind(it, words)) else {
+        // A rule can print a command with a placeholder before the simulation prints it with a node.
+        let is_complete =
+            |it: &str| !it.ends_with(" NODE") || values.iter().any(|(name, _)| *name == "NODE");
+        let Some(printed) = printed.find(|it| is_of_kind(it, words) && is_complete(it)) else {
             panic!("no `{client} {words}` in:\n{report}");
         };
         let values = values.iter().chain(&[("FILE", "key.txt")]);

@@ -98,10 +98,12 @@ fn help(spec: &ServiceSpec, diff: &Diff, deployment: &Deployment, found: &Findin
 
     SuggestedAction::Remove(spec, deployment.all).in_help(format!(
         "{prune}run {command}",
-        prune = if can_prune {
-            "deploy with `--prune`, which removes all services not in the file\nor "
-        } else {
-            ""
+        prune = match (can_prune, is_name_known) {
+            (false, _) => "",
+            (true, true) => "deploy with `--prune`, which removes all services not in the file\nor ",
+            (true, false) => {
+                "if no other file is deployed to this stack, deploy with `--prune`, which removes all services not in the file\nor "
+            }
         },
         command = if is_name_known {
             format!("`{}`", SuggestedCommand::remove_service(&swarm, &spec.name, None))

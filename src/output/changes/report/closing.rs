@@ -65,7 +65,7 @@ pub(super) struct Doubts {
     files: IndexMap<String, String>,
     /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
     skipped: Vec<String>,
-    /// The sentences about services that might start without their data.
+    /// The sentences about data that a service might leave behind.
     data_risks: IndexSet<String>,
     /// The sentences about other inputs.
     others: IndexSet<String>,
@@ -158,8 +158,8 @@ impl Doubts {
 
         let data = match self.data_risks.len() {
             0 => None,
-            1 => Some("1 service might start without its data".to_owned()),
-            many => Some(format!("{many} services might start without their data")),
+            1 => Some("the data of 1 service needs attention".to_owned()),
+            many => Some(format!("the data of {many} services needs attention")),
         };
         data.into_iter().chain(unknown).reduce(|all, it| format!("{all}; {it}"))
     }

@@ -48,6 +48,8 @@ pub(super) struct StackTraits {
     files: Vec<usize>,
     /// The script that deploys it.
     by: Option<usize>,
+    /// The directory of its first file.
+    folder: Option<usize>,
     /// Whether neither a script nor the user says that it is deployed.
     is_guessed: bool,
     /// The environments that its name and path mention.
@@ -117,6 +119,10 @@ impl StackTraits {
             name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
             files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
             by: home.by.as_ref().map(|it| numbers.of(&it.to_string_lossy())),
+            folder: home
+                .files
+                .first()
+                .and_then(|it| Some(numbers.of(&it.parent()?.to_string_lossy()))),
             is_guessed: home.by.is_none() && !home.is_named,
             environments,
             words: all_words,
@@ -143,7 +149,7 @@ impl StackTraits {
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path
-            || tie != Tie::Nodes && self.is_draft_of(other)
+            || (tie != Tie::Nodes || self.folder == other.folder) && self.is_draft_of(other)
             || self.is_like(other, tie)
             || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
     }

@@ -18,5 +18,5 @@ run diff HEAD; exits 1; says 'still rejects shop'; says 'environment.DB_URL has 
 sed -i s/prots/ports/ stack.yml
 for format in human markdown html; do
     run diff HEAD --format $format; exits 0; says 'DB_PASSWORD.* contains a secret'; says 'ports'
-    lacks 'k7Vq9t|Yu63sK|Qe55nB|shop_jobs|be created'
+    lacks 'k7Vq9t|Yu63sK|Qe55nB|jobs will'
 done
