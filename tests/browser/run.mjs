@@ -156,7 +156,7 @@ const tests = {
     write("1.28", 16);
     spawnSync("sh", ["-c", "git init -q && git add . && git -c user.name=test -c user.email=test@example.org commit -qm first"], { cwd });
     write("1.29", 17);
-    for (const [stacks, drawn] of [[["shop"], ["shop_web"]], [[], ["shop_web", "blog_web"]]]) {
+    for (const [stacks, drawn] of [[["shop"], ["shop_web"]], [[], ["blog_web", "shop_web"]]]) {
       const { page, done } = await open("change", spawnSync(program, ["diff", "HEAD", ...stacks, "--format", "html"], { cwd, encoding: "utf8" }).stdout);
       assert.match(await page.locator(".verdict").innerText(), /1 error will break shop/);
       assert.match(await page.locator(".problem").first().innerText(), /PostgreSQL 17[^]*dump the data/);
