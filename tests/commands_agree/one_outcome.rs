@@ -71,7 +71,9 @@ fn the_sign_of_a_repository_is_the_worst_sign_of_its_stacks() {
     let fine = "services: {web: {image: 'example/web:1'}}\n";
     let script =
         "docker stack deploy -c a/stack.yml shop\ndocker stack deploy -c b/stack.yml blog\n";
-    let rank = |text: &str| ["✓", "!", "✗"].iter().position(|it| text.starts_with(it)).unwrap_or(2);
+    let sign = |line: &str| ["✓ ", "! ", "✗ "].iter().position(|it| line.starts_with(it));
+    // The verdict is the last line with a sign.
+    let rank = |text: &str| text.lines().rev().find_map(sign).unwrap_or(2);
     for (path, stack, nodes) in Sweep::one_in(12).of(fixtures_with_nodes()) {
         // Once as a change, and once with the fixture in the revision.
         for old in [fine, &stack] {
@@ -86,7 +88,7 @@ fn the_sign_of_a_repository_is_the_worst_sign_of_its_stacks() {
             let [all, shop, blog] =
                 ["", " shop", " blog"].map(|it| folder.run(&format!("diff --git main{it}")));
             if shop.code != 2 {
-                // The first line is about the change. The untouched stacks have lines of their own.
+                // The verdict is about the change. The untouched stacks have lines of their own.
                 let untouched =
                     all.out.lines().filter(|it| it.contains(" unchanged, but cannot be "));
                 assert_eq!(
