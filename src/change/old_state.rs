@@ -8,11 +8,10 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::{Files, Sources};
-use swarm_plan_core::stack::Fact;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::refused::Refused as Refusal;
+use swarm_plan_core::stack::{Fact, Problem, Stack};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::validate;
@@ -196,7 +195,9 @@ impl OldState {
             |file: &PathBuf| !unversioned.contains(file) && inputs.tree().size(file).is_err();
         let has_docker_error = prepared.verdict.is_some();
         // Even if the stack files load, the deploy fails if the `file:` of a config or secret is missing.
-        let may_be_rejected = has_docker_error || object_names_by_file.keys().any(is_missing);
+        let may_be_rejected = has_docker_error
+            || object_names_by_file.keys().any(is_missing)
+            || prepared.stack.problems.iter().any(is_doubtful_size);
 
         let load_error = RejectedFiles::require_loadable(prepared, &sources).err();
         let stack = OldStack {
@@ -341,4 +342,11 @@ fn remove_uncreatable_objects(specs: &mut Specs, stack: &Stack) {
             _ => {}
         }
     }
+}
+
+/// Whether a problem records a size of a config or secret that some version of Swarm rejects.
+fn is_doubtful_size(problem: &Problem) -> bool {
+    // No version rejects a file for being too large below this size.
+    let lowest_limit = validate::SECRET_LIMIT as u64;
+    matches!(problem.fact, Fact::FileSize { size, .. } if size == 0 || size >= lowest_limit)
 }
