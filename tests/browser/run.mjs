@@ -540,7 +540,8 @@ const tests = {
     assert.deepEqual(await texts(".folded > summary"), ["1 finding in other stacks"]);
     await page.goBack();
     await page.locator('[data-stack="app_8"]').click();
-    assert.equal(await page.locator(".finding:visible", { hasText: /\.yml:\d+/ }).count(), 1);
+    // The finding of the chosen stack comes before the problem of the whole swarm.
+    assert.deepEqual((await texts(".finding:visible")).map((it) => it.match(/(app_\d+\.yml):\d+/)[1]), ["app_8.yml", "app_7.yml"]);
     // The menu has the focus, and keeps it.
     await page.keyboard.type("app_47");
     assert.deepEqual(await texts("#services tbody th"), ["app_47_db", "app_47_web"]);
