@@ -100,7 +100,7 @@ impl<'a> StatusFinding<'a> {
         Self { finding, sign: DeployStatus::Works }
     }
 
-    /// Returns its weight, if there is no change to compare with.
+    /// Returns the weight of the finding in a report that compares no versions, where every finding counts.
     pub(crate) fn weight(self) -> Weight {
         Weight::in_deploy(self.finding, self.sign, Blame::Change)
     }
@@ -286,7 +286,7 @@ impl DeployStatus {
         if is_excused { Self::Works } else { self }
     }
 
-    /// Returns this sign, but only a risk in place of a failure that is not certain.
+    /// Lowers a failure to a risk unless it is certain. Other signs stay the same.
     pub(crate) fn with_certainty(self, is_certain: bool) -> Self {
         self.min(Self::of_concern(is_certain))
     }
@@ -387,8 +387,8 @@ impl Finding {
         self.stops == Stops::Deploy && (self.is_certain || is_certain_as_written)
     }
 
-    /// Whether it can make an update stall or lose data, although the old tasks have it too. A doubt about whether the
-    /// program starts is no such risk, because those have started.
+    /// Whether the finding can make an update stall or lose data, although the old tasks have it too. A finding that
+    /// only doubts that the program starts does not count, because the old tasks have started.
     pub(crate) fn harms_new_tasks(&self) -> bool {
         let traits = rules::traits(self.rule);
         self.keeps_tasks_pending() || traits.is_of_restart || traits.depends_on_capacity

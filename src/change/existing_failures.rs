@@ -39,7 +39,7 @@ pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
 pub(crate) struct ExistingOutage<'a> {
     /// Their keys in the stack file.
     keys: FxHashSet<&'a str>,
-    /// The keys of those with a pending task that Swarm would start by itself, unless a deploy comes first.
+    /// The keys of the failing services with a pending task that Swarm would start without a deploy.
     waiting: FxHashSet<&'a str>,
     /// The keys of the failing services that the deploy scales to zero, which ends their crashes.
     stopped: FxHashSet<&'a str>,

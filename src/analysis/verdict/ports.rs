@@ -23,7 +23,7 @@ pub(crate) enum PortsOutcome {
     Unconfirmed,
 }
 
-/// What is known besides the ports themselves.
+/// The facts, other than the list of ports, that decide the verdict of `ports`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct PortFacts {
     /// Whether a stack cannot be deployed as it is.
