@@ -1,5 +1,5 @@
-//! Detects a deploy command that passes output from `docker compose config` which Docker will
-//! reject.
+//! Detects a deploy script that pipes `docker compose config` to `docker stack deploy`, although
+//! Docker will reject that output.
 //!
 //! ## Why
 //!

@@ -22,7 +22,8 @@
 //!
 //! ## Fix
 //!
-//! Add a version or a hash of the content to the name, and change it whenever you edit the file:
+//! Add a version to the config's `name`, and change it whenever you edit the file. Here, the
+//! version comes from the variable `SITE_VERSION`.
 //!
 //! ```yaml good
 //! services:
@@ -35,9 +36,10 @@
 //!     file: ./site.conf
 //! ```
 //!
-//! `swarm-plan check --fix --select config-not-versioned` does this for you by appending the first
-//! digits of the file's SHA-256 hash. Run it again after each edit to update the name. Docker then
-//! creates a new config, replaces the tasks that use it, and keeps the old config for a rollback.
+//! `swarm-plan check --fix --select config-not-versioned` can name the config for you. It appends
+//! the first digits of the file's SHA-256 hash to the name. Run it again after each edit to update
+//! the name. Docker then creates a new config, replaces the tasks that use it, and keeps the old
+//! config for a rollback.
 //!
 //! The automatic fix doesn't rename secrets, because a hash could help someone guess a weak secret.
 //!

@@ -8,6 +8,9 @@
 //!
 //! ## Example
 //!
+//! This file is meant to replace the ports of a base file with port 80. Docker publishes the ports
+//! of both files.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -17,8 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the tag. Then move the value that you wanted to replace out of the earlier file, into one
-//! that this deployment doesn't use:
+//! Remove the tag, and take the unwanted ports out of the base file. If another environment needs
+//! them, put them in an override file for that environment.
 //!
 //! ```yaml good
 //! services:

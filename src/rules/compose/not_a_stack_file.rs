@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This file is a Kubernetes manifest.
+//!
 //! ```yaml bad also unknown-key
 //! apiVersion: apps/v1
 //! kind: Deployment
@@ -15,8 +17,9 @@
 //!
 //! ## Fix
 //!
-//! Exclude this file in `swarm-plan.toml`, or pass your stack file instead. A stack file defines
-//! its services under `services`:
+//! Pass your stack file instead, or add the manifest to `exclude` in `swarm-plan.toml`. If you
+//! meant to run this application in the swarm, rewrite the file as a stack file, which defines its
+//! services under `services`.
 //!
 //! ```yaml good
 //! services:

@@ -16,9 +16,8 @@
 //!
 //! ## Fix
 //!
-//! If you need to publish the port, restrict access with firewall rules in the `DOCKER-USER` chain
-//! on each node. Otherwise, remove it. Services that share a network can reach each other without a
-//! published port:
+//! Remove the port, and put the service on a network with its clients, as shown here. Services that
+//! share a network can reach each other without a published port.
 //!
 //! ```yaml good
 //! services:
@@ -28,6 +27,11 @@
 //! networks:
 //!   inner: {}
 //! ```
+//!
+//! ## Details
+//!
+//! If you do need to publish the port, restrict access with firewall rules in the `DOCKER-USER`
+//! chain on each node.
 //!
 //! ## Source
 //!

@@ -20,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the quotes, or put them around the whole item:
+//! Remove the quotes around `app`. If you want to quote a value, put the quotes around the whole
+//! list item, as the added `GREETING` shows.
 //!
 //! ```yaml good
 //! services:

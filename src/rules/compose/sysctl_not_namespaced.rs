@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! Only `net.*`, `fs.mqueue.*` and the IPC settings can differ between containers. Other sysctls
-//! apply to the whole node, and a service that sets one can't start any tasks.
+//! Most kernel settings (sysctls) apply to the whole node, so a container can't have its own value.
+//! If a service sets one of them, none of its tasks can start. The exceptions are `net.*`,
+//! `fs.mqueue.*` and the settings for interprocess communication (IPC).
 //!
 //! ## Example
 //!
@@ -18,7 +19,8 @@
 //! ## Fix
 //!
 //! Remove `vm.max_map_count` from the service, and set it on each node instead, for example in a
-//! file under `/etc/sysctl.d`. Only settings such as `net.core.somaxconn` belong under `sysctls`:
+//! file under `/etc/sysctl.d`. You can still use `sysctls` for network settings, such as
+//! `net.core.somaxconn` below:
 //!
 //! ```yaml good
 //! services:

@@ -34,7 +34,8 @@
 //!     image: nginx:1.27
 //! ```
 //!
-//! For your own images, you can set the tag at deploy time and keep `latest` as a default for local testing:
+//! If you build the image yourself, you can instead take the tag from a variable that you set when you deploy. `latest`
+//! is then only a default for local testing.
 //!
 //! ```yaml good
 //! services:

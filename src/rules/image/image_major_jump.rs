@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This change upgrades PostgreSQL from version 15 to 17, and keeps its volume.
+//!
 //! ```yaml old.yml
 //! services:
 //!   db:
@@ -30,8 +32,8 @@
 //! Dump the data while the old version is still running. Then deploy the new version with a new volume, and restore
 //! the dump. Don't copy the old volume's files, because they are still in the old format.
 //!
-//! A new volume normally causes a `data-left-behind` warning. The comment in `stack.yml` marks this one as
-//! intentional:
+//! Here, the new volume is `data-17`. swarm-plan normally warns that a new volume starts empty (`data-left-behind`), so
+//! the comment in `stack.yml` tells it that this is intentional:
 //!
 //! ```yaml good
 //! services:
@@ -43,7 +45,8 @@
 //! volumes: {data-17: {}}
 //! ```
 //!
-//! If the finding names an intermediate version instead, keep the volume and deploy that version first.
+//! Some applications can upgrade their own data, but only one major version at a time. In that case, the finding names
+//! the version to deploy first, and you can keep the volume.
 //!
 //! ## Details
 //!

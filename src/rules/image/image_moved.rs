@@ -28,8 +28,8 @@
 //!
 //! ## Details
 //!
-//! The finding is info-level if the old name can still be pulled. You still get a warning for a change that starts
-//! using the old name.
+//! The finding is info-level if the old name can still be pulled. `diff` and the Git hook still warn about a change
+//! that starts using the old name.
 //!
 //! ## Source
 //!

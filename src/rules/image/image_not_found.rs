@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The stack asks for the tag `4.20`, which the registry doesn't have.
+//!
 //! ```json registry.json
 //! {"images": {"registry.example.com/shop:4.20": {"access": "missing"}}}
 //! ```

@@ -2,13 +2,13 @@
 //!
 //! ## Why
 //!
-//! If no eligible node matches one of the image's platforms, the tasks stay pending, and an update neither pauses
-//! nor rolls back.
-//!
-//! If you deploy with `--resolve-image never`, or the image has a single OCI manifest, Swarm doesn't know its
-//! platform. Swarm then schedules the tasks anyway, and they fail on nodes with a different platform.
+//! An image only runs on the operating systems and CPU architectures that it was built for. If none of the nodes that
+//! the service can use has such a platform, its tasks stay pending. An update then hangs, without pausing or rolling
+//! back.
 //!
 //! ## Example
+//!
+//! The image was only built for ARM, but the swarm's only node has an x86 CPU.
 //!
 //! ```json registry.json
 //! {"images": {"example/shop:4.2": {"platforms": [{"os": "linux", "architecture": "arm64"}]}}}
@@ -27,8 +27,10 @@
 //!
 //! ## Fix
 //!
-//! Build the image for your nodes with `docker buildx build --platform linux/amd64,linux/arm64`. Alternatively, run
-//! it on a node that matches its platform, and record that node's `arch` in your inventory:
+//! Rebuild the image for both platforms with `docker buildx build --platform linux/amd64,linux/arm64`, and push it. The
+//! stack file doesn't need to change.
+//!
+//! If `m1` really is an ARM machine, the inventory is wrong instead. In that case, correct its `arch`.
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -39,6 +41,9 @@
 //!
 //! This rule needs to know your nodes and to query the registry, so it only runs with `--images`, or with `--live`
 //! in `plan` or `diff`. A node without `arch` in the inventory is assumed to be `x86_64`.
+//!
+//! Swarm doesn't know an image's platform if you deploy with `--resolve-image never`, or if the image has a single OCI
+//! manifest. The tasks then don't stay pending, but fail on nodes with a different platform.
 //!
 //! ## Source
 //!

@@ -8,7 +8,8 @@
 //!
 //! ## Example
 //!
-//! The CI job that deploys this stack logs in with `CI_JOB_TOKEN`, which expires when the job ends:
+//! The CI job that deploys this stack logs in with `CI_JOB_TOKEN`, which expires when the job ends. The JSON below
+//! stands for that login, and isn't a file that you write.
 //!
 //! ```json registry.json
 //! {"logins": [{"registry": "registry.example.com", "expiry": {"job_token": "CI_JOB_TOKEN"}}], "with_registry_auth": true}
@@ -22,8 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Before you deploy, log in with a long-lived, read-only token, such as a GitLab deploy token. Amazon ECR has no
-//! such token, so you need to log in and redeploy on a schedule instead.
+//! Before you deploy, log in with a long-lived, read-only token, such as a GitLab deploy token. Amazon ECR has no such
+//! token, so you need to log in and redeploy on a schedule instead. The stack file doesn't need to change.
 //!
 //! ```json registry.json good
 //! {"logins": [{"registry": "registry.example.com", "user": "deploy-token"}], "with_registry_auth": true}

@@ -15,8 +15,11 @@
 //!
 //! ## Fix
 //!
-//! Deploy with `docker stack deploy --with-registry-auth`. If the registry doesn't need credentials, add it to
-//! `allow` in this rule's settings. Well-known public registries, such as Docker Hub, aren't reported:
+//! If the image is private, deploy with `docker stack deploy --with-registry-auth`. If the registry doesn't need
+//! credentials, add it to this rule's `allow` setting in `swarm-plan.toml`. In both cases, the stack file stays the
+//! same.
+//!
+//! The finding also disappears if you use an image from a well-known public registry, such as Docker Hub.
 //!
 //! ```yaml good
 //! services:

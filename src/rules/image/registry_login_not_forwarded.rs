@@ -8,8 +8,8 @@
 //!
 //! ## Example
 //!
-//! swarm-plan treats an image as private if your deploy script logs in to its registry, or if `--images` finds that
-//! it needs credentials:
+//! This image needs credentials, but the stack is deployed without `--with-registry-auth`. The JSON below stands for
+//! those two facts, and isn't a file that you write.
 //!
 //! ```json registry.json
 //! {"images": {"registry.example.com/shop:4.2": {"access": "private"}}, "with_registry_auth": false}
@@ -28,6 +28,11 @@
 //! ```json registry.json good
 //! {"images": {"registry.example.com/shop:4.2": {"access": "private"}}, "with_registry_auth": true}
 //! ```
+//!
+//! ## Details
+//!
+//! swarm-plan treats an image as private if your deploy script logs in to its registry, or if `--images` finds that it
+//! needs credentials.
 //!
 //! ## Source
 //!

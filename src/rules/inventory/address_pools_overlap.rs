@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This inventory describes a swarm whose pool, `10.20.0.0/16`, contains the address of the node `m1`.
+//!
 //! ```yaml nodes.yml bad
 //! cluster:
 //!   default_addr_pool: [10.20.0.0/16]

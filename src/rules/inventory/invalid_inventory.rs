@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! swarm-plan can't interpret the invalid part of the inventory, so its knowledge of your nodes is incomplete.
-//! Until you fix the mistake, `plan` rejects the file, and findings that depend on the nodes are at most warnings.
+//! The inventory, usually `nodes.yml`, describes your swarm's nodes to swarm-plan. If part of it is invalid, swarm-plan
+//! can't reliably tell where your tasks will run. Until you fix the mistake, `swarm-plan plan` rejects the file, and
+//! problems that depend on the nodes are reported as warnings instead of errors.
 //!
 //! ## Example
 //!

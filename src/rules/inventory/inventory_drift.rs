@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! swarm-plan uses the inventory to predict where tasks will run. If the swarm's real nodes, labels or resources
-//! are different, tasks might run on other nodes than predicted, or stay pending.
+//! The inventory, usually `nodes.yml`, describes your swarm's nodes, and swarm-plan uses it to predict where tasks will
+//! run. If the swarm's real nodes, labels or resources are different, tasks might run on other nodes than predicted, or
+//! stay pending.
 //!
 //! ## Example
 //!

@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! The swarm keeps working, so the failure is easy to miss. However, a manager that is down still counts toward the
-//! total from which Swarm needs a majority. If another manager fails or reboots, you might be unable to deploy.
+//! Swarm needs more than half of its managers, which is called a quorum. It keeps working if one of three managers is
+//! down, so the failure is easy to miss. However, if a second one then fails or reboots, you won't be able to deploy,
+//! and Swarm won't replace failed tasks.
 //!
 //! ## Example
 //!

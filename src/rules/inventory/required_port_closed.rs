@@ -46,8 +46,8 @@
 //! swarm-plan checks the firewall rules that you describe in your inventory. It assumes that a node without a
 //! `firewall` accepts all traffic.
 //!
-//! A port that a service publishes must also be open to the service's clients. A rule with `from: cluster`, or from
-//! a single node, only allows traffic within the swarm.
+//! The rule also reports a published port that the firewall doesn't open to clients outside the swarm. An entry with
+//! `from: cluster`, or from a single node, isn't enough for those clients.
 //!
 //! ## Source
 //!

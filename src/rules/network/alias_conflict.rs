@@ -10,6 +10,8 @@
 //!
 //! ## Example
 //!
+//! `replica` has the alias `db`, which is also the name of another service.
+//!
 //! ```yaml bad
 //! services:
 //!   db:
@@ -25,7 +27,7 @@
 //!
 //! ## Fix
 //!
-//! Give each service a unique name or alias:
+//! Give each service a unique name or alias. Here, the alias becomes `db-replica`.
 //!
 //! ```yaml good
 //! services:

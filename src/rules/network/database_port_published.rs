@@ -16,8 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Remove `ports`, and put the database on the same network as its clients. Services that share a network don't
-//! need published ports to reach each other:
+//! Remove `ports`, and put the database on the same network as its clients, such as `web` here. Services that share a
+//! network don't need published ports to reach each other.
 //!
 //! ```yaml good
 //! services:
@@ -33,8 +33,8 @@
 //!
 //! ## Details
 //!
-//! The finding is info-level if your repository has no deploy command for the stack. You still get a warning for
-//! the change that publishes the port.
+//! If your repository has no command that deploys the stack, `check` reports the finding as info-level. `diff` and the
+//! Git hook still warn about a change that publishes the port.
 //!
 //! ## Source
 //!

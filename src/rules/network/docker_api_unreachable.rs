@@ -11,12 +11,16 @@
 //!
 //! ## Example
 //!
+//! This service connects to port 2377.
+//!
 //! ```yaml bad
 //! services:
 //!   scheduler:
 //!     image: example/scheduler:1.2
 //!     environment: {DOCKER_HOST: "tcp://manager.example.org:2377"}
 //! ```
+//!
+//! This Traefik service connects to its own container.
 //!
 //! ```yaml bad
 //! services:
@@ -27,8 +31,8 @@
 //!
 //! ## Fix
 //!
-//! In both examples, either mount `/var/run/docker.sock` or connect to a socket proxy that runs on a manager. Here,
-//! the scheduler uses a socket proxy:
+//! In both examples, either mount `/var/run/docker.sock` or connect to a socket proxy, which is a service that runs on
+//! a manager and forwards requests to the socket. Here, `scheduler` uses a socket proxy named `socket`.
 //!
 //! ```yaml good
 //! services:

@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! Every port that the service listens on is open on the node. In addition, other services can't find it by name,
-//! and two of its tasks can't use the same port on one node.
+//! A service on the `host` network shares the node's network interfaces, so every port that it listens on is open on
+//! the node. In addition, other services can't find it by name, and two of its tasks can't use the same port on one
+//! node.
 //!
 //! ## Example
 //!
@@ -19,7 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the `host` network, and publish only the ports that you need with `mode: host`:
+//! Remove the `host` network, and publish only the ports that you need with `mode: host`. This example assumes that the
+//! agent listens on port 9100.
 //!
 //! ```yaml good
 //! services:

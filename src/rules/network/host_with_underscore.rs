@@ -2,11 +2,13 @@
 //!
 //! ## Why
 //!
-//! Swarm names each service `STACK_SERVICE`, and Docker's DNS resolves that name. However, underscores aren't valid
-//! in hostnames. MinIO and Dgraph reject such addresses in their settings, and MinIO and Tomcat answer requests for
-//! such a host with status 400.
+//! Swarm gives each service a full name such as `shop_api`, and Docker's DNS resolves that name. However, underscores
+//! aren't valid in hostnames, and some applications enforce this. Tomcat and MinIO answer requests for such a host with
+//! status 400. MinIO and Dgraph also reject such addresses in their settings.
 //!
 //! ## Example
+//!
+//! `web` connects to Tomcat by its full name, `shop_api`.
 //!
 //! ```yaml bad
 //! services:

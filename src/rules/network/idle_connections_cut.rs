@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! Applications usually keep their connections to this database open, even when there is no traffic.
+//!
 //! ```yaml bad
 //! services:
 //!   db:
@@ -16,8 +18,9 @@
 //!
 //! ## Fix
 //!
-//! Keep connections alive by setting `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`. Alternatively,
-//! set `endpoint_mode: dnsrr` so that clients connect directly to the tasks:
+//! Set `endpoint_mode: dnsrr` on the database, so that clients bypass the virtual IP address and connect directly to
+//! its task. Alternatively, keep the connections alive by setting `net.ipv4.tcp_keepalive_time` to less than 900 under
+//! `sysctls`.
 //!
 //! ```yaml good
 //! services:

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This change makes a network that is already deployed `attachable`.
+//!
 //! ```yaml old.yml
 //! services:
 //!   web:

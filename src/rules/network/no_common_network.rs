@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! `web` connects to `cache`, but `web` is only on the `front` network, and `cache` is only on `back`.
+//!
 //! ```yaml bad
 //! services:
 //!   web:

@@ -5,7 +5,8 @@
 //! The routing mesh publishes a port on every node, even if a node is already using that port. Before Docker 29.8, new
 //! connections then go to the container, so publishing port 22 can lock you out of SSH on all your nodes.
 //!
-//! Since Docker 29.8, the node keeps the port. It then publishes none of the service's ports, and only its log says so.
+//! Since Docker 29.8, SSH keeps working, but the service doesn't: a node that already uses one of the service's ports
+//! publishes none of them. The error only appears in that node's Docker log.
 //!
 //! ## Example
 //!
@@ -29,8 +30,8 @@
 //!
 //! ## Details
 //!
-//! Publishing port 22 through the routing mesh is a warning. So is port 53 if your nodes are known to run Docker 29.8 or
-//! newer. Other findings are info-level.
+//! Publishing port 22 through the routing mesh is a warning. Port 53 (DNS) is also a warning if your nodes are known to
+//! run Docker 29.8 or newer. In other cases, the finding is info-level.
 //!
 //! ## Source
 //!

@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! `app` publishes a port in host mode, but its only network is internal.
+//!
 //! ```yaml bad
 //! services:
 //!   app:

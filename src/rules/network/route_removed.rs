@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! This change replaces the hostname `shop.example.org` with `store.example.org`.
+//!
 //! ```yaml old.yml
 //! services:
 //!   web:

@@ -2,11 +2,15 @@
 //!
 //! ## Why
 //!
-//! Traefik fails to start if its `traefik.yml` has a syntax error, has a duplicate key, or sets no options. If a
-//! dynamic configuration file has such a mistake or an unknown key, Traefik loads none of the files in that
-//! directory.
+//! Docker doesn't look inside a config, so the deployment succeeds even if Traefik can't read the file. If
+//! `traefik.yml` has a syntax error or a duplicate key, or sets no options, Traefik won't start.
+//!
+//! A mistake in a dynamic configuration file, which defines routers and middlewares, doesn't stop Traefik. Instead,
+//! Traefik ignores every file in that directory, and their routes don't work.
 //!
 //! ## Example
+//!
+//! In this `traefik.yml`, `websecure` is indented incorrectly.
 //!
 //! ```yaml traefik.yml
 //! entryPoints:
@@ -39,7 +43,8 @@
 //!
 //! ## Details
 //!
-//! Traefik treats dynamic configuration files as Go templates, so template syntax counts even inside comments.
+//! In a dynamic configuration file, an unknown key is also a mistake. So is invalid Go template syntax, even inside a
+//! comment, because Traefik reads these files as templates.
 //!
 //! The finding is at most a warning if a script or the container could rewrite the file before Traefik reads it.
 //!

@@ -4,11 +4,13 @@
 //!
 //! Traefik disables a router whose entry point or middleware doesn't exist, so requests for that route return 404.
 //!
-//! When swarm-plan can't read Traefik's configuration, it assumes that the names your labels already use are valid.
-//! It reports a new name that replaces or resembles one of those and appears nowhere else, because it might be a
-//! typo.
+//! swarm-plan normally checks these names against Traefik's configuration. If it can't read that configuration, it
+//! looks for likely typos instead: a name that none of your labels used before, and that replaces or resembles one that
+//! they did.
 //!
 //! ## Example
+//!
+//! This change accidentally turns `websecure` into `wbsecure`.
 //!
 //! ```yaml old.yml
 //! services:

@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! `web` is on the networks `public` and `inner`, but Traefik is only on `public`.
+//!
 //! ```yaml bad
 //! services:
 //!   proxy:
@@ -28,8 +30,8 @@
 //!
 //! ## Fix
 //!
-//! Specify the network in a label on the service, or set a default for all services with Traefik's
-//! `--providers.swarm.network` option:
+//! Tell Traefik to use `public` for all services with the `--providers.swarm.network` option, as shown here. To set it
+//! only for `web`, add the label `traefik.swarm.network=public` to that service instead.
 //!
 //! ```yaml good
 //! services:

@@ -24,7 +24,8 @@
 //!
 //! ## Fix
 //!
-//! Use the full name in the label, or set the network's `name` to match the label:
+//! Change the label to `shop_public`. Alternatively, set the network's `name` to `public`, as shown here, so that
+//! Docker doesn't add the stack's name.
 //!
 //! ```yaml good
 //! services:

@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! Traefik has a command-line flag, so it ignores the variable that defines the entry point `websecure`.
+//!
 //! ```yaml bad
 //! services:
 //!   proxy:
@@ -30,8 +32,10 @@
 //!       - --entrypoints.websecure.address=:443
 //! ```
 //!
-//! In Traefik 3, options under `providers.docker` only apply to standalone containers. To apply them to Swarm
-//! services, set them under `providers.swarm`.
+//! ## Details
+//!
+//! The rule also reports options under `providers.docker` in Traefik 3, where they only apply to standalone containers.
+//! To apply them to Swarm services, set them under `providers.swarm`.
 //!
 //! ## Source
 //!

@@ -16,7 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Replace the Traefik 2 option with `--providers.swarm`. Here, the provider reaches Docker through a socket proxy:
+//! Replace the Traefik 2 option with `--providers.swarm`. Traefik also needs access to the Docker API, so this example
+//! sets the provider's `endpoint` to a socket proxy, a separate service that forwards requests to the Docker socket.
 //!
 //! ```yaml good
 //! services:
@@ -32,8 +33,8 @@
 //! The rule reports misspelled options as well as options from other releases. It checks command-line flags,
 //! `TRAEFIK_` variables and `traefik.yml`.
 //!
-//! swarm-plan knows the options up to Traefik 3.7, so an apparent misspelling has a lower severity if the image's
-//! tag could refer to a newer release.
+//! swarm-plan knows the options up to Traefik 3.7. If your image might be newer than that, an unknown option could be
+//! valid, so the finding has a lower severity.
 //!
 //! ## Source
 //!

@@ -37,8 +37,8 @@
 //!
 //! ## Details
 //!
-//! Definitions only count if Traefik reads them. Traefik ignores all labels on a service with
-//! `traefik.enable=false`. If you use `exposedByDefault=false`, it also ignores services without
+//! A service or middleware is also undefined if Traefik skips the labels that define it. Traefik does so for a Swarm
+//! service with `traefik.enable=false`. With `exposedByDefault=false`, it also skips those without
 //! `traefik.enable=true`.
 //!
 //! The finding is an error if the name is certainly undefined, such as a `NAME@file` that appears in none of

@@ -2,9 +2,9 @@
 //!
 //! ## Why
 //!
-//! An HTTP router without a rule gets Traefik's default rule, which only matches the Swarm service's name as the
-//! hostname. A TCP router without a rule isn't created at all. The usual cause is that the labels for one router
-//! use two different router names.
+//! A router's rule says which requests it handles. Without one, an HTTP router only matches requests whose hostname is
+//! the Swarm service's name, and a TCP router isn't created at all. The router's other settings, such as TLS, therefore
+//! never apply to your site. This usually happens when labels that were meant for one router use two different names.
 //!
 //! ## Example
 //!

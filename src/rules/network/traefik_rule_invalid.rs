@@ -2,15 +2,13 @@
 //!
 //! ## Why
 //!
-//! Traefik doesn't create a router if it can't parse the rule, and a rule that never matches leaves the route just
-//! as unreachable. These mistakes are common:
-//!
-//! - A TCP router matches a hostname without using TLS. Traefik only learns the hostname from the TLS handshake.
-//! - A rule uses Traefik 2 syntax with Traefik 3, where each matcher takes one value and `{name:pattern}` has no
-//!   special meaning.
-//! - A hostname includes a scheme, port or path, so it never matches a request's host.
+//! A router's rule says which requests it handles. If Traefik can't parse the rule, or the rule never matches, the
+//! route is unreachable even though the deployment succeeds.
 //!
 //! ## Example
+//!
+//! This TCP router matches a hostname, but doesn't use TLS. Traefik can only learn the hostname of a TCP connection
+//! from the TLS handshake.
 //!
 //! ```yaml bad
 //! services:
@@ -21,6 +19,8 @@
 //!         traefik.tcp.routers.ledger.rule: HostSNI(`ledger.example.com`)
 //!         traefik.tcp.services.ledger.loadbalancer.server.port: "5432"
 //! ```
+//!
+//! This HTTP router uses Traefik 2's `{name:pattern}` syntax, which has no special meaning in Traefik 3.
 //!
 //! ```yaml bad
 //! services:
@@ -37,7 +37,8 @@
 //!
 //! ## Fix
 //!
-//! For the TCP router, match every host with `*`, or enable TLS:
+//! For the TCP router, enable TLS, as shown here. If its clients don't use TLS, replace the hostname with `*` to match
+//! every connection.
 //!
 //! ```yaml good
 //! services:
@@ -50,8 +51,8 @@
 //!         traefik.tcp.services.ledger.loadbalancer.server.port: "5432"
 //! ```
 //!
-//! For the HTTP router, set its `rulesyntax` option to `v2`, or rewrite the pattern as a regular expression for
-//! Traefik 3:
+//! For the HTTP router, rewrite the pattern as a plain regular expression, as shown here. Alternatively, keep the old
+//! syntax by setting the router's `rulesyntax` option to `v2`.
 //!
 //! ```yaml good
 //! services:
@@ -65,6 +66,11 @@
 //!         traefik.http.routers.tenants.rule: "HostRegexp(`^[a-z]+\\.example\\.com$$`)"
 //!         traefik.http.services.tenants.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! ## Details
+//!
+//! The rule also reports a hostname that includes a scheme, port or path, and a Traefik 3 matcher that has more than
+//! one value.
 //!
 //! ## Source
 //!

@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! With `exposedByDefault=false`, Traefik only reads services that have the label `traefik.enable=true`. With
-//! `constraints`, it only reads services whose labels satisfy them. Traefik silently skips all other services, so
+//! With `exposedByDefault=false`, Traefik only reads services that have the label `traefik.enable=true`. Similarly, its
+//! `constraints` option limits it to services with certain labels. Traefik silently skips all other services, so
 //! requests for their routes return 404.
 //!
 //! ## Example

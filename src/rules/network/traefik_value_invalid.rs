@@ -2,16 +2,13 @@
 //!
 //! ## Why
 //!
-//! The effect of an invalid value depends on where it is:
-//!
-//! - In a label, a value of the wrong type makes Traefik ignore all of the service's labels.
-//! - In a dynamic configuration file, it makes Traefik ignore the whole file.
-//! - In Traefik's static configuration, it prevents Traefik from starting.
-//! - In a middleware, an invalid IP range or regular expression disables every router that uses the middleware.
-//!
-//! For a section such as `tls`, any value other than `true` turns the section off.
+//! Docker doesn't check Traefik's settings, so the deployment succeeds even if one has an invalid value. However, a
+//! single label with a value of the wrong type makes Traefik ignore all of the service's labels, and requests for its
+//! routes return 404.
 //!
 //! ## Example
+//!
+//! `maxRequestBodyBytes` must be a plain number, but this label sets it to `20MB`.
 //!
 //! ```yaml bad
 //! services:
@@ -43,6 +40,15 @@
 //!
 //! For other options, write booleans as `true` or `false`, durations with the unit `s`, `m` or `h`, and entry point
 //! addresses in the form `:443`.
+//!
+//! ## Details
+//!
+//! Invalid values in other places have different effects:
+//!
+//! - In Traefik's own options (its static configuration), they prevent Traefik from starting.
+//! - In a dynamic configuration file, they make Traefik ignore the whole file.
+//! - In a middleware, an invalid IP range or regular expression disables every router that uses the middleware.
+//! - In a label that turns on a feature, such as a router's `tls`, any value other than `true` turns it off.
 //!
 //! ## Source
 //!

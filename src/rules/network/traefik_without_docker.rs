@@ -28,7 +28,8 @@
 //!     deploy: {placement: {constraints: [node.role == manager]}}
 //! ```
 //!
-//! Alternatively, set the endpoint to a socket proxy:
+//! Alternatively, set `endpoint` to a socket proxy, which is a separate service that forwards requests to the Docker
+//! socket.
 //!
 //! ```yaml good
 //! services:

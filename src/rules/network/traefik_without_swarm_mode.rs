@@ -23,7 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Replace `--providers.docker` with `--providers.swarm`. Here, the provider reaches Docker through a socket proxy:
+//! Replace `--providers.docker` with `--providers.swarm`. This provider needs a manager's Docker API. You can keep the
+//! socket mount and run Traefik on a manager, or set `endpoint` to a socket proxy that runs there, as shown here.
 //!
 //! ```yaml good
 //! services:

@@ -5,10 +5,9 @@
 //! Older versions of Docker silently ignore service settings that were added later, such as `start_interval` in a
 //! health check.
 //!
-//! Before Docker 28.3, a manager can also hang while it chooses a node for a service with several `spread`
-//! preferences. The search never finishes, and uses a whole CPU.
-//!
 //! ## Example
+//!
+//! The service uses `start_interval`, which needs Docker 25, but the worker `w1` runs Docker 24.
 //!
 //! ```yaml nodes.yml
 //! nodes:
@@ -39,6 +38,11 @@
 //!       placement:
 //!         constraints: [node.role == manager]
 //! ```
+//!
+//! ## Details
+//!
+//! The rule also reports a service with several `spread` preferences if a manager is older than Docker 28.3. Such a
+//! manager can hang while it chooses a node, and use a whole CPU.
 //!
 //! ## Source
 //!

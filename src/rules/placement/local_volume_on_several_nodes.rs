@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The constraint asks for an SSD, which all three nodes have.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager, address: 192.0.2.1, labels: {disk: ssd}}

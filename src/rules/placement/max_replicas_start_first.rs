@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! The swarm has one node, which already runs the one task that it is allowed.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager, memory: 2GiB}

@@ -8,6 +8,9 @@
 //!
 //! ## Example
 //!
+//! The settings require one running task of `web` at all times. The service has one replica, which Swarm stops before
+//! it starts the new version.
+//!
 //! ```toml settings.toml
 //! [plan]
 //! min-available = { web = 1 }
@@ -29,7 +32,7 @@
 //!
 //! ## Fix
 //!
-//! In this example, an update stops the only task of `web`. Add a second replica, so that one keeps running:
+//! Add a second replica, so that one keeps running during an update.
 //!
 //! ```yaml good
 //! services:

@@ -2,11 +2,13 @@
 //!
 //! ## Why
 //!
-//! An overlay network adds 50 bytes to each packet. By default, it assumes that the network between your nodes can
-//! carry packets of 1500 bytes. If the real limit (the MTU) is lower, small packets arrive but large ones are lost,
-//! so connections open and then hang.
+//! Every network has a maximum packet size, called its MTU. Overlay networks assume that the network between your nodes
+//! has an MTU of 1500 bytes, but many cloud networks and VPNs allow less. Small packets then arrive while large ones
+//! are lost, so connections open and then hang.
 //!
 //! ## Example
+//!
+//! The inventory says that `m1` has an MTU of 1450, but the network `back` uses the default of 1500.
 //!
 //! ```yaml nodes.yml
 //! nodes:
@@ -24,8 +26,9 @@
 //!
 //! ## Fix
 //!
-//! Set `com.docker.network.driver.mtu` to the MTU of the network between your nodes, which is 1450 in this example.
-//! Docker subtracts the overlay's overhead for you:
+//! Set `com.docker.network.driver.mtu` to the MTU of the network between your nodes, which is 1450 in this example. An
+//! overlay network adds 50 bytes to each packet, and Docker subtracts these for you. If the network is already
+//! deployed, also give it a new name, because Docker doesn't update an existing network.
 //!
 //! ```yaml good
 //! services:

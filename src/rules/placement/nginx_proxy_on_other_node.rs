@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The proxy always runs on `m1`, but `web` can run on any of the three nodes.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager, engine: 29.0.2}

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The three replicas reserve one CPU each. If either node fails, the other has only two CPUs for them.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   w1: {cpus: 2}
@@ -25,8 +27,7 @@
 //!
 //! ## Fix
 //!
-//! In this example, one node only has enough CPUs for two of the three replicas. Run fewer replicas, reserve less,
-//! or add a node:
+//! Run fewer replicas, as shown here. You can also reserve less, or add a node.
 //!
 //! ```yaml good
 //! services:

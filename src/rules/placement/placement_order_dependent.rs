@@ -7,6 +7,9 @@
 //!
 //! ## Example
 //!
+//! `db` can only run on `w1`, and needs both of its CPUs. If Docker creates `api` first, one of its replicas takes a
+//! CPU there, and `db` no longer fits.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   w1: {cpus: 2, labels: {disk: ssd}}
@@ -32,8 +35,7 @@
 //!
 //! ## Fix
 //!
-//! In this example, `db` needs both CPUs of `w1`. Add a constraint that keeps `api` off that node. You can also
-//! reserve less, or add a node:
+//! Add a constraint that keeps `api` off `w1`. You can also reserve less, or add a node.
 //!
 //! ```yaml good
 //! services:

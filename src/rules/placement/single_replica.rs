@@ -1,4 +1,4 @@
-//! Detects a published service that has only one replica.
+//! Detects a service that clients connect to from outside the swarm, but that has only one replica.
 //!
 //! ## Why
 //!

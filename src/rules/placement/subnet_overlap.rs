@@ -9,6 +9,8 @@
 //!
 //! ## Example
 //!
+//! The inventory lists an existing network, `proxy`, whose addresses are part of the subnet of `back`.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager}

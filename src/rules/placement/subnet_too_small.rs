@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! A `/28` subnet has 13 usable addresses, but 12 tasks, their service and one node need 14.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager, memory: 2GiB}

@@ -8,6 +8,9 @@
 //!
 //! ## Example
 //!
+//! The settings require the stack to survive the failure of any one node. Its three replicas reserve one CPU each, but
+//! the remaining node has only two.
+//!
 //! ```toml settings.toml
 //! [plan]
 //! survive = ["any-node"]
@@ -31,8 +34,7 @@
 //!
 //! ## Fix
 //!
-//! In this example, the remaining node only has enough CPUs for two of the three replicas. Run fewer replicas, or
-//! free up enough resources for the failed node's tasks:
+//! Run fewer replicas, as shown here, or free up enough resources for the failed node's tasks.
 //!
 //! ```yaml good
 //! services:

@@ -2,9 +2,10 @@
 //!
 //! ## Why
 //!
-//! A service that connects to a node's address depends on the published port. So does the Docker
-//! daemon when it sends logs to a service or pulls from a registry in the swarm, because the daemon
-//! isn't on any overlay network. These connections fail once the port is closed.
+//! Some connections inside a swarm depend on a published port, and fail once you remove it. For
+//! example, the Docker daemon isn't on any overlay network, so it needs a published port to send
+//! logs to a service, or to pull from a registry in the swarm. A service that connects to a node's
+//! address needs one too.
 //!
 //! ## Example
 //!

@@ -2,10 +2,9 @@
 //!
 //! ## Why
 //!
-//! A hostname stops resolving when you remove, rename or stop its service, drop an alias, or take
-//! the service off a network. Clients in this and other stacks often fail only when they next
-//! connect, long after the deployment has succeeded. If you deploy without `--prune`, a removed
-//! service keeps answering until someone deletes it.
+//! When you remove a service, its hostname stops resolving. Its clients often fail only when they
+//! next connect, long after the deployment has succeeded. If you deploy without `--prune`, the
+//! failure comes even later, because the service keeps running until someone deletes it.
 //!
 //! ## Example
 //!
@@ -29,7 +28,8 @@
 //!
 //! ## Fix
 //!
-//! Point the clients to the new address, either in the same deployment or in an earlier one:
+//! Point the clients to a new address, either in the same deployment or in an earlier one. Here,
+//! `web` uses a queue outside the swarm instead.
 //!
 //! ```yaml good
 //! services:
@@ -38,7 +38,8 @@
 //!     environment: {QUEUE_URL: "amqp://queue.example.org:5672"}
 //! ```
 //!
-//! If you renamed the service, you can keep its old name as a network alias:
+//! If you only renamed `queue`, for example to `broker`, you can keep its old name as a network
+//! alias.
 //!
 //! ```yaml good
 //! services:
@@ -50,6 +51,11 @@
 //!     networks:
 //!       default: {aliases: [queue]}
 //! ```
+//!
+//! ## Details
+//!
+//! A hostname also stops resolving if you stop its service, remove an alias, or take the service
+//! off a network. The rule reports these changes too, even if the client is in another stack.
 //!
 //! ## Source
 //!

@@ -9,6 +9,8 @@
 //!
 //! ## Example
 //!
+//! The Redis image doesn't look for `redis.conf`, so this service ignores its config.
+//!
 //! ```yaml bad
 //! services:
 //!   cache:

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This script tries to load `live.env` with an option that only `docker compose` has.
+//!
 //! ```yaml stack.yml
 //! services:
 //!   web:

@@ -8,7 +8,7 @@
 //!
 //! ## Example
 //!
-//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
+//! This change deletes `production.yml`, but `deploy.sh` still passes it to Docker.
 //!
 //! ```yaml stack.yml
 //! services:
@@ -40,8 +40,11 @@
 //!
 //! ## Details
 //!
-//! The finding is an error if a command is certain to read the removed file, and no step could
-//! create it. Files that Git ignores aren't reported.
+//! The finding is an error if the deployment is certain to fail, because it reads the file and no
+//! earlier command could create it. Files that Git ignores aren't reported.
+//!
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and
+//! `diff`.
 //!
 //! ## Source
 //!

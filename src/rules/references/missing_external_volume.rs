@@ -1,4 +1,4 @@
-//! Detects an external volume that isn't listed in your inventory.
+//! Detects an external volume that isn't among the volumes listed in your inventory (`nodes.yml`).
 //!
 //! ## Why
 //!

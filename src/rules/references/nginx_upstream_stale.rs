@@ -2,10 +2,12 @@
 //!
 //! ## Why
 //!
-//! nginx resolves the hostnames in `proxy_pass` and `upstream` only once, at startup. For
-//! `tasks.NAME`, or a service with `endpoint_mode: dnsrr`, it gets the addresses of the tasks that
-//! are running at that moment. An update replaces them with tasks at new addresses, so nginx
-//! returns 502 errors until you restart it.
+//! nginx looks up the hostnames in `proxy_pass` and `upstream` only once, at startup. That normally
+//! works, because a service's name resolves to a virtual IP address that never changes.
+//!
+//! However, with `endpoint_mode: dnsrr`, or a name such as `tasks.api`, nginx gets the addresses of
+//! the individual tasks. An update replaces those tasks with new ones at different addresses, so
+//! nginx returns 502 errors until you restart it.
 //!
 //! ## Example
 //!

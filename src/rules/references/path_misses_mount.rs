@@ -1,5 +1,4 @@
-//! Detects a path that seems to be meant for a mount, but doesn't match the mount's location in the
-//! container.
+//! Detects a setting that points to a mounted file or directory by the wrong path.
 //!
 //! ## Why
 //!
@@ -8,6 +7,9 @@
 //! differs slightly from a config's `target`, the program never reads that config.
 //!
 //! ## Example
+//!
+//! `DATABASE_PATH` uses the directory's path on the node, `/srv/notes/data`, which doesn't exist in
+//! the container.
 //!
 //! ```yaml bad
 //! services:

@@ -7,10 +7,9 @@
 //! you pass the script to a shell instead, the carriage return becomes part of the last word on
 //! each line.
 //!
-//! Windows editors can also add a byte order mark to the start of a file. nginx mistakes it for a
-//! directive and exits.
-//!
 //! ## Example
+//!
+//! Here, `unix2dos` gives the script the line endings that a Windows editor would.
 //!
 //! ```sh start.sh
 //! #!/bin/sh
@@ -38,6 +37,11 @@
 //! ```console good
 //! $ dos2unix start.sh
 //! ```
+//!
+//! ## Details
+//!
+//! The rule also reports a byte order mark, which Windows editors can add to the start of a file.
+//! nginx mistakes it for a directive and exits.
 //!
 //! ## Source
 //!

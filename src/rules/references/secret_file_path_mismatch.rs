@@ -35,8 +35,9 @@
 //!
 //! ## Details
 //!
-//! A path outside `/run/secrets` that nothing mounts gets a warning if the image is known to read
-//! the variable, or if only the directory is wrong, as in `/run/secret/db_password`.
+//! The rule also checks paths outside `/run/secrets` where nothing is mounted. It warns about a
+//! mistyped directory, such as `/run/secret/db_password`, and about a variable that the image is
+//! known to read.
 //!
 //! ## Source
 //!

@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! `CLUSTER_ADDR` refers to `tasks.agent`, but the service is named `node-agent`.
+//!
 //! ```yaml bad
 //! services:
 //!   node-agent:

@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the key, since it has no effect, and check whether you use the wrong name anywhere else:
+//! Here, `bd` is a typo for `db`. You can simply remove `depends_on`, since it has no effect in a
+//! swarm. Check whether you use the wrong name anywhere else.
 //!
 //! ```yaml good
 //! services:

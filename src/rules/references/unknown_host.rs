@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! `web` connects to `catalog`, but the only other service is named `store`.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -31,8 +33,8 @@
 //!
 //! ## Details
 //!
-//! The finding is normally info-level. A change that introduces the hostname gets a warning, unless the name could
-//! belong to a stack outside your repository.
+//! `check` reports this finding as info-level. `diff` and the Git hook warn about a change that introduces the
+//! hostname, unless it could belong to a stack outside your repository.
 //!
 //! ## Source
 //!

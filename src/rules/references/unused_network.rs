@@ -19,8 +19,9 @@
 //!
 //! ## Fix
 //!
-//! Remove the declaration, or list the network under the service that needs it. Here, it is renamed
-//! to `back` and attached to `web`:
+//! If no service needs `spare`, remove its declaration. Otherwise, list it under the service's
+//! `networks`. In the following file, the network is called `back` (any name works), and `web`
+//! joins it.
 //!
 //! ```yaml good
 //! services:

@@ -18,8 +18,9 @@
 //!
 //! ## Fix
 //!
-//! Remove the declaration, or list the secret under the service that needs it. Here, it is renamed
-//! to `back` and mounted in `web`:
+//! If no service needs `spare`, remove its declaration. Otherwise, list it under the service's
+//! `secrets`. In the following file, the secret is called `back` (any name works), and `web` mounts
+//! it.
 //!
 //! ```yaml good
 //! services:

@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the declaration, or mount the volume in the service that needs it:
+//! If no service needs `spare`, remove its declaration. Otherwise, mount it in the service, as shown here. The
+//! constraint keeps `web` on the node that has the volume's data.
 //!
 //! ```yaml good
 //! services:
@@ -33,7 +34,8 @@
 //!
 //! ## Details
 //!
-//! The finding is info-level in stacks that swarm-plan discovers automatically.
+//! The finding is info-level if swarm-plan found the stack by searching your repository, rather than because you named
+//! its file.
 //!
 //! ## Source
 //!

@@ -2,9 +2,9 @@
 //!
 //! ## Why
 //!
-//! With `bootstrap.memory_lock`, these applications lock their whole heap in memory. A container can only lock a
-//! few megabytes, unless the node's Docker daemon has a different default. A member of a cluster then exits with
-//! "memory locking requested but memory is not locked".
+//! With `bootstrap.memory_lock`, these applications lock their whole heap in memory. A container can only lock a few
+//! megabytes, unless the node's Docker daemon has a different default. If the service is part of a cluster, it then
+//! exits with "memory locking requested but memory is not locked".
 //!
 //! ## Example
 //!
@@ -32,7 +32,7 @@
 //!
 //! ## Details
 //!
-//! An instance that isn't part of a cluster only logs a warning.
+//! If the service isn't part of a cluster, it only logs a warning and starts without locking its memory.
 //!
 //! ## Source
 //!

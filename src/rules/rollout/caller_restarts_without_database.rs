@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! This change upgrades both `api` and its database.
+//!
 //! ```yaml old.yml
 //! services:
 //!   api:
@@ -68,7 +70,7 @@
 //!
 //! ## Details
 //!
-//! The rule doesn't report a service with a single task that Swarm will simply start again.
+//! A service with only one task isn't reported if Swarm would simply restart that task until the database is back.
 //!
 //! ## Source
 //!

@@ -2,13 +2,11 @@
 //!
 //! ## Why
 //!
-//! swarm-plan checks a change by comparing what Docker would receive before and after it. That isn't possible if an
-//! unfamiliar program generates a value or a stack file, or if a container reads the changed file through a mount.
-//! A variable that is set in your shell can also hide an edit to its value.
+//! To check a change, swarm-plan works out what Docker would receive before and after it. It never runs your scripts,
+//! so it can't do that if another program generates a value or a stack file. This finding tells you that part of the
+//! change hasn't been checked.
 //!
 //! ## Example
-//!
-//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
 //!
 //! Here, the image tag comes from `pick-version`, and swarm-plan can't tell what that program will print.
 //!
@@ -33,8 +31,9 @@
 //!
 //! ## Fix
 //!
-//! Review the change yourself. To let swarm-plan check such changes, put the value directly in the deploy script,
-//! an env file or the stack file:
+//! Check by hand how the change affects your services. To let swarm-plan check future changes, write the value where it
+//! can read it: in the deploy script, an env file or the stack file. Here, `deploy.sh` sets the tag itself, so the next
+//! upgrade is an edit to that line.
 //!
 //! ```sh HEAD/deploy.sh
 //! export TAG=4.2
@@ -48,7 +47,11 @@
 //!
 //! ## Details
 //!
-//! The report gets the status `?`. This doesn't make the command fail, unless you raise the severity of this rule.
+//! The rule also reports a changed file that a container reads through a mount, and an edited value that a variable in
+//! your shell overrides.
+//!
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and `diff`. Its
+//! findings mark the report's summary with `?`. They don't make the command fail, unless you raise the rule's severity.
 //!
 //! ## Source
 //!

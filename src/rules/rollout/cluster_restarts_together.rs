@@ -10,6 +10,8 @@
 //!
 //! ## Example
 //!
+//! This change upgrades all three members of a cluster.
+//!
 //! ```yaml old.yml
 //! services:
 //!   kv1: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
@@ -26,8 +28,8 @@
 //!
 //! ## Fix
 //!
-//! Change one member per deployment. In this example, upgrade `kv1` first, and wait for it to rejoin the cluster
-//! before you upgrade the next member:
+//! Change one member per deployment. In this example, upgrade only `kv1`, and leave `kv2` and `kv3` at version 3.1 for
+//! now. Wait for each member to rejoin the cluster before you upgrade the next.
 //!
 //! ```yaml good
 //! services:

@@ -8,7 +8,7 @@
 //!
 //! ## Example
 //!
-//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
+//! This change switches the deploy script from the Docker context `staging` to `production`.
 //!
 //! ```sh HEAD/deploy.sh
 //! docker --context staging stack deploy -c stack.yml shop
@@ -32,6 +32,10 @@
 //! ```sh deploy.sh good
 //! docker --context staging stack deploy -c stack.yml shop
 //! ```
+//!
+//! ## Details
+//!
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and `diff`.
 //!
 //! ## Source
 //!

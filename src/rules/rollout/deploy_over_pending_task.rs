@@ -2,15 +2,17 @@
 //!
 //! ## Why
 //!
-//! Every deployment gives a service a new version number, even if the service hasn't changed. Swarm's scheduler
-//! doesn't retry a pending task from an older version, so the task stays pending after its node comes back.
-//! Deploying the same file again doesn't help.
+//! A task is pending while it waits for a node that can run it. Normally, it starts as soon as such a node is
+//! available. If you deploy the stack in the meantime without changing that service, the task can stay pending forever,
+//! and deploying the same file again doesn't help.
 //!
-//! The same applies if an update is stuck and you switch it to `stop-first`: Swarm keeps the pending task.
+//! This happens because every deployment gives each service a new version number, and Swarm's scheduler doesn't retry a
+//! pending task from an older version.
 //!
 //! ## Example
 //!
-//! In this snapshot, the only task of `shop_store` is waiting for a node, and the stack file doesn't change it.
+//! This snapshot of a running swarm shows that the only task of `shop_store` is waiting for a node. The stack file
+//! doesn't change that service.
 //!
 //! ```json nodes.yml
 //! {
@@ -42,9 +44,11 @@
 //!
 //! ## Fix
 //!
-//! If you can, let the task start before you deploy. Otherwise, run `docker service update --force shop_store` once
-//! a node is available. Swarm also replaces the pending task if your deployment changes it, for example with a new
-//! image:
+//! If you can, let the task start before you deploy. Otherwise, run `docker service update --force shop_store` once a
+//! node is available.
+//!
+//! The problem doesn't occur if your deployment changes the service, because Swarm then replaces the pending task. For
+//! example, a new image is enough.
 //!
 //! ```yaml good
 //! services:
@@ -54,8 +58,13 @@
 //!
 //! ## Details
 //!
-//! This finding makes `diff --live --new --fail-on warning` fail, unless an earlier deployment has already left the
-//! task stuck. To release your other services in the meantime, select them with `swarm-plan config --only`.
+//! Swarm also keeps the pending task if an update is stuck and you switch it to `stop-first`.
+//!
+//! To release your other services while the task is pending, use `swarm-plan config --only` to print a stack file that
+//! contains just those services, and deploy that.
+//!
+//! If an earlier deployment has already left the task stuck, the finding doesn't count as new, so it doesn't make
+//! `diff --live --new --fail-on warning` fail.
 //!
 //! ## Source
 //!

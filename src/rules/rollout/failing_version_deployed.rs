@@ -1,4 +1,4 @@
-//! Detects a deployment that retries a failing version and puts the last working version at risk.
+//! Detects a deployment of a version that has already failed, which puts the last working version at risk.
 //!
 //! ## Why
 //!
@@ -6,12 +6,13 @@
 //! deployment of the stack resumes that update, even if you only rerun a CI job or release another service. Each
 //! attempt stops more of the old tasks, even with `start-first`.
 //!
-//! A deployment also overwrites the service definition that a rollback would restore. Once the old tasks are gone,
-//! that definition is the swarm's only copy of the working version.
+//! A deployment also overwrites the version that `docker service rollback` would restore, so you can no longer roll
+//! back to the one that worked.
 //!
 //! ## Example
 //!
-//! In this snapshot, the update to version 4.2 has failed, and version 4.1 is still running.
+//! This snapshot of a running swarm shows that the update to version 4.2 has failed, and that a task of version 4.1 is
+//! still running. The stack file would deploy 4.2 again.
 //!
 //! ```json nodes.yml
 //! {
@@ -48,7 +49,7 @@
 //!
 //! ## Fix
 //!
-//! Deploy a version that fixes the failure, or go back to the version that is still running:
+//! Go back to version 4.1, which is still running, or deploy a new version that fixes the failure.
 //!
 //! ```yaml good
 //! services:
@@ -58,19 +59,25 @@
 //!
 //! ## Details
 //!
-//! The finding is an error only if another failure is certain: Swarm keeps starting the version, it keeps crashing, and the deploy
-//! changes nothing that it depends on. If the cause was elsewhere, such as a database that was down, wait until a new task stays up.
+//! The finding is an error if the version keeps crashing, and your deployment changes nothing that it depends on. If
+//! the cause was elsewhere, such as a database that was down, wait until a new task stays up before you deploy.
 //!
-//! | Situation | Severity |
-//! |---|---|
-//! | The deployment creates a service that the failing one calls, or changes such a service that is down. | info |
-//! | The image could not be pulled, and the deployment uses `--with-registry-auth`. | info |
-//! | The deployment changes a migration or a running service that the failing one calls, or adds a data store. | warning |
-//! | The image could not be pulled, or its tag was not looked up and might have moved. | warning |
-//! | Swarm has used up `max_attempts`, or a new task might be about to work. | warning |
-//! | No old task is left to stop, but the deployment overwrites the definition that a rollback would restore. | warning |
+//! The finding is a warning if another attempt might succeed, or would do less damage:
 //!
-//! If you have fixed the cause of a warning, deploy once without `--fail-on warning`.
+//! - The deployment adds a data store, or changes a migration or a running service that the failing service connects
+//!   to.
+//! - The image couldn't be pulled.
+//! - swarm-plan didn't look up the image's tag, which might now point to a fixed image.
+//! - A new task might be about to work, or Swarm has used up `max_attempts`.
+//! - No old task is left to stop, so you would only lose the version that a rollback restores.
+//!
+//! If you have fixed the cause of such a warning, deploy once without `--fail-on warning`.
+//!
+//! The finding is info-level if the deployment probably fixes the cause:
+//!
+//! - The failing service connects to a service that is missing or down, and the deployment creates or changes that
+//!   service.
+//! - The image couldn't be pulled, and the deployment uses `--with-registry-auth`.
 //!
 //! ## Source
 //!

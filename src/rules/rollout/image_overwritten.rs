@@ -1,16 +1,17 @@
-//! Detects a deployment that will replace a manually set image, or remove an image's digest.
+//! Detects a deployment that will undo an image change made with `docker service update`, or remove an image's digest.
 //!
 //! ## Why
 //!
 //! A deployment always applies the image in the stack file, so it undoes any hotfix that was made with
 //! `docker service update --image`.
 //!
-//! If Docker can't look up the image in its registry, the deployment also removes the service's digest. Different
-//! nodes might then run different versions.
+//! A service is also normally pinned to the digest that its tag had when you deployed it. If Docker can't reach the
+//! registry during a deployment, it removes that digest, and different nodes might then run different versions.
 //!
 //! ## Example
 //!
-//! In this snapshot, someone has updated `shop_web` to version 4.2.1, but the stack file still has 4.2.
+//! This snapshot of a running swarm shows that someone has updated `shop_web` to version 4.2.1. The stack file still
+//! has 4.2.
 //!
 //! ```json nodes.yml
 //! {
@@ -48,8 +49,10 @@
 //!
 //! ## Details
 //!
-//! The rule doesn't report a hotfix whose tasks are failing, or a manual return to an image from a recent commit.
-//! If your image tags aren't stored in Git, it only reports a hotfix while the stack file's image is unchanged.
+//! A manual change isn't reported if its tasks are failing, or if it only went back to an image from a recent commit.
+//!
+//! If your image tags aren't stored in Git, the rule only reports a manual change when you redeploy the same image as
+//! last time.
 //!
 //! ## Source
 //!

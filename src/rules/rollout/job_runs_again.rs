@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! `migrate` is a job that has already been deployed. It hasn't changed, but the next deployment will run it again.
+//!
 //! ```yaml old.yml
 //! services:
 //!   migrate:
@@ -23,9 +25,10 @@
 //!
 //! ## Fix
 //!
-//! Make the job safe to repeat, for example by having it check whether its work is already done. Alternatively,
-//! move `migrate` to a separate stack that you only deploy when the job should run, and keep your other services in
-//! this one:
+//! Make the job safe to repeat, for example by having it check whether its work is already done.
+//!
+//! Alternatively, move `migrate` to a separate stack that you only deploy when the job should run. This stack file then
+//! contains only your long-running services, such as `web`.
 //!
 //! ```yaml good
 //! services:

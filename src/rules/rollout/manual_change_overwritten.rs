@@ -7,9 +7,11 @@
 //!
 //! ## Example
 //!
-//! This rule needs your Git history, and either `--live` or a snapshot of the swarm. In this example, the snapshot
-//! was empty in the last commit. It now shows the result of
-//! `docker service update --env-add CHECKOUT=fallback shop_web`.
+//! Since the last commit, someone has run `docker service update --env-add CHECKOUT=fallback shop_web`, but the stack
+//! file doesn't set `CHECKOUT`.
+//!
+//! swarm-plan normally sees such a change when you pass `--live`. In this example, it reads the swarm's state from a
+//! saved snapshot instead, which `swarm-plan.toml` points to.
 //!
 //! ```json HEAD/snapshot.json
 //! {"schema": "swarm-plan/snapshot/1", "services": []}
@@ -69,8 +71,9 @@
 //!
 //! ## Details
 //!
-//! swarm-plan compares the running service with the last 30 commits that changed the stack's files. It doesn't
-//! report values that come from outside Git, or a version whose tasks are failing.
+//! This rule needs your Git history. It considers a setting to be a manual change if it appears in none of the last 30
+//! commits that changed the stack's files. It doesn't report values that come from outside Git, or a version whose
+//! tasks are failing.
 //!
 //! Images and replica counts have their own rules, `image-overwritten` and `scale-overwritten`.
 //!

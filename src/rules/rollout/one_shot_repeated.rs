@@ -5,8 +5,8 @@
 //! By default, Swarm restarts every task that exits, even if it succeeded. A migration therefore runs again every
 //! few seconds. If it starts by deleting data, it deletes that data each time.
 //!
-//! Compose's settings don't prevent this. Swarm ignores `restart: "no"`, and also restarts a service that another
-//! one waits for with `service_completed_successfully`.
+//! The settings that you would use with `docker compose`, such as `restart: "no"` and `service_completed_successfully`,
+//! don't prevent this.
 //!
 //! ## Example
 //!

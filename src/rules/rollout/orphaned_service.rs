@@ -2,10 +2,12 @@
 //!
 //! ## Why
 //!
-//! Docker does not remove a service because it is missing from the file or has a new name there.
-//! The old service still runs, reserves memory, uses its ports and answers under its old name.
+//! `docker stack deploy` doesn't remove a service when you delete or rename it in the stack file. The old service keeps
+//! running, so it still reserves memory, holds its ports and answers under its old name.
 //!
 //! ## Example
+//!
+//! This change deletes `legacy` from the stack `shop`.
 //!
 //! ```yaml old.yml
 //! services:
@@ -23,8 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Deploy with `--prune`, which removes every service of the stack that is not in the file, or remove this one with
-//! `docker service rm`. If you still need the service, put it back:
+//! Run `docker service rm shop_legacy`, or deploy with `--prune`, which removes all of the stack's services that aren't
+//! in the file. If you deleted the service by mistake, put it back, as shown here.
 //!
 //! ```yaml good
 //! services:

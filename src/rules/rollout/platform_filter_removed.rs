@@ -2,16 +2,17 @@
 //!
 //! ## Why
 //!
-//! When Docker looks up an image in its registry, it restricts the service to the platforms that the image
-//! supports. A deployment that skips the lookup removes this restriction. That happens with
-//! `--resolve-image never`, and with `--resolve-image changed` if the image hasn't changed.
+//! When you deploy, Docker looks up each image in its registry, and restricts the service to nodes with a CPU
+//! architecture that the image supports. If a later deployment skips that lookup, it removes the restriction. Swarm
+//! might then place the next task on a node that can't run the image, although running tasks aren't affected.
 //!
-//! Running tasks aren't restarted, but Swarm might place the next task on a node with the wrong architecture.
+//! Docker skips the lookup if you pass `--resolve-image never`, or if you pass `--resolve-image changed` and the image
+//! is the same as before.
 //!
 //! ## Example
 //!
-//! This stack is deployed with `--resolve-image changed`. Its image only supports `amd64`, but the swarm also has
-//! an ARM node.
+//! This stack is deployed with `--resolve-image changed`. The snapshot of the swarm shows that `shop_web` is restricted
+//! to `amd64` so far, and that the node `pi` has an ARM CPU.
 //!
 //! ```json registry.json
 //! {"resolves_only_changed": true}
@@ -54,7 +55,7 @@
 //!
 //! ## Fix
 //!
-//! Deploy without `--resolve-image`, or add a constraint on the node's architecture:
+//! Deploy without `--resolve-image`. If you need that option, add a constraint that keeps the service on x86 nodes.
 //!
 //! ```yaml good
 //! services:

@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! Swarm moves on to the next replica as soon as the previous one's process is running, even if that member hasn't
-//! rejoined the cluster yet. Once the cluster loses its quorum, the whole service is unavailable.
+//! A cluster such as etcd only works while more than half of its members are available. During an update, Swarm stops
+//! the next replica as soon as the previous one's process is running, even if that member hasn't rejoined the cluster
+//! yet. Too many members can then be unavailable at the same time, which takes the whole cluster down.
 //!
 //! ## Example
 //!
@@ -30,8 +31,8 @@
 //!       update_config: {delay: 30s}
 //! ```
 //!
-//! If you add a health check, make sure that it can pass without a quorum. Members can only find each other through
-//! Swarm's DNS once they are healthy.
+//! If you add a health check, make sure that it passes even before the member has joined the cluster. Swarm's DNS only
+//! lists healthy tasks, so the members couldn't find each other otherwise.
 //!
 //! ## Source
 //!

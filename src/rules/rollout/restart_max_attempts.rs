@@ -2,9 +2,9 @@
 //!
 //! ## Why
 //!
-//! Without a `window`, Swarm counts every restart since the service was last updated, even if the restarts are
-//! months apart. Draining a node counts, just as a crash does. Once a task reaches `max_attempts`, Swarm won't
-//! start it again on any node.
+//! `max_attempts` limits how often Swarm restarts a task. Unless you also set a `window`, Swarm counts every restart
+//! since the service was last updated, even if they are months apart. Draining a node counts, just as a crash does.
+//! Once a task reaches the limit, Swarm won't start it again on any node.
 //!
 //! ## Example
 //!
@@ -30,12 +30,12 @@
 //!
 //! ## Details
 //!
-//! The finding is a warning if the service is meant to keep running: it uses a well-known server image, or has a
-//! published port, a route, a health check or clients. For other services, such as migrations, the finding is
+//! The finding is a warning for a service that is clearly meant to keep running, such as one with a well-known server
+//! image, a published port, a route, a health check or clients. For other services, such as migrations, it is
 //! info-level.
 //!
-//! If the policy allows 10 or more attempts, or the stack is for development, you only get a warning for the change
-//! that introduces the problem.
+//! It is also info-level if the policy allows 10 or more attempts, or the stack is for development. In those two cases,
+//! `diff` and the Git hook still warn about a change that introduces the problem.
 //!
 //! ## Source
 //!

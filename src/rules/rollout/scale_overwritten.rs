@@ -7,6 +7,9 @@
 //!
 //! ## Example
 //!
+//! This snapshot of a running swarm shows that someone has scaled `shop_web` to five replicas. The stack file doesn't
+//! set `replicas`.
+//!
 //! ```json nodes.yml
 //! {
 //!   "schema": "swarm-plan/snapshot/1",

@@ -39,7 +39,7 @@
 //! The finding is info-level if the service has no health check. Such a service only stays down if someone runs
 //! `docker stop` or the process exits by itself. A clean restart of Docker doesn't cause the problem.
 //!
-//! With `--live`, this rule also reports any server whose tasks have already exited.
+//! With `--live`, the rule also reports a service that is already down for this reason.
 //!
 //! ## Source
 //!

@@ -2,15 +2,16 @@
 //!
 //! ## Why
 //!
-//! `docker stack deploy` succeeds even if a service's tasks keep failing, a global service matches no node, or the
-//! same version has already failed.
+//! `docker stack deploy` succeeds even if a service has no running tasks, so an outage can go unnoticed. Deploying the
+//! same version again doesn't help if its tasks keep failing, or if a global service matches no node.
 //!
-//! If the service has `condition: none` or has used up its `max_attempts`, deploying it unchanged doesn't even
+//! If the service's restart policy has `condition: none`, or has used up its `max_attempts`, Swarm doesn't even try to
 //! start a new task.
 //!
 //! ## Example
 //!
-//! In this snapshot, the only task of `shop_web` has failed, and the stack file has the same version.
+//! This snapshot of a running swarm shows that the only task of `shop_web` has failed. The stack file has the same
+//! version.
 //!
 //! ```json nodes.yml
 //! {
@@ -53,9 +54,11 @@
 //!
 //! ## Details
 //!
-//! The finding is info-level if the deployment provides something that the service is missing, such as a service
-//! that it calls or new registry credentials. `diff --live --new` doesn't fail because of a service that the
-//! deployment leaves unchanged.
+//! The finding is info-level if the deployment might bring the service back, for example by adding a service that it
+//! connects to, or new registry credentials.
+//!
+//! If the deployment leaves the service unchanged, the finding doesn't count as new, so it doesn't make
+//! `diff --live --new` fail.
 //!
 //! ## Source
 //!

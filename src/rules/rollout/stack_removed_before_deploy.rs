@@ -2,9 +2,10 @@
 //!
 //! ## Why
 //!
-//! `docker stack rm` returns before the stack's networks are gone. Even with `--detach=false`, it only waits for
-//! the tasks. If you deploy straight away, Docker sees the old network and doesn't create a new one, then fails
-//! with `network shop_default not found`. By then, your old services have been removed, so the whole stack is down.
+//! `docker stack rm` returns before the stack's networks are gone, even with `--detach=false`. If you deploy straight
+//! away, Docker still sees the old network and doesn't create a new one. The old network then disappears, and the
+//! deployment fails with `network shop_default not found`. Your old services are gone by then, so the whole stack is
+//! down.
 //!
 //! ## Example
 //!
@@ -22,7 +23,8 @@
 //! ## Fix
 //!
 //! Deploy without removing the stack, which also keeps unchanged services running. Add `--prune` to remove services
-//! that are no longer in the file. From then on, you need to rename a config whenever you edit it:
+//! that are no longer in the file. Your configs will no longer be recreated each time, so give a config a new name
+//! whenever you edit it:
 //!
 //! ```sh deploy.sh good
 //! docker stack deploy --prune -c stack.yml shop

@@ -1,4 +1,4 @@
-//! Detects a published service that will be down during every update.
+//! Detects a service that clients connect to from outside the swarm, and that will be down during every update.
 //!
 //! ## Why
 //!

@@ -32,7 +32,7 @@
 //!
 //! ## Details
 //!
-//! The finding is normally info-level. You still get a warning for the change that introduces the problem.
+//! `check` reports this finding as info-level. `diff` and the Git hook warn about a change that introduces the problem.
 //!
 //! ## Source
 //!

@@ -2,9 +2,9 @@
 //!
 //! ## Why
 //!
-//! Many images can read a value from the file named in a `_FILE` variable, but not all of them can. An application
-//! that ignores the variable starts without the value, or uses its default. RabbitMQ 3.9 and newer refuse to start
-//! at all, and Pi-hole 6 expects a secret's name rather than its path.
+//! Many images can read a value from the file named in a `_FILE` variable, but not all of them can. An application that
+//! ignores the variable starts without the value, or uses its default. Some images, such as RabbitMQ 3.9 and newer,
+//! refuse to start at all.
 //!
 //! ## Example
 //!
@@ -18,8 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the variable, and pass the value in a way that the image supports. RabbitMQ reads settings from files in
-//! `/etc/rabbitmq/conf.d`:
+//! Remove the variable, and pass the value in a way that the image supports. RabbitMQ reads its settings from files in
+//! `/etc/rabbitmq/conf.d`, so you can mount a file there.
 //!
 //! ```yaml good
 //! services:
@@ -30,7 +30,12 @@
 //!   settings: {external: true}
 //! ```
 //!
-//! If the file contains a password, mount it as a secret rather than a config.
+//! A config is fine for ordinary settings. For a password such as RabbitMQ's `default_pass`, mount the file as a secret
+//! instead, with the same `target`.
+//!
+//! ## Details
+//!
+//! Pi-hole 6 does support a `_FILE` variable, but expects the secret's name rather than its path.
 //!
 //! ## Source
 //!

@@ -1,4 +1,4 @@
-//! Detects a user name or database name that is set from a password's variable or secret.
+//! Detects a user name or database name that is accidentally set to a password.
 //!
 //! ## Why
 //!
@@ -6,6 +6,8 @@
 //! database that is named after the password. Clients can't log in, and the password appears in the logs.
 //!
 //! ## Example
+//!
+//! `DB_USER` gets its value from the variable `DB_PASSWORD`.
 //!
 //! ```yaml bad
 //! services:

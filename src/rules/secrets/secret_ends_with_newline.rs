@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! `token.txt` was saved by an editor, so it has a newline after the token.
+//!
 //! ```text token.txt
 //! not-a-real-token
 //! ```

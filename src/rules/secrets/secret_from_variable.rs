@@ -1,4 +1,4 @@
-//! Detects a password or token that is interpolated into a service's environment at deploy time.
+//! Detects a password or token that reaches a service's environment through a variable such as `${PASSWORD}`.
 //!
 //! ## Why
 //!

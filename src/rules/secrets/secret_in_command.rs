@@ -16,9 +16,11 @@
 //!
 //! ## Fix
 //!
-//! Store the value in a Docker secret. If the application can't read it from a file in `/run/secrets`, use a shell
-//! to load it when the container starts. Have the shell call the image's original entrypoint, because that script
-//! often switches from root to an unprivileged user:
+//! Store the password in a Docker secret with `docker secret create redis FILE`. Redis can't read it from there by
+//! itself, so start the container with a shell that reads the file and passes the password on.
+//!
+//! The shell below calls the image's original entrypoint, `docker-entrypoint.sh`, because that script switches from
+//! root to an unprivileged user. `$$` keeps Docker from reading the `$` as a variable.
 //!
 //! ```yaml good
 //! services:

@@ -24,7 +24,7 @@
 //! ## Fix
 //!
 //! Docker can't read the credentials for a CIFS share from a file. Instead, mount the share on each node with
-//! `credentials=FILE` in `/etc/fstab`, and bind the volume to that directory:
+//! `credentials=FILE` in `/etc/fstab`, and point the volume to that directory, which is `/mnt/share` here:
 //!
 //! ```yaml good
 //! services:

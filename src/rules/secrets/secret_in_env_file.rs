@@ -3,8 +3,7 @@
 //! ## Why
 //!
 //! When you deploy, Docker copies the variables from an `env_file` into the service definition. Anyone who can run
-//! `docker service inspect` can then read the secret. The same applies to a committed file that your deploy command
-//! loads, if a service's environment uses the variable.
+//! `docker service inspect` can then read the secret.
 //!
 //! ## Example
 //!
@@ -42,6 +41,11 @@
 //!   postgres_password:
 //!     external: true
 //! ```
+//!
+//! ## Details
+//!
+//! The rule also checks a committed env file that your deploy script loads, if a service's environment uses its
+//! variables.
 //!
 //! ## Source
 //!

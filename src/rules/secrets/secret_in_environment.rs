@@ -33,9 +33,9 @@
 //!     external: true
 //! ```
 //!
-//! If your image has no `_FILE` variable, use a shell to load the secret when the container starts. Setting
-//! `entrypoint` overrides both the image's `Entrypoint` and its `Cmd`, so look them up with `docker image inspect`
-//! and repeat them in `command`:
+//! If you use a different image that has no `_FILE` variable, start the container with a shell that reads the secret
+//! into the variable, and then runs `command`. Setting `entrypoint` overrides both the image's `Entrypoint` and its
+//! `Cmd`, so look them up with `docker image inspect` and repeat them in `command`.
 //!
 //! ```yaml good
 //! services:

@@ -18,8 +18,9 @@
 //!
 //! ## Fix
 //!
-//! If the tool that reads the label can read a file instead, store the value in a Docker secret and pass its path.
-//! For example, Traefik accepts `basicauth.usersfile` in place of `basicauth.users`:
+//! Check whether the tool that reads the label can read the password from a file instead. If so, give that tool a
+//! Docker secret, and put only the secret's path in the label. The label's name depends on the tool. For example,
+//! Traefik accepts `basicauth.usersfile` instead of `basicauth.users`.
 //!
 //! ```yaml good
 //! services:
@@ -32,7 +33,7 @@
 //!
 //! ## Details
 //!
-//! A password hash is normally info-level. You still get a warning for the change that adds it.
+//! `check` reports a password hash as info-level. `diff` and the Git hook warn about a change that adds one.
 //!
 //! ## Source
 //!

@@ -1,5 +1,4 @@
-//! Detects a password, token or key in a part of the stack file that no more specific rule covers, such as a
-//! comment.
+//! Detects a password, token or key in an unusual place in the stack file, such as a comment or a hostname.
 //!
 //! ## Why
 //!
@@ -7,6 +6,8 @@
 //! history.
 //!
 //! ## Example
+//!
+//! A URL that contains a password has been pasted into `hostname`.
 //!
 //! ```yaml bad
 //! services:

@@ -41,11 +41,11 @@
 //!
 //! ## Details
 //!
-//! If swarm-plan doesn't know the image, the finding is a warning, and variables whose names suggest a path, such
-//! as `TLS_KEY`, aren't reported.
+//! The finding is an error if swarm-plan knows that the image expects the value itself, as PostgreSQL does. For other
+//! images, it is a warning, and variables whose names suggest a path, such as `TLS_KEY`, aren't reported.
 //!
-//! An image that your repository builds isn't reported if its source code refers to secret files. If there is no
-//! source code to search, the finding is info-level.
+//! If your repository builds the image, swarm-plan searches its source code, and reports nothing if that code refers to
+//! secret files. If there is no source code to search, the finding is info-level.
 //!
 //! ## Source
 //!

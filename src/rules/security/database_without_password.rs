@@ -17,8 +17,9 @@
 //!
 //! ## Fix
 //!
-//! Remove `ports`, and put the database on the same network as its clients. Services that share a network don't
-//! need published ports to reach each other:
+//! Remove `ports`, and put the database on the same network as its clients, such as `web` here. Services that share a
+//! network don't need published ports to reach each other. If clients outside the swarm need the port, set a password
+//! instead.
 //!
 //! ```yaml good
 //! services:

@@ -18,7 +18,12 @@
 //!
 //! ## Fix
 //!
-//! Remove the mount, and connect the service to a socket proxy that allows only the API requests it needs:
+//! Remove the mount, and run a socket proxy instead. This is a separate service that has the socket, and forwards only
+//! the API requests that you allow.
+//!
+//! In the following outline, the images stand for your application and the proxy of your choice. `DOCKER_HOST` points
+//! the application to the proxy, and an internal network keeps other services away from it. The proxy still needs the
+//! socket mount and the constraint, which aren't shown.
 //!
 //! ```yaml good
 //! services:

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! With the `trust` method, PostgreSQL never asks for a password.
+//!
 //! ```yaml bad
 //! services:
 //!   db:
@@ -16,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Enable authentication, and store the password in a Docker secret:
+//! Remove `POSTGRES_HOST_AUTH_METHOD`, and give PostgreSQL a password from a Docker secret.
 //!
 //! ```yaml good
 //! services:
@@ -37,7 +39,7 @@
 //! The severity depends on what is exposed:
 //!
 //! - Traefik's `--api.insecure` and Kong's admin API are errors if their port is published.
-//! - `--api.insecure` is info-level if no published port or unprotected route leads to the dashboard.
+//! - `--api.insecure` is info-level if the dashboard has no published port, and no route without authentication.
 //! - Metrics exporters, and services that can't be reached from outside the swarm, are info-level.
 //!
 //! ## Source

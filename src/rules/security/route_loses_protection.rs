@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This change removes the `staff` middleware, which made visitors log in.
+//!
 //! ```yaml old.yml
 //! services:
 //!   web:
@@ -33,8 +35,8 @@
 //!
 //! ## Fix
 //!
-//! Keep the `staff` middleware on the router, or replace it with another authentication middleware in the same
-//! deployment:
+//! Put the `staff` middleware back, or replace it in the same deployment. Here, a new authentication middleware named
+//! `team` takes its place.
 //!
 //! ```yaml good
 //! services:
@@ -51,8 +53,8 @@
 //!
 //! ## Details
 //!
-//! The rule also reports a new, unauthenticated route for a whole host if all of the service's routes previously
-//! required authentication.
+//! If all of a service's routes required authentication so far, the rule also reports a new route that serves a whole
+//! host without it.
 //!
 //! If swarm-plan can't find a middleware's definition, it infers from the name whether the middleware provides
 //! authentication.

@@ -1,4 +1,4 @@
-//! Detects a service that mounts its node's system files, even though the mount is read-only.
+//! Detects a service that can read its node's system files through a read-only mount.
 //!
 //! ## Why
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Mount only the directory that the service needs instead of `/`:
+//! Mount only the directory that the service needs instead of `/`. Here, the agent only needs nginx's logs.
 //!
 //! ```yaml good
 //! services:

@@ -2,8 +2,9 @@
 //!
 //! ## Why
 //!
-//! With shared propagation, any mount that the container creates in the directory also appears on the node. The
-//! container can use this to hide the node's system files behind its own.
+//! The mount options `shared` and `rshared` let a container change what is mounted on its node: anything that it mounts
+//! inside the directory also appears there. An attacker in the container can use this to replace the node's system
+//! files with their own.
 //!
 //! ## Example
 //!

@@ -29,8 +29,8 @@
 //!       placement: {constraints: [node.labels.site == true]}
 //! ```
 //!
-//! If every node mounts the same storage at that path, list the path under `shared-paths` in your inventory
-//! instead.
+//! If every node already has the same files at that path, for example from an NFS share, you don't need a constraint.
+//! Tell swarm-plan so by listing the path under `shared-paths` in `nodes.yml`, the file that describes your nodes.
 //!
 //! ## Details
 //!

@@ -2,7 +2,8 @@
 //!
 //! ## Why
 //!
-//! Docker never creates cluster volumes from a stack file, so tasks that need the volume stay pending.
+//! A cluster volume is storage that Swarm manages for all nodes through a CSI plugin. Unlike an ordinary volume, it
+//! isn't created when you deploy the stack, so tasks that need it stay pending until you create it.
 //!
 //! You must also mount a cluster volume with `type: cluster`. Otherwise, each node creates an empty local volume
 //! instead.

@@ -16,7 +16,9 @@
 //!
 //! ## Fix
 //!
-//! Share a serial port over TCP with a program such as `ser2net` on its node, and give the application that address:
+//! A Swarm service can't open the device itself. For a serial port like this one, run a program such as `ser2net` on
+//! the node to share the port over TCP. Then remove the mount, and give the application that address. The name of the
+//! setting depends on your application.
 //!
 //! ```yaml good
 //! services:

@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! This change replaces the secret `login_v1`, which holds the database's password, with `login_v2`.
+//!
 //! ```yaml old.yml
 //! services:
 //!   db:
@@ -38,8 +40,8 @@
 //!
 //! ## Fix
 //!
-//! Make the same change in the running database before you deploy, for example with PostgreSQL's `ALTER ROLE`. If
-//! you didn't mean to change the password, go back to the old secret:
+//! To change the password, first set the new one in the running database, for example with PostgreSQL's `ALTER ROLE`,
+//! and then deploy. If you didn't mean to change it, go back to the old secret, as shown here.
 //!
 //! ```yaml good
 //! services:

@@ -19,8 +19,8 @@
 //!
 //! ## Fix
 //!
-//! Use a volume that every node can reach, such as an NFS volume. If the replicas don't need to share files, give
-//! each task its own volume instead:
+//! Use a volume that every node can reach, such as an NFS volume. If the stack is already deployed, also give the
+//! volume a new name and copy its files, because Docker doesn't update an existing volume.
 //!
 //! ```yaml good
 //! services:
@@ -33,7 +33,12 @@
 //!     driver_opts: {type: nfs, o: "addr=10.0.0.9,nfsvers=4.2", device: ":/uploads"}
 //! ```
 //!
-//! Don't share Traefik's `acme.json` in this way, because Traefik does not support that. Run one replica instead.
+//! If the replicas don't need to share files, give each task its own volume instead.
+//!
+//! ## Details
+//!
+//! Traefik doesn't support sharing its certificate file, `acme.json`, between replicas. Run a single replica of Traefik
+//! instead.
 //!
 //! ## Source
 //!

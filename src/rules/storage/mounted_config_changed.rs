@@ -8,7 +8,7 @@
 //!
 //! ## Example
 //!
-//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
+//! This change edits nginx's configuration, but nothing in the stack file.
 //!
 //! ```text HEAD/site.conf
 //! server { listen 80; }
@@ -54,6 +54,8 @@
 //! A reload isn't enough if you mount a single file rather than its directory. Git replaces the file, but the
 //! container keeps seeing the old one until it restarts. Prometheus also rejects requests to `/-/reload` unless you
 //! start it with `--web.enable-lifecycle`.
+//!
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and `diff`.
 //!
 //! ## Source
 //!

@@ -2,13 +2,16 @@
 //!
 //! ## Why
 //!
-//! Docker's `local` driver passes the volume's options to `mount`. It needs a `device`, and for NFS, an `addr` in
-//! `o`. If either is missing, no node can mount the volume, and every task is rejected.
+//! To mount an NFS share, Docker needs two entries in `driver_opts`: the exported path in `device`, and the server's
+//! address in `o`, which holds the mount options. If either is missing, no node can mount the volume, and every task is
+//! rejected.
 //!
-//! The `soft` option is unsafe because it makes writes fail when the server is slow, and many applications ignore
+//! The mount option `soft` is unsafe because it makes writes fail when the server is slow, and many applications ignore
 //! such errors.
 //!
 //! ## Example
+//!
+//! This volume doesn't say which server has the share.
 //!
 //! ```yaml bad
 //! services:
@@ -22,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Add the server's address to `o`. Use `hard` rather than `soft`, so that applications wait for a slow server:
+//! Add `o` with the server's address. This example also sets the NFS version, and uses `hard` rather than `soft`, so
+//! that applications wait for a slow server.
 //!
 //! ```yaml good
 //! services:

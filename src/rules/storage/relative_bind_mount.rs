@@ -17,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! For a file that the service only reads, use a config, which Swarm delivers to the nodes for you:
+//! For files that the service only reads, use configs, which Swarm delivers to the nodes for you. Each config holds one
+//! file. Here, run `docker config create page site/index.html`, and mount that config instead of the directory.
 //!
 //! ```yaml good
 //! services:
@@ -35,8 +36,10 @@
 //!
 //! This rule also covers `${PWD}`, `${HOME}` and relative defaults such as `${DATA:-./data}`.
 //!
-//! The finding is a warning if the service must run on a worker or on several nodes. It is also a warning if the
-//! service can move, and the stack file or inventory shows that you have more than one node.
+//! The finding is a warning if the service is likely to run on a node that doesn't have the path:
+//!
+//! - It must run on a worker, or on several nodes.
+//! - It can run on any of several nodes, according to your stack file or inventory.
 //!
 //! ## Source
 //!

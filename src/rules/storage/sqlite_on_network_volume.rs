@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! Sonarr keeps its SQLite database in `/config`, which is on an NFS volume here.
+//!
 //! ```yaml bad
 //! services:
 //!   library:
@@ -19,8 +21,8 @@
 //!
 //! ## Fix
 //!
-//! Move `/config`, which holds the database, to a local volume, and constrain the service to that node. Other files
-//! can stay on the file server:
+//! Move `/config`, which holds the database, to a local volume, and constrain the service to that node. The NFS volume
+//! can still hold other files, so it is now mounted at `/tv`:
 //!
 //! ```yaml good
 //! services:

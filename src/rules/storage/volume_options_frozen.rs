@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This change switches a volume that is already deployed from NFS version 4.1 to 4.2.
+//!
 //! ```yaml old.yml
 //! services:
 //!   web:

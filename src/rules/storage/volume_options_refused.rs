@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! This volume is meant to use the node's directory `/srv/papers`. It sets `o` and `device`, but not `type`.
+//!
 //! ```yaml bad
 //! services:
 //!   archive:

@@ -2,7 +2,8 @@
 //!
 //! ## Why
 //!
-//! A comment with a syntax error has no effect, so swarm-plan still reports the findings that you meant to ignore.
+//! You can turn off a finding with a comment such as `# swarm-plan: ignore[RULE] REASON`. A comment with a syntax error
+//! has no effect, so swarm-plan still reports the finding that you meant to ignore.
 //!
 //! ## Example
 //!
@@ -14,7 +15,8 @@
 //!
 //! ## Fix
 //!
-//! In this example, change `ingore` to `ignore`:
+//! In this example, change `ingore` to `ignore`, and add a reason. The comment is only needed on an image that uses the
+//! `latest` tag, so the corrected line shows such an image.
 //!
 //! ```yaml good
 //! services:

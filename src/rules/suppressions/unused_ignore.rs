@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The comment ignores a finding about the `latest` tag, but the image no longer uses that tag.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -15,8 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the comment, or move it to the line that has the finding. The comment in this example is only needed on
-//! an image that uses `latest`:
+//! Remove the comment, or move it to the line that has the finding. This comment only belongs on an image that uses
+//! `latest`, such as the following one.
 //!
 //! ```yaml good
 //! services:

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This change adds `template_driver` to a config that is already deployed.
+//!
 //! ```text site.conf
 //! listen 8000
 //! ```

@@ -61,8 +61,9 @@
 //!
 //! ## Details
 //!
-//! This rule needs an earlier version to compare with, so a plain `swarm-plan check` won't report it. The Git hook
-//! reports it as a warning, because your last commit isn't necessarily what you deployed.
+//! To find the edit, swarm-plan needs an earlier version to compare with, so use `swarm-plan diff` or
+//! `swarm-plan check --new`. The Git hook only gives a warning, because your last commit isn't necessarily what you
+//! deployed.
 //!
 //! Ignoring the rule won't make `diff` succeed, since Docker would still reject the deployment.
 //!

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! This change edits the file of a secret that is already deployed.
+//!
 //! ```text old/key.txt
 //! one
 //! ```

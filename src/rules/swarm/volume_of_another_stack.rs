@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! The service `copy` is meant to back up the `uploads` volume of the `blog` stack.
+//!
 //! ```yaml blog.yml
 //! services:
 //!   blog:

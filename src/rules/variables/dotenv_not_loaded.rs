@@ -21,7 +21,7 @@
 //! ## Fix
 //!
 //! Export the variables before you deploy, by running `set -a; . ./.env; set +a`. Alternatively,
-//! put a default or the value itself in the stack file:
+//! write the value in the stack file, as shown here, or give the variable a default.
 //!
 //! ```yaml good
 //! services:

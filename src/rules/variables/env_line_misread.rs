@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! The script sources `production.env`, in which the value of `OPTS` contains a space.
+//!
 //! ```sh deploy.sh
 //! set -a
 //! . ./production.env
@@ -33,9 +35,14 @@
 //! OPTS='-Xms1g -Xmx2g'
 //! ```
 //!
-//! Quotes don't help with `export $(xargs < FILE)`, which splits each value at its spaces and
-//! doesn't expand variables. Source the file instead. If you load the file with `$(cat FILE)`,
-//! Make's `include` or `$GITHUB_ENV`, the quotes become part of the value.
+//! ## Details
+//!
+//! Quotes only help if the script sources the file. Other ways of loading it treat them
+//! differently:
+//!
+//! - `export $(xargs < FILE)` splits a value at its spaces even if it is quoted, and doesn't expand
+//!   variables. Source the file instead.
+//! - With `$(cat FILE)`, Make's `include` or `$GITHUB_ENV`, the quotes become part of the value.
 //!
 //! ## Source
 //!

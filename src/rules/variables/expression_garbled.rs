@@ -2,11 +2,14 @@
 //!
 //! ## Why
 //!
-//! Docker supports defaults and required variables, but no other shell expansions, such as
-//! `${NAME:+text}`. It normally rejects them. However, if a valid variable follows in the same
-//! value, Docker just drops the first `$`, so `${A:+x${A}}` becomes `{A:+xVALUE}`.
+//! In a shell, `${NAME:+text}` means "use `text` if `NAME` is set". Docker doesn't support this
+//! form, or any other besides defaults and required variables, and normally rejects the file.
+//! However, if the same value also contains a valid variable, Docker accepts it and leaves part of
+//! the expression in the value.
 //!
 //! ## Example
+//!
+//! Instead of a URL, the container gets the text `{SITE:+https://example.org}`.
 //!
 //! ```yaml bad
 //! services:
@@ -18,8 +21,9 @@
 //!
 //! ## Fix
 //!
-//! Compute the value in your deploy script, or write `$$` to leave the expression to a shell in the
-//! container. In this example, a plain default is enough:
+//! Use only the forms that Docker supports. In this example, a plain default is enough. For
+//! anything more complex, compute the value in your deploy script. If a shell in the container
+//! should evaluate the expression, write `$$` instead of `$`.
 //!
 //! ```yaml good
 //! services:

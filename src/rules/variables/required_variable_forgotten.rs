@@ -2,11 +2,14 @@
 //!
 //! ## Why
 //!
-//! `${NAME:?}` should stop the deployment if `NAME` is missing. However, when a value contains
-//! several variables, Docker only reports an error for the last one. If `A` is missing in
-//! `${A:?} ${B}`, Docker silently uses an empty string.
+//! `${NAME:?}` marks a variable as required, so the deployment should fail if it is missing.
+//! However, when a value contains several variables, Docker only enforces this for the last one. It
+//! silently replaces any other missing variable with an empty string.
 //!
 //! ## Example
+//!
+//! `NAME` is set this time. If it were missing, Docker would deploy `ADDRESS` as `:80` instead of
+//! failing.
 //!
 //! ```console
 //! $ export NAME=shop
@@ -22,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Require the variable in a separate value, such as a top-level `x-required` key:
+//! Move the check to a value that contains no other variable. A top-level key that starts with `x-`
+//! works well, because Docker substitutes its variables but otherwise ignores it.
 //!
 //! ```yaml good
 //! x-required: ["${NAME:?}"]

@@ -34,9 +34,9 @@
 //!
 //! ## Details
 //!
-//! When swarm-plan discovers a stack automatically, it assumes that your deployment might export
-//! any variable. It then only reports likely typos, where the name is close to that of a variable
-//! which is set. To report every unset variable, pass `--strict`.
+//! If you run `swarm-plan check` without naming a stack file, it assumes that your deployment might
+//! export any variable. It then only reports likely typos, where the name is close to that of a
+//! variable which is set. To report every unset variable, pass `--strict`.
 //!
 //! ## Source
 //!

@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! If `URL` isn't set, the container gets the literal text `http://${NAME}`.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -18,8 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Compute the value in your deploy script. If it isn't a secret, you can instead write out the
-//! default in full:
+//! Write out the default without a variable, as shown here, unless it contains a secret. If the
+//! default has to depend on `NAME`, compute `URL` in your deploy script instead.
 //!
 //! ```yaml good
 //! services:

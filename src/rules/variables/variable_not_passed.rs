@@ -31,16 +31,19 @@
 //! docker stack deploy -c stack.yml shop
 //! ```
 //!
-//! If you use `sudo`, list the variables to keep, as in `sudo --preserve-env=TAG,PORT`. If sudoers
-//! restricts you to certain commands, their entry needs the `SETENV:` tag to allow this. Avoid
-//! `sudo -E`, because it is ignored by sudo-rs, the default since Ubuntu 25.10. A variable that
-//! relies on `sudo -E` gets an info-level finding.
+//! If you deploy with `sudo`, list the variables to keep, as in `sudo --preserve-env=TAG,PORT`.
 //!
 //! ## Details
 //!
-//! The rule also reports a variable that has no default, and is set in one environment's env file
-//! but missing from another's. If several commands deploy the same stack, it reports a command that
-//! doesn't load the env file that another one uses.
+//! If sudoers restricts you to certain commands, their entry needs the `SETENV:` tag to allow
+//! `--preserve-env`. Avoid `sudo -E`, because it is ignored by sudo-rs, the default since Ubuntu
+//! 25.10. A variable that relies on it gets an info-level finding.
+//!
+//! The rule also reports these cases:
+//!
+//! - A variable without a default is set in one environment's env file, but missing from another's.
+//! - Several commands deploy the same stack, and one of them doesn't load the env file that another
+//!   one uses.
 //!
 //! ## Source
 //!

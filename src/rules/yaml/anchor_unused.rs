@@ -15,7 +15,8 @@
 //!
 //! ## Fix
 //!
-//! Remove `&web`, or refer to it with the alias `*web`:
+//! Remove `&web` if you don't need it. If another service was meant to reuse these settings, refer to them with the
+//! alias `*web`, as `other` does here.
 //!
 //! ```yaml good
 //! services:

@@ -2,9 +2,10 @@
 //!
 //! ## Why
 //!
-//! Docker splits a command into words if it is a string, but passes each item of a list as a single
-//! argument. In neither case does it start a shell, so shell syntax only works if the command runs
-//! a shell itself. To see how Docker splits a command, run `docker stack config`.
+//! Docker doesn't run `command` in a shell. It splits a string into words by its own rules, and
+//! passes each item of a list as a single argument. A command that works in your terminal can
+//! therefore fail in the container, or do only part of its work. To see how Docker splits a
+//! command, run `docker stack config`.
 //!
 //! ## Example
 //!
@@ -65,7 +66,8 @@
 //!
 //! ## Fix
 //!
-//! Write each argument as its own list item, and put an argument that contains `#` in quotes:
+//! For the first example, write each argument as its own list item. This also fixes the last
+//! example, because a quoted list item can contain `#`. The following command combines both.
 //!
 //! ```yaml good
 //! services:
@@ -74,7 +76,8 @@
 //!     command: [serve, --port, "80", --title, "Shop #1"]
 //! ```
 //!
-//! If you need shell syntax, run `sh -c` and pass the whole script as one item:
+//! The second and third examples need a shell. Run `sh -c`, and pass the whole script as one list
+//! item.
 //!
 //! ```yaml good
 //! services:
@@ -83,7 +86,7 @@
 //!     command: [sh, -c, "npm run migrate && exec npm start"]
 //! ```
 //!
-//! Remove backslashes from the ends of lines. YAML and Docker already join the lines for you:
+//! For the Redis example, remove the backslash. YAML and Docker already join the lines for you.
 //!
 //! ```yaml good
 //! services:

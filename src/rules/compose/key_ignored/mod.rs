@@ -31,8 +31,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the key. If Swarm has an alternative, the finding suggests it. For example, instead of `privileged`,
-//! grant the capabilities that the service needs:
+//! Remove the key. If Swarm has an alternative, the finding suggests it. For `depends_on`, make `web` retry until its
+//! database is ready. For `privileged`, grant only the capabilities that the service needs.
 //!
 //! ```yaml good
 //! services:
@@ -41,8 +41,8 @@
 //!     cap_add: [NET_ADMIN]
 //! ```
 //!
-//! `swarm-plan check --fix --unsafe-fixes` replaces `shm_size` for you. It removes other keys only if the service
-//! doesn't need them.
+//! `swarm-plan check --fix --unsafe-fixes` can remove ignored keys that the service doesn't need, and replace
+//! `shm_size` with a setting that Swarm supports.
 //!
 //! ## Details
 //!

@@ -2,14 +2,15 @@
 //!
 //! ## Why
 //!
-//! Docker drops these values without a warning, so the deployed service differs from what your
-//! files say. To see the merged result, run `docker stack config`.
+//! When you deploy several files with `-c`, Docker merges them by rules that differ from those of
+//! `docker compose`. Some values are dropped without a warning, so the deployed service differs
+//! from what your files say. The same happens if a list sets one name twice. To see the merged
+//! result, run `docker stack config`.
 //!
 //! ## Example
 //!
-//! If several list items set the same name, Docker only uses the last one. With Traefik labels, for
-//! example, a second list of middlewares can replace the one that requires authentication. Here,
-//! `LOG_LEVEL=info` is lost:
+//! If several list items set the same name, Docker only uses the last one. Here, `LOG_LEVEL=info`
+//! is lost.
 //!
 //! ```yaml bad
 //! services:
@@ -20,10 +21,8 @@
 //!       - LOG_LEVEL=debug
 //! ```
 //!
-//! When two files define the same service, Docker keeps only one port for each published number,
-//! and one mount of each secret or config. It also drops a network's aliases if the later file has
-//! that network as a mapping, and ignores logging options if the first file has none. Here, the TCP
-//! port is lost:
+//! If two files define the same service, Docker keeps only one port for each published number, even
+//! if the protocols differ. Here, the TCP port is lost.
 //!
 //! ```yaml override.yml
 //! services:
@@ -96,18 +95,33 @@
 //!
 //! ## Fix
 //!
-//! Set each value in only one place. Remove repeated list items, and keep all of a service's ports
-//! in one file, as well as the whole definition of a network. If a value differs between
-//! environments, move it from the base file to their override files.
+//! Set each value in only one place:
 //!
-//! In the last example, remove the health check from the override, and use that file only for other
-//! settings:
+//! - Remove one of the two `LOG_LEVEL` items.
+//! - Define `dns`, with both of its ports, in only one file.
+//! - Define the network `front` in only one file, or repeat its `driver_opts`.
+//! - Move `read_only: true` from the base file to the override files that need it.
+//! - Write the health check in only one file.
+//!
+//! An override file is still fine for settings that the base file doesn't have. Here, it sets the
+//! number of replicas instead of trying to turn off `read_only`.
 //!
 //! ```yaml override.yml good
 //! services:
 //!   web:
 //!     deploy: {replicas: 2}
 //! ```
+//!
+//! ## Details
+//!
+//! The rule also reports these losses when Docker merges files:
+//!
+//! - A service mounts the same secret or config more than once, and only one mount is kept.
+//! - A later file lists a service's network as a mapping, which drops that network's aliases.
+//! - A later file sets logging options, which are ignored if the first file has none.
+//!
+//! A repeated list item can also be a security problem. For example, a second Traefik label with a
+//! router's middlewares replaces the first, which might be the one that requires authentication.
 //!
 //! ## Source
 //!

@@ -76,9 +76,14 @@
 //!
 //! ## Fix
 //!
-//! Correct or remove the part that Docker ignores. In these examples, remove the `tmpfs` mode and
-//! the `z` option, rename `permissions` to `mode`, add the host's address, and write the variable
-//! with `=`:
+//! Correct or remove the part that Docker ignores:
+//!
+//! - Remove `mode` from the `tmpfs` mount, and `z` from the bind mount.
+//! - Rename the secret's `permissions` to `mode`.
+//! - Add an IP address to the `extra_hosts` entry.
+//! - Write the variable with `=` instead of `:`.
+//!
+//! The following service combines the corrected `tmpfs` mount, secret, host and variable.
 //!
 //! ```yaml good
 //! services:

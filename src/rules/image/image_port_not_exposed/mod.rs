@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The image listens on port 8080, but the label tells Traefik to connect to port 80.
+//!
 //! ```json registry.json
 //! {"images": {"example/shop:4.2": {"config": {"ExposedPorts": {"8080/tcp": {}}}}}}
 //! ```
@@ -37,11 +39,12 @@
 //!
 //! ## Details
 //!
-//! The finding is a warning if swarm-plan knows the application's ports. It is also a warning if a change moves the
-//! port in the command, a variable or the health check, but not in the route.
+//! If the port is merely missing from the image's `EXPOSE` list, as it is here, the finding is info-level, because an
+//! application can listen on other ports too. swarm-plan reads that list from your Dockerfile, or from the registry if
+//! you pass `--images`.
 //!
-//! The finding is info-level if the port is merely missing from the image's `EXPOSE` list, because an application
-//! can listen on other ports too. That check needs `--images`, or a Dockerfile with `EXPOSE`.
+//! The finding is a warning if swarm-plan knows which ports the application uses. You also get a warning if you change
+//! the port in the service's command, variables or health check, but forget to update its route.
 //!
 //! ## Source
 //!

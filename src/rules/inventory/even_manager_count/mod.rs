@@ -8,6 +8,8 @@
 //!
 //! ## Example
 //!
+//! This swarm has four managers.
+//!
 //! ```yaml nodes.yml bad
 //! nodes:
 //!   m1: {role: manager}

@@ -7,6 +7,9 @@
 //!
 //! ## Example
 //!
+//! nginx should only admit clients from `203.0.113.0/24`. Port 80 is published through the routing mesh, which is the
+//! default, so nginx rejects everyone.
+//!
 //! ```nginx site.conf
 //! server {
 //!   allow 203.0.113.0/24;

@@ -1,4 +1,5 @@
-//! Detects Traefik definitions that conflict with each other, and Traefik replicas that compete for certificates.
+//! Detects Traefik routers, middlewares or services that conflict with each other, and Traefik replicas that each
+//! request their own certificates.
 //!
 //! ## Why
 //!
@@ -48,7 +49,7 @@
 //!
 //! ## Fix
 //!
-//! Give each router a unique name:
+//! For the first example, give each router a unique name.
 //!
 //! ```yaml good
 //! services:
@@ -66,7 +67,8 @@
 //!         traefik.http.services.blog.loadbalancer.server.port: "8080"
 //! ```
 //!
-//! If Traefik requests certificates, run a single replica on the node that stores them:
+//! For the second example, run a single replica. Store its certificates in a volume, and keep it on the node that has
+//! that volume.
 //!
 //! ```yaml good
 //! services:

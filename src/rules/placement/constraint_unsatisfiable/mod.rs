@@ -30,7 +30,8 @@
 //!         constraints: [node.labels.zone == a, node.labels.zone == b]
 //! ```
 //!
-//! With an inventory or `--live`, swarm-plan also compares constraints with your nodes:
+//! If you describe your nodes in an inventory, or pass `--live`, swarm-plan also compares constraints with those nodes.
+//! The next two examples use this inventory.
 //!
 //! ```yaml nodes.yml
 //! nodes:
@@ -61,8 +62,12 @@
 //!
 //! ## Fix
 //!
-//! Correct the constraint, reactivate a drained node, or label a suitable node. For the last example, run
-//! `docker node update --label-add disk=ssd m1` and update your inventory:
+//! In the first three examples, correct the constraint: write `manager` instead of `master`, keep only one of the two
+//! zones, and write `Zone` instead of `zone`.
+//!
+//! In the last example, the node lacks the right label. If it has an SSD, run
+//! `docker node update --label-add disk=ssd m1`, and update your inventory. If a matching node is merely drained,
+//! reactivate it.
 //!
 //! ```yaml nodes.yml good
 //! nodes:

@@ -2,25 +2,14 @@
 //!
 //! ## Why
 //!
-//! Some Docker releases break a Swarm feature without causing any error during the deployment. This rule knows
-//! about the following bugs:
-//!
-//! - Versions 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 can't exchange traffic with other versions on an
-//!   encrypted network.
-//! - Versions 25.0.13, 25.0.14 and 29.0.0 to 29.1.4 cut open connections through the routing mesh when a task
-//!   stops.
-//! - Versions 29.6.0 to 29.6.2 can reject a task if the pull is unauthorized, even though the node has the image.
-//! - Version 28.2.2 loses connections between nodes in some swarms. This finding is info-level.
-//! - Versions 29.6.2 to 29.7.2 can forget service names after a node was briefly unreachable. This finding is
-//!   info-level. Earlier releases of Docker 29 weren't tested.
-//! - In version 29.8, a task can't reach a routing mesh port at its own node's address. This also affects 29.9 if
-//!   the node uses ufw.
-//! - Versions 29.8 and newer reject the network name `container`.
-//! - On an encrypted network, versions before 25.0.19 and from 26 to 29.8.1 let a node's users forge traffic.
-//!   Before 29.9.3, firewalld can remove the network's firewall rules, and 29.8 can send packets unencrypted. These
-//!   findings are info-level.
+//! Some Docker releases break a Swarm feature without causing any error during the deployment. For example, services on
+//! different nodes might be unable to reach each other. swarm-plan compares your nodes' versions with a list of known
+//! bugs, and reports those that affect a feature that your stack uses.
 //!
 //! ## Example
+//!
+//! This stack uses an encrypted network. `m3` runs Docker 29.1.3, which can't exchange encrypted traffic with the
+//! version on the other nodes. The nodes' versions also have a known vulnerability.
 //!
 //! ```yaml nodes.yml
 //! nodes:
@@ -41,7 +30,7 @@
 //!
 //! ## Fix
 //!
-//! Upgrade Docker on the affected nodes, and update the versions in your inventory:
+//! Upgrade Docker on all three nodes to 29.9.3, which fixes both bugs. Then update the versions in your inventory.
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -52,8 +41,25 @@
 //!
 //! ## Details
 //!
-//! A bug is only reported if your stack uses the affected feature, and swarm-plan knows the nodes' versions from an
-//! inventory or `--live`. The list dates from 2026-12-26 and covers Docker up to 29.9.
+//! swarm-plan gets the nodes' versions from your inventory or from `--live`. It knows about the following bugs. The
+//! list dates from 2026-12-26 and covers Docker up to 29.9.
+//!
+//! - Versions 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 can't exchange traffic with other versions on an encrypted
+//!   network.
+//! - Versions 25.0.13, 25.0.14 and 29.0.0 to 29.1.4 cut open connections through the routing mesh when a task stops.
+//! - Versions 29.6.0 to 29.6.2 can reject a task if the pull is unauthorized, even though the node has the image.
+//! - In version 29.8, a task can't reach a routing mesh port at its own node's address. This also affects 29.9 if the
+//!   node uses ufw.
+//! - Versions 29.8 and newer reject the network name `container`.
+//!
+//! These bugs are reported as info-level findings:
+//!
+//! - Version 28.2.2 loses connections between nodes in some swarms.
+//! - Versions 29.6.2 to 29.7.2 can forget service names after a node was briefly unreachable. Earlier releases of
+//!   Docker 29 weren't tested.
+//! - Versions before 25.0.19, and from 26 to 29.8.1, let a node's users forge traffic on an encrypted network.
+//! - Before version 29.9.3, firewalld can remove the firewall rules of an encrypted network.
+//! - Version 29.8 can send the packets of an encrypted network unencrypted.
 //!
 //! ## Source
 //!

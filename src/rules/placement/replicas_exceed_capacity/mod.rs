@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The constraint allows only the node `n1`, which can take one of the three replicas.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -17,6 +19,9 @@
 //!         max_replicas_per_node: 1
 //!         constraints: [node.hostname == n1]
 //! ```
+//!
+//! In this second example, the inventory shows that the swarm has only one node, which can take two of the three
+//! replicas.
 //!
 //! ```yaml nodes.yml
 //! nodes:
@@ -34,8 +39,8 @@
 //!
 //! ## Fix
 //!
-//! Run fewer replicas, raise `max_replicas_per_node`, or let the service run on more nodes. In the second example,
-//! the only node can take two replicas:
+//! Run fewer replicas, raise `max_replicas_per_node`, or let the service run on more nodes. For the second example,
+//! reduce the replicas to two:
 //!
 //! ```yaml good
 //! services:

@@ -2,20 +2,12 @@
 //!
 //! ## Why
 //!
-//! If a health check always fails, Swarm keeps replacing the task. If it never runs, Swarm considers each task
-//! healthy as soon as its process starts. These are the common causes:
-//!
-//! - A string always runs in a shell. If it starts with `CMD`, the shell looks for a program with that name.
-//! - A list that starts with `CMD` runs without a shell. Each item is one argument, and `||` and `>` don't work.
-//! - In a list that starts with `CMD-SHELL`, the shell only runs the next item.
-//! - A list that starts with neither `CMD` nor `CMD-SHELL` never runs.
-//! - `[CMD]` on its own crashes the node's Docker daemon at the first check. `[CMD-SHELL]` on its own and the
-//!   string `NONE` always fail.
-//! - A service's name only leads to tasks that are already healthy, so a check can't reach its own task by that
-//!   name. Services whose checks call each other also fail once all of them are down.
-//! - Docker rejects a check that has both `disable: true` and a `test`, and Swarm rejects durations below 1ms.
+//! A small mistake in `test` can make a health check always fail, so that Swarm keeps replacing the task. It can also
+//! keep the check from running, so that Swarm considers a broken task healthy.
 //!
 //! ## Example
+//!
+//! A string always runs in a shell. This one starts with `CMD`, so the shell looks for a program with that name.
 //!
 //! ```yaml bad
 //! services:
@@ -25,6 +17,8 @@
 //!       test: CMD curl -f http://localhost/
 //! ```
 //!
+//! A list must start with `CMD` or `CMD-SHELL`. Otherwise, Docker never runs the check.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -32,6 +26,8 @@
 //!     healthcheck:
 //!       test: [curl, -f, "http://localhost/"]
 //! ```
+//!
+//! `[CMD]` without a command crashes the node's Docker daemon at the first check.
 //!
 //! ```yaml bad
 //! services:
@@ -41,6 +37,8 @@
 //!       test: [CMD]
 //! ```
 //!
+//! A service's name only leads to tasks that are already healthy, so a new task can't reach itself by that name.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -48,6 +46,8 @@
 //!     healthcheck:
 //!       test: [CMD, curl, -f, "http://web:8080/"]
 //! ```
+//!
+//! Docker rejects a check that is disabled but also has a `test`.
 //!
 //! ```yaml bad
 //! services:
@@ -57,6 +57,8 @@
 //!       disable: true
 //!       test: [CMD, "true"]
 //! ```
+//!
+//! Swarm rejects durations below 1ms. This interval is 30 microseconds instead of 30 seconds.
 //!
 //! ```yaml bad
 //! services:
@@ -69,8 +71,7 @@
 //!
 //! ## Fix
 //!
-//! Write `test` as a string without `CMD`, or as a list with `CMD` followed by one item per argument. Connect to
-//! `localhost`, so that you only check this container, and use durations of at least 1ms:
+//! If you write `test` as a string, leave out `CMD`. Give the interval a unit such as `s`.
 //!
 //! ```yaml good
 //! services:
@@ -80,6 +81,9 @@
 //!       test: curl -f http://localhost/
 //!       interval: 30s
 //! ```
+//!
+//! If you write `test` as a list, start it with `CMD`, followed by the program and one item for each argument. In
+//! either form, connect to `localhost` instead of the service's name.
 //!
 //! ```yaml good
 //! services:
@@ -98,6 +102,15 @@
 //!     healthcheck:
 //!       disable: true
 //! ```
+//!
+//! ## Details
+//!
+//! The rule also reports these mistakes:
+//!
+//! - A list that starts with `CMD` uses shell syntax such as `||` or `>`, although it runs without a shell.
+//! - A list that starts with `CMD-SHELL` has several more items, although the shell only runs the first of them.
+//! - The test is `[CMD-SHELL]` on its own, or the string `NONE`. Both always fail.
+//! - The health checks of several services call each other, so none can become healthy once all of them are down.
 //!
 //! ## Source
 //!

@@ -30,7 +30,8 @@
 //!
 //! ## Fix
 //!
-//! Add a health check that succeeds only when the service can handle requests:
+//! Add a health check that succeeds only when the service can handle requests. With `failure_action: rollback`, Swarm
+//! then also undoes an update whose tasks don't become healthy.
 //!
 //! ```yaml good
 //! services:
@@ -45,8 +46,10 @@
 //!
 //! ## Details
 //!
-//! The finding is normally info-level. A change that introduces the problem gets a warning if the update settings
-//! rely on a health check, and your image's Dockerfile or registry confirms that the image has none.
+//! The finding is normally info-level, because the image might have its own health check.
+//!
+//! `diff` and the Git hook warn about a change that leaves a service relying on a health check that it doesn't have.
+//! They only do so if the image's Dockerfile or registry confirms that it has none.
 //!
 //! ## Source
 //!

@@ -2,14 +2,13 @@
 //!
 //! ## Why
 //!
-//! If you rename a local volume, or move its service to another node or stack, Docker creates a new, empty volume.
-//! A database then starts as if it had just been installed. The same happens if the data used to be in a bind mount
-//! or inside the container, or if the application now looks in a different directory.
-//!
-//! Even a restart can move a service, if its constraints match several nodes. Swarm still counts the old task when
-//! it places the new one, so the other nodes look less busy.
+//! Docker never moves data between volumes or nodes. If you rename a local volume, or move its service to another node
+//! or stack, Docker creates a new, empty volume. A database then starts as if it had just been installed.
 //!
 //! ## Example
+//!
+//! This change renames the volume `data` to `pgdata`. In the stack `shop`, their full names are `shop_data` and
+//! `shop_pgdata`.
 //!
 //! ```yaml old.yml
 //! services:
@@ -42,13 +41,19 @@
 //! volumes: {data: {}}
 //! ```
 //!
-//! If you are reverting such a change, don't copy anything, because the earlier volume still has its data. With
-//! `--live`, swarm-plan recognizes a revert, and makes the finding info-level if it undoes the last deployment.
-//!
 //! ## Details
 //!
-//! This rule compares two states, so a plain `check` does not report the change. The hook, the editor and `diff` do, and so
-//! does `check` with `--new`, `--live` or a snapshot.
+//! The rule also reports a service whose data used to be in a bind mount or inside the container, and an application
+//! that now looks in a different directory.
+//!
+//! Even a restart can move a service to another node, if its constraints match several. Swarm still counts the old task
+//! when it places the new one, so the other nodes look less busy.
+//!
+//! If you are reverting a change like the one above, don't copy anything, because the earlier volume still has its
+//! data. With `--live`, the finding is info-level if your change undoes the last deployment.
+//!
+//! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check` with
+//! `--new`, `--live` or a snapshot of the swarm.
 //!
 //! ## Source
 //!

@@ -9,12 +9,16 @@
 //!
 //! ## Example
 //!
+//! This mount uses a Windows path.
+//!
 //! ```yaml bad
 //! services:
 //!   app:
 //!     image: example/shop:4.2
 //!     volumes: ['C:\data:/srv']
 //! ```
+//!
+//! This mount uses a volume named `a`.
 //!
 //! ```yaml bad
 //! services:
@@ -27,7 +31,8 @@
 //!
 //! ## Fix
 //!
-//! For the first example, use a path that exists on the nodes:
+//! For the first example, use a path that exists on the nodes. The constraint keeps the service on the nodes that have
+//! it.
 //!
 //! ```yaml good
 //! services:
@@ -37,7 +42,8 @@
 //!     deploy: {placement: {constraints: [node.labels.data == true]}}
 //! ```
 //!
-//! For the second example, give the volume a longer name, or use the long mount syntax:
+//! For the second example, give the volume a longer name, or use the long mount syntax, as shown here. The constraint
+//! keeps the service on the node that has the volume's data.
 //!
 //! ```yaml good
 //! services:

@@ -7,6 +7,8 @@
 //!
 //! ## Example
 //!
+//! The inventory says that another stack's service, `proxy_traefik`, already publishes port 80.
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager}
@@ -32,8 +34,8 @@
 //!     ports: ["8080:80"]
 //! ```
 //!
-//! To use the same port, free it in an earlier deployment. A service keeps its port until Docker updates or removes
-//! it, so if you have renamed a service, remove the old one first.
+//! If `web` needs port 80, first remove that port from the other service, and deploy that change. The same applies if
+//! you rename a service: remove the old one first, because it keeps its port until you do.
 //!
 //! ## Source
 //!

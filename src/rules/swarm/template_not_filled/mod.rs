@@ -9,12 +9,16 @@
 //!
 //! ## Example
 //!
+//! This service gets the literal text `{{.Node.Hostname}}` as its name.
+//!
 //! ```yaml bad
 //! services:
 //!   web:
 //!     image: nginx:1.27
 //!     command: [serve, --name, "{{.Node.Hostname}}"]
 //! ```
+//!
+//! This config has no `template_driver`, so its placeholder isn't replaced either.
 //!
 //! ```text site.conf
 //! name {{ env "NAME" }}

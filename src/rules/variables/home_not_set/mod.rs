@@ -32,7 +32,7 @@
 //!
 //! ## Fix
 //!
-//! Replace `~` with the absolute path of the directory:
+//! In both examples, replace `~` or `~anna` with the absolute path of the directory.
 //!
 //! ```yaml good
 //! services:

@@ -7,9 +7,9 @@
 //!
 //! ## Example
 //!
-//! Even without braces, Docker treats a `-` or `?` after a variable's name as the start of a
-//! default or an error message. It reads this value like `${HOST-default}`, instead of joining the
-//! host and the port:
+//! This value is meant to join a host and a port. However, Docker treats a `-` or `?` after a
+//! variable's name as the start of a default or an error message, even without braces. It reads
+//! `$PORT` as the default for `HOST`.
 //!
 //! ```yaml bad
 //! services:
@@ -31,8 +31,9 @@
 //!         com.example.${NAME}.on: "yes"
 //! ```
 //!
-//! Docker looks for `-` before it looks for `?`. It reads this expression as a variable named
-//! `TAG:?set` with the default `it`, so `TAG` is neither used nor required:
+//! `${TAG:?message}` makes a variable required, but not if the message contains a `-`. Docker reads
+//! this expression as a variable named `TAG:?set` with the default `it`, so the image becomes
+//! `nginx:it`:
 //!
 //! ```console
 //! $ export TAG=1.27
@@ -61,7 +62,8 @@
 //!
 //! ## Fix
 //!
-//! Put each variable's name in braces:
+//! For `ADDRESS`, put each variable's name in braces. The defaults that are added here are
+//! optional.
 //!
 //! ```yaml good
 //! services:
@@ -71,7 +73,7 @@
 //!       ADDRESS: ${HOST:-localhost}-${PORT:-80}
 //! ```
 //!
-//! Don't use `-` in the error message of a required variable:
+//! For `TAG`, write the error message without a `-`.
 //!
 //! ```yaml good
 //! services:
@@ -79,9 +81,10 @@
 //!     image: "nginx:${TAG:?set it}"
 //! ```
 //!
-//! To keep an empty variable from being filled in, unset it in your shell before you deploy, or
-//! remove the entry. To use a variable in a key, switch to the list syntax, in which the whole
-//! entry is a value:
+//! For `HTTP_PROXY`, remove the entry, or unset the variable in your shell before you deploy.
+//!
+//! For the label, switch to the list syntax, in which Docker substitutes variables in the whole
+//! entry.
 //!
 //! ```yaml good
 //! services:
