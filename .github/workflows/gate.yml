@@ -24,13 +24,21 @@ jobs:
           path: |
             ~/.cargo/registry
             target
-          key: gate-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
+          # The two kinds of runs use different systems, so they can't share what they compile.
+          key: gate-${{ github.event_name == 'pull_request' && 'quick' || 'all' }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
       - name: Run the quick steps
         if: github.event_name == 'pull_request'
         run: .ci/run quick
+      - name: Install the tools for all steps
+        if: github.event_name != 'pull_request'
+        run: docker build --tag gate - < .ci/gate.Dockerfile
       - name: Run all steps
         if: github.event_name != 'pull_request'
-        # The lab needs root.
+        # The lab needs a privileged container. The step `image` uses the runner's Engine, and mounts files from /tmp.
         run: |
-          sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run all
+          mkdir -p ~/.cargo/registry target
+          docker run --rm --init --privileged --cgroupns host --env CI \
+            --volume "$PWD:/swarm-plan" --volume ~/.cargo/registry:/usr/local/cargo/registry \
+            --volume /var/run/docker.sock:/var/run/docker.sock --volume /tmp:/tmp \
+            gate .ci/run all
           sudo chown -R "$USER" target ~/.cargo
