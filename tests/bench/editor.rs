@@ -19,6 +19,7 @@
 #[path = "../lsp/client.rs"]
 #[expect(dead_code, unreachable_pub, reason = "the tests need more of it")]
 mod client;
+mod mode;
 #[path = "../support/repository.rs"]
 #[expect(dead_code, unreachable_pub, reason = "the tests need more of it")]
 mod support;
@@ -28,6 +29,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use client::{Client, Repository};
+use mode::sized;
 use serde_json::{Value, json};
 
 /// The time that the server waits for another keystroke before it sends findings. It checks the
@@ -38,20 +40,28 @@ const PAUSE: Duration = Duration::from_millis(50);
 const TYPED: &str = "    working_dir: /srv/shop\n    hostname: shop\n";
 
 fn main() {
-    let text = stack(200);
-    println!("{} lines, 200 services, 200 aliases; milliseconds\n", text.lines().count());
-    measure("without an inventory", "", &text);
-    measure("with 6 nodes", "nodes = \"nodes.yml\"\n", &text);
-    println!("\n50 services, above each what a deploy would do, compared with the last commit");
+    let services = sized(200, 3);
+    let lines = stack(services).lines().count();
+    println!("{lines} lines, {services} services, {services} aliases; milliseconds\n");
+    measure("without an inventory", "", services);
+    measure("with 6 nodes", "nodes = \"nodes.yml\"\n", services);
+
+    let services = sized(50, 3);
+    println!(
+        "\n{services} services, above each what a deploy would do, compared with the last commit"
+    );
     println!("YAML language server 2.0.0 shows no more than a finding after 369.0\n");
-    lenses("without an inventory", "", &stack(50));
-    lenses("with 6 nodes", "nodes = \"nodes.yml\"\n", &stack(50));
+    lenses("without an inventory", "", services);
+    lenses("with 6 nodes", "nodes = \"nodes.yml\"\n", services);
+
     println!("\nstacks of 3 services that one script deploys to 6 nodes\n");
-    for stacks in [200, 1000] {
+    for stacks in sized(vec![200, 1000], vec![2]) {
         among_many_stacks(stacks);
     }
-    println!("\n120 stacks with a script each, of which 100 are open\n");
-    after_a_commit();
+
+    let (stacks, open) = sized((120, 100), (3, 2));
+    println!("\n{stacks} stacks with a script each, of which {open} are open\n");
+    after_a_commit(stacks, open);
 }
 
 fn stack(services: usize) -> String {
@@ -102,21 +112,23 @@ fn folder(settings: &str) -> Repository {
     Repository::with(&[("swarm-plan.toml", settings), ("nodes.yml", &nodes)])
 }
 
-fn measure(what: &str, settings: &str, text: &str) {
+/// Measures the latency of completions, findings and hovers while keys are typed into the middle service.
+fn measure(what: &str, settings: &str, services: usize) {
+    let text = stack(services);
     let folder = folder(settings);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     let start = Instant::now();
-    client.open(&uri, text);
+    client.open(&uri, &text);
     client.findings(&uri);
     println!("{what}\n  opened to first findings   {:>7.1}", millis(start.elapsed()));
 
-    let before = text.find("  service100:").unwrap();
+    let before = text.find(&format!("  service{}:", services / 2)).unwrap();
     let place = before + text[before..].find("    logging").unwrap();
     let mut line = text[..place].matches('\n').count();
     let mut column = 0;
     let (mut completions, mut findings, mut hovers) = (Vec::new(), Vec::new(), Vec::new());
-    for c in TYPED.chars() {
+    for c in TYPED.chars().take(sized(TYPED.len(), 6)) {
         let at = json!({ "line": line, "character": column });
         let new = if column == 0 { format!("{c}\n") } else { c.to_string() };
         let new = if c == '\n' { String::new() } else { new };
@@ -135,22 +147,24 @@ fn measure(what: &str, settings: &str, text: &str) {
 }
 
 /// Measures the latency of code lenses while an image tag is typed.
-fn lenses(what: &str, settings: &str, text: &str) {
+fn lenses(what: &str, settings: &str, services: usize) {
+    let text = stack(services);
     let folder = folder(settings);
-    folder.write("stack.yml", text);
+    folder.write("stack.yml", &text);
     commit(&folder);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
-    client.open(&uri, text);
+    client.open(&uri, &text);
     let params = json!({ "textDocument": { "uri": uri } });
     let start = Instant::now();
     client.ask("textDocument/codeLens", params.clone());
     println!("{what}\n  opened to first lenses     {:>7.1}", millis(start.elapsed()));
-    let place = text.find(":1.25.0").unwrap() + ":1.25.0".len();
+    let tag = format!(":1.{}.0", services / 2);
+    let place = text.find(&tag).unwrap() + tag.len();
     let line = text[..place].matches('\n').count();
     let column = place - text[..place].rfind('\n').unwrap() - 1;
     let mut times = Vec::new();
-    for (typed, c) in "12345678901234567890".chars().enumerate() {
+    for (typed, c) in sized("12345678901234567890", "1").chars().enumerate() {
         let at = json!({ "line": line, "character": column + typed });
         let start = Instant::now();
         client.change(&uri, &json!([{ "range": { "start": at, "end": at }, "text": c }]));
@@ -180,7 +194,8 @@ fn among_many_stacks(stacks: usize) {
         client.findings(&uri);
         start.elapsed().saturating_sub(PAUSE)
     };
-    print_percentiles("keystroke to findings", &mut (0..10).map(edit).collect::<Vec<_>>());
+    let mut times: Vec<_> = (0..sized(10, 1)).map(edit).collect();
+    print_percentiles("keystroke to findings", &mut times);
     let (uri, start) = (folder.uri("nodes.yml"), Instant::now());
     client.open(&uri, &folder.read("nodes.yml"));
     client.findings(&uri);
@@ -189,9 +204,9 @@ fn among_many_stacks(stacks: usize) {
 }
 
 /// Measures the diagnostics of a whole workspace, at first and after a commit, next to a run of `check`.
-fn after_a_commit() {
+fn after_a_commit(stacks: usize, open: usize) {
     let (folder, text) = (Repository::with(&[]), stack(1));
-    for at in 0..120 {
+    for at in 0..stacks {
         folder.write(&format!("app{at}/stack.yml"), &text);
         folder.write(
             &format!("bin/deploy-{at}.sh"),
@@ -203,7 +218,7 @@ fn after_a_commit() {
     folder.run("check");
     println!("  {:26} {:>7.1}", "check", millis(start.elapsed()));
     let (mut client, _) = Client::with(&folder, json!({ "textDocument": { "diagnostic": {} } }));
-    let uris: Vec<_> = (0..100).map(|at| folder.uri(&format!("app{at}/stack.yml"))).collect();
+    let uris: Vec<_> = (0..open).map(|at| folder.uri(&format!("app{at}/stack.yml"))).collect();
     for uri in &uris {
         client.open(uri, &text);
     }

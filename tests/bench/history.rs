@@ -7,6 +7,8 @@ use std::process::Command;
 use divan::Bencher;
 use serde_json::{Value, json};
 
+use crate::mode::sized;
+
 const WEB: &str = "services:\n  web: {image: 'example/web:1.4', deploy: {replicas: 2}}\n";
 
 const DATABASE: &str = "services:
@@ -21,7 +23,7 @@ secrets: {db: {external: true}}
 ";
 
 fn write_stacks(root: &Path, text: &str) {
-    for name in (0..40).map(|it| format!("app{it}")) {
+    for name in (0..sized(40, 2)).map(|it| format!("app{it}")) {
         let script = format!("docker stack deploy -c {name}.yml {name}\n");
         fs::write(root.join(format!("{name}.yml")), text).unwrap();
         fs::write(root.join(format!("deploy-{name}.sh")), script).unwrap();
@@ -49,7 +51,7 @@ fn scaled_manually(bencher: Bencher, words: &str) {
     let directory = tempfile::tempdir().unwrap();
     let root = directory.path();
     write_stacks(root, WEB);
-    for number in 0..=30 {
+    for number in 0..=sized(30, 2) {
         fs::write(root.join("version.txt"), number.to_string()).unwrap();
         commit(root);
     }
@@ -73,7 +75,7 @@ const HOOK: &str = "check --new --changed";
 fn many_failing_stacks(bencher: Bencher, words: &str) {
     let directory = tempfile::tempdir().unwrap();
     let root = directory.path();
-    for minor in 0..=20 {
+    for minor in 0..=sized(20, 2) {
         write_stacks(root, &DATABASE.replace("VERSION", &format!("16.{minor}")));
         commit(root);
     }

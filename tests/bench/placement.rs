@@ -14,6 +14,8 @@ use swarm_plan::scheduler::{Choice, Demand, Live, NetworkDrivers, Options, State
 use swarm_plan::source::{Named, Spanned};
 use swarm_plan::swarm::spec::ServiceSpec;
 
+use crate::mode::{is_measuring, sized};
+
 /// A problem size, with SwarmKit's time in milliseconds for the scheduling pass alone (`pass`) and
 /// including loading its store (`whole`). 0 means that it was not measured.
 #[derive(Clone, Copy)]
@@ -61,6 +63,12 @@ const RICH: [Size; 12] = [
     size(100_000, 100_000, 1, 2_600.0, 2_000.0),
     size(100_000, 1_000_000, 1, 0.0, 0.0),
 ];
+
+/// Returns all sizes for a measurement. To check the assertions, the smallest one with a time of SwarmKit is enough.
+fn selected(sizes: &[Size]) -> Vec<Size> {
+    let compared = sizes.iter().filter(|it| it.whole > 0.0);
+    sized(sizes.to_vec(), compared.take(1).copied().collect())
+}
 
 impl fmt::Display for Size {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -137,7 +145,7 @@ pub(super) fn compare() {
     println!(
         "  nodes      tasks  services  services ask for     SwarmKit  swarm-plan   times as fast"
     );
-    for (sizes, rich) in [(PLAIN, false), (RICH, true)] {
+    for (sizes, rich) in [(selected(&PLAIN), false), (selected(&RICH), true)] {
         for size in sizes.into_iter().filter(|it| it.whole > 0.0) {
             let own = fastest_run(size, rich).as_secs_f64() * 1e3;
             let Size { nodes, tasks, services, whole, .. } = size;
@@ -155,10 +163,11 @@ fn fastest_run(size: Size, rich: bool) -> Duration {
     let (cluster, services) = (cluster(size.nodes), services(size.services, size.tasks, rich));
     let services: Vec<&ServiceSpec> = services.iter().collect();
     let options = Options::default();
+    let should_repeat = is_measuring();
     let start = Instant::now();
     let run = |_| {
         let (wall, before, mut times) = (Instant::now(), thread_cpu_time(), 0);
-        while times == 0 || wall.elapsed() < MIN_RUN_TIME {
+        while times == 0 || (should_repeat && wall.elapsed() < MIN_RUN_TIME) {
             let schedule = schedule(&services, &cluster, &options);
             let placed: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
             assert_eq!(placed as u64, size.tasks / size.services * size.services);
@@ -168,7 +177,7 @@ fn fastest_run(size: Size, rich: bool) -> Duration {
             thread_cpu_time().zip(before).map(|(after, before)| after.saturating_sub(before));
         took.unwrap_or_else(|| wall.elapsed()) / times
     };
-    let runs = (0..RUNS).take_while(|it| *it == 0 || start.elapsed() < TIME_LIMIT);
+    let runs = (0..sized(RUNS, 1)).take_while(|it| *it == 0 || start.elapsed() < TIME_LIMIT);
     runs.map(run).min().unwrap()
 }
 
@@ -208,22 +217,22 @@ fn pass(bencher: Bencher, size: Size, rich: bool) {
         .bench_local_values(|state| place(state, &demands, size.tasks / size.services));
 }
 
-#[divan::bench(args = PLAIN, max_time = 3)]
+#[divan::bench(args = selected(&PLAIN), max_time = 3)]
 fn plain(bencher: Bencher, size: Size) {
     whole(bencher, size, false);
 }
 
-#[divan::bench(args = PLAIN, max_time = 3)]
+#[divan::bench(args = selected(&PLAIN), max_time = 3)]
 fn plain_pass(bencher: Bencher, size: Size) {
     pass(bencher, size, false);
 }
 
-#[divan::bench(args = RICH, max_time = 3)]
+#[divan::bench(args = selected(&RICH), max_time = 3)]
 fn rich(bencher: Bencher, size: Size) {
     whole(bencher, size, true);
 }
 
-#[divan::bench(args = RICH, max_time = 3)]
+#[divan::bench(args = selected(&RICH), max_time = 3)]
 fn rich_pass(bencher: Bencher, size: Size) {
     pass(bencher, size, true);
 }

@@ -7,15 +7,18 @@ use std::process::Command;
 use divan::Bencher;
 use tempfile::TempDir;
 
+use crate::mode::sized;
+
 #[divan::bench(sample_count = 5, sample_size = 1)]
 fn plan_50_stacks_on_100_nodes(bencher: Bencher) {
     let directory = tempfile::tempdir().unwrap();
     let (mut nodes, mut script) = ("nodes:\n".to_owned(), String::new());
-    for node in 0..100 {
+    for node in 0..sized(100, 5) {
         let role = if node < 3 { "manager" } else { "worker" };
         writeln!(nodes, "  n{node}: {{role: {role}, cpus: 8, memory: 32GiB}}").unwrap();
     }
-    for stack in 0..50 {
+    let stacks: usize = sized(50, 2);
+    for stack in 0..stacks {
         let mut text = "services:\n".to_owned();
         for service in 0..4 {
             writeln!(text, "  s{service}:\n    image: example/app-{stack}-{service}:1").unwrap();
@@ -26,10 +29,13 @@ fn plan_50_stacks_on_100_nodes(bencher: Bencher) {
     }
     fs::write(directory.path().join("nodes.yml"), nodes).unwrap();
     fs::write(directory.path().join("deploy.sh"), script).unwrap();
+
+    let verdict = format!("all {} tasks can run", stacks * 4 * 3);
     bencher.bench(|| {
         let mut plan = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
         let output = plan.arg("plan").current_dir(directory.path()).output().unwrap();
-        assert!(String::from_utf8_lossy(&output.stdout).contains("all 600 tasks can run"));
+        let report = String::from_utf8_lossy(&output.stdout);
+        assert!(report.contains(&verdict), "{report}");
     });
 }
 
@@ -79,6 +85,9 @@ const RENDERER: &str = "for name in app*; do
     docker stack deploy -c $name/stack.yml $name
 done
 ";
+
+/// The smallest number of stacks for which the inventory has a node, since there is one node for every 5 stacks.
+const FEW_STACKS: usize = 5;
 
 /// Commits stacks of 3 services, and then edits the first.
 fn repository_with_one_edit(shape: Shape, stacks: usize) -> TempDir {
@@ -135,28 +144,27 @@ fn bench_command(bencher: Bencher, Repository(shape, stacks): Repository, words:
 #[derive(Clone, Copy, Debug)]
 struct Repository(Shape, usize);
 
-const REPOSITORIES: [Repository; 8] = [
-    Repository(Shape::Swarm, 200),
-    Repository(Shape::Swarm, 1000),
-    Repository(Shape::Conflicts, 200),
-    Repository(Shape::Conflicts, 1000),
-    Repository(Shape::Updater, 200),
-    Repository(Shape::Updater, 1000),
-    Repository(Shape::Rendered, 200),
-    Repository(Shape::Rendered, 1000),
-];
+fn repositories() -> Vec<Repository> {
+    let mut repositories = Vec::new();
+    for shape in [Shape::Swarm, Shape::Conflicts, Shape::Updater, Shape::Rendered] {
+        for stacks in sized(vec![200, 1000], vec![FEW_STACKS]) {
+            repositories.push(Repository(shape, stacks));
+        }
+    }
+    repositories
+}
 
-#[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]
+#[divan::bench(args = repositories(), sample_count = 5, sample_size = 1)]
 fn many_stacks_check(bencher: Bencher, repository: Repository) {
     bench_command(bencher, repository, "check");
 }
 
-#[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]
+#[divan::bench(args = repositories(), sample_count = 5, sample_size = 1)]
 fn many_stacks_hook(bencher: Bencher, repository: Repository) {
     bench_command(bencher, repository, "check --changed app0/stack.yml");
 }
 
-#[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]
+#[divan::bench(args = repositories(), sample_count = 5, sample_size = 1)]
 fn many_stacks_diff(bencher: Bencher, repository: Repository) {
     bench_command(bencher, repository, "diff --git HEAD");
 }
@@ -167,7 +175,7 @@ fn many_stacks_diff(bencher: Bencher, repository: Repository) {
     ("check --new", "1i# edited"), ("diff --git HEAD", "1i# edited"),
 ], sample_count = 3, sample_size = 1)]
 fn all_of_300_stacks_edited(bencher: Bencher, (words, edit): (&str, &str)) {
-    let directory = repository_with_one_edit(Shape::Swarm, 300);
+    let directory = repository_with_one_edit(Shape::Swarm, sized(300, FEW_STACKS));
     let script = format!("sed -i '{edit}' */stack.yml");
     assert!(
         Command::new("sh")
@@ -192,7 +200,7 @@ fn all_of_300_stacks_edited(bencher: Bencher, (words, edit): (&str, &str)) {
 }
 
 /// All stacks load one env file, which has a password for each.
-#[divan::bench(args = [50, 200], sample_count = 3, sample_size = 1)]
+#[divan::bench(args = sized(vec![50, 200], vec![FEW_STACKS]), sample_count = 3, sample_size = 1)]
 fn diff_with_passwords_in_one_env_file(bencher: Bencher, stacks: usize) {
     let directory = repository_with_one_edit(Shape::Swarm, stacks);
     let script = r#"set -e
@@ -214,7 +222,7 @@ fn diff_with_passwords_in_one_env_file(bencher: Bencher, stacks: usize) {
 }
 
 /// Each service calls the one before it, so that the first affects all others.
-#[divan::bench(args = [200, 1000], sample_count = 5, sample_size = 1)]
+#[divan::bench(args = sized(vec![200_usize, 1000], vec![5]), sample_count = 5, sample_size = 1)]
 fn page_of_services_that_call_each_other(bencher: Bencher, services: usize) {
     let (directory, mut text) = (tempfile::tempdir().unwrap(), "services:\n".to_owned());
     for at in 0..services {

@@ -9,6 +9,7 @@
 )]
 
 mod history;
+mod mode;
 mod placement;
 mod repository;
 
@@ -24,6 +25,8 @@ use swarm_plan::stack::environment::Environment;
 use swarm_plan::swarm::convert::Existing;
 use swarm_plan::{stack, yaml};
 
+use crate::mode::sized;
+
 fn main() {
     // The comparison takes most of a minute, so a run of selected benchmarks skips it.
     // `cargo bench --bench speed -- swarmkit` runs only the comparison.
@@ -34,8 +37,10 @@ fn main() {
     divan::main();
 }
 
-/// The sizes of the generated stack files. One service takes about 20 lines.
-const SIZES: [&str; 3] = ["20 lines", "200 services", "5 MB"];
+/// Returns the sizes of the generated stack files. One service takes about 20 lines.
+fn sizes() -> Vec<&'static str> {
+    sized(vec!["20 lines", "200 services", "5 MB"], vec!["20 lines"])
+}
 
 fn text(size: &str) -> String {
     match size {
@@ -79,7 +84,7 @@ fn stack_of(services: usize) -> String {
     text
 }
 
-#[divan::bench(args = SIZES)]
+#[divan::bench(args = sizes())]
 fn parse(bencher: Bencher, size: &str) {
     let text = text(size);
     bencher
@@ -87,7 +92,7 @@ fn parse(bencher: Bencher, size: &str) {
         .bench_local(|| yaml::parse(SourceId::default(), &text));
 }
 
-#[divan::bench(args = SIZES)]
+#[divan::bench(args = sizes())]
 fn load(bencher: Bencher, size: &str) {
     let text = text(size);
     bencher.counter(BytesCount::of_str(&text)).bench_local(|| {
@@ -107,7 +112,7 @@ fn load(bencher: Bencher, size: &str) {
     });
 }
 
-#[divan::bench(args = SIZES)]
+#[divan::bench(args = sizes())]
 fn check(bencher: Bencher, size: &str) {
     let text = text(size);
     let environment = Environment::new();

@@ -1,10 +1,14 @@
 //! `cargo bench --bench yaml`: parses inputs that would take quadratic time in a naive parser. The throughput should
 //! be about the same for both sizes of an input.
 
+mod mode;
+
 use divan::Bencher;
 use divan::counter::BytesCount;
 use swarm_plan::source::SourceId;
 use swarm_plan::yaml;
+
+use crate::mode::sized;
 
 fn main() {
     divan::main();
@@ -30,11 +34,12 @@ const INPUTS: [[&str; 3]; 13] = [
 #[divan::bench(consts = [20_000, 100_000], args = INPUTS, sample_count = 3)]
 fn parse<const COUNT: usize>(bencher: Bencher, input: [&str; 3]) {
     let [prefix, part, suffix] = input;
-    let parts: String = (0..COUNT).map(|at| part.replace("%d", &at.to_string())).collect();
+    let count = sized(COUNT, COUNT / 100);
+    let parts: String = (0..count).map(|at| part.replace("%d", &at.to_string())).collect();
     let text = [prefix, &parts, suffix].concat();
 
     bencher.counter(BytesCount::of_str(&text)).bench(|| {
         let document = yaml::parse(SourceId::default(), &text);
-        assert!(document.errors.len() < COUNT + COUNT / 4);
+        assert!(document.errors.len() < count + count / 4);
     });
 }
