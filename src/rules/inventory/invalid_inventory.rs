@@ -3,8 +3,8 @@
 //! ## Why
 //!
 //! The inventory, usually `nodes.yml`, describes your swarm's nodes to swarm-plan. If part of it is invalid, swarm-plan
-//! can't reliably tell where your tasks will run. Until you fix the mistake, `swarm-plan plan` rejects the file, and
-//! problems that depend on the nodes are reported as warnings instead of errors.
+//! can't reliably tell where your tasks will run. Until you fix the mistake, the `plan` and `ports` commands reject the
+//! file, and problems that depend on the nodes are reported as warnings instead of errors.
 //!
 //! ## Example
 //!

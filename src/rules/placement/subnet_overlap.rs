@@ -42,6 +42,10 @@
 //!   back: {}
 //! ```
 //!
+//! ## Details
+//!
+//! Without an inventory, only `swarm-plan diff` detects overlapping subnets within a stack.
+//!
 //! ## Source
 //!
 //! [Manage swarm service networks](https://docs.docker.com/engine/swarm/networking/). Reported in

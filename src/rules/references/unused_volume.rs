@@ -34,8 +34,7 @@
 //!
 //! ## Details
 //!
-//! The finding is info-level if swarm-plan found the stack by searching your repository, rather than because you named
-//! its file.
+//! The finding is a warning in strict mode, as with `--strict`, and info-level otherwise.
 //!
 //! ## Source
 //!

@@ -43,6 +43,8 @@
 //! Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP, OpenSSL or a `.gitattributes` filter
 //! aren't reported. Neither are empty files, or files that hold the name of a database or user.
 //!
+//! The rule can't run if Git isn't installed, or if Git refuses to read a repository that another user owns.
+//!
 //! ## Source
 //!
 //! Git's manual, "index format".

@@ -34,9 +34,9 @@
 //!
 //! ## Details
 //!
-//! If you run `swarm-plan check` without naming a stack file, it assumes that your deployment might
-//! export any variable. It then only reports likely typos, where the name is close to that of a
-//! variable which is set. To report every unset variable, pass `--strict`.
+//! By default, swarm-plan assumes that your deploy script or CI job might export any variable. It
+//! then only reports likely typos, where the name is close to that of a variable which is set. To
+//! report every unset variable, pass `--strict`.
 //!
 //! ## Source
 //!
