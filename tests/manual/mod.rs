@@ -12,6 +12,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use serde_json::Value;
+use swarm_plan::stack::keys::{SERVICE, Usage};
 use tempfile::TempDir;
 
 use self::examples::{blocks, run, run_page};
@@ -144,4 +145,17 @@ fn every_setting_is_documented() {
     };
     keys.retain(|key| !is_documented(key));
     assert!(keys.is_empty(), "docs/settings.md lacks {keys:?}");
+}
+
+#[test]
+fn every_key_that_swarm_ignores_is_listed() {
+    let page = read(&root().join("docs/from-compose.md"));
+    let (_, rest) = page.split_once("## Keys that Swarm ignores").unwrap();
+    let (section, _) = rest.split_once("\n## ").unwrap();
+
+    let ignored =
+        SERVICE.keys.iter().filter(|it| !matches!(it.usage, Usage::Used | Usage::Forbidden(_)));
+    let missing: Vec<_> =
+        ignored.map(|it| it.name).filter(|it| !section.contains(&format!("`{it}`"))).collect();
+    assert!(missing.is_empty(), "docs/from-compose.md lacks {missing:?}");
 }
