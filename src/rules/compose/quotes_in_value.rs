@@ -20,8 +20,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the quotes around `app`. If you want to quote a value, put the quotes around the whole
-//! list item, as the added `GREETING` shows.
+//! Remove the quotes around `app`. If you need quotes, put them around the whole list item, as in
+//! `- "DB_USER=app"`.
 //!
 //! ```yaml good
 //! services:
@@ -29,7 +29,6 @@
 //!     image: example/shop:4.2
 //!     environment:
 //!       - DB_USER=app
-//!       - "GREETING=good day"
 //! ```
 //!
 //! ## Source

@@ -19,15 +19,12 @@
 //! ## Fix
 //!
 //! Remove `vm.max_map_count` from the service, and set it on each node instead, for example in a
-//! file under `/etc/sysctl.d`. You can still use `sysctls` for network settings, such as
-//! `net.core.somaxconn` below:
+//! file under `/etc/sysctl.d`.
 //!
 //! ```yaml good
 //! services:
 //!   search:
 //!     image: nginx:1.27
-//!     sysctls:
-//!       net.core.somaxconn: 1024
 //! ```
 //!
 //! ## Source

@@ -143,7 +143,7 @@ fn describe_file(file: &str, language: &str) -> String {
         ("registry.json", _) => return "What `--images` finds in the registry".to_owned(),
         ("live.yml", _) => return "What `--live` finds in the running swarm".to_owned(),
         ("nodes.yml", "json") => "a snapshot of the running swarm",
-        ("nodes.yml", _) => "the inventory",
+        ("nodes.yml", _) => "the inventory, which describes your swarm",
         ("override.yml", _) => "merged into `stack.yml`",
         ("blog.yml", _) => "another stack in the same swarm",
         _ => return format!("`{file}`"),

@@ -23,16 +23,16 @@
 //!
 //! ## Fix
 //!
-//! Replace `--providers.docker` with `--providers.swarm`. This provider needs a manager's Docker API. You can keep the
-//! socket mount and run Traefik on a manager, or set `endpoint` to a socket proxy that runs there, as shown here.
+//! Replace `--providers.docker` with `--providers.swarm`. Only managers know about services, so
+//! also keep Traefik on a manager.
 //!
 //! ```yaml good
 //! services:
 //!   proxy:
 //!     image: traefik:v3.7
-//!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
-//!   socket:
-//!     image: example/socket-proxy:1.0
+//!     command: [--providers.swarm=true]
+//!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
+//!     deploy: {placement: {constraints: [node.role == manager]}}
 //!   web:
 //!     image: example/shop:4.2
 //!     deploy:

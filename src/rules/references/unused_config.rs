@@ -18,18 +18,13 @@
 //!
 //! ## Fix
 //!
-//! If no service needs `spare`, remove its declaration. Otherwise, list it under the service's
-//! `configs`. In the following file, the config is called `back` (any name works), and `web` mounts
-//! it.
+//! If no service needs `spare`, remove its declaration, as shown here. Otherwise, list it under the
+//! service's `configs`.
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     configs: [{source: back, target: /etc/back}]
-//! configs:
-//!   back:
-//!     external: true
 //! ```
 //!
 //! ## Source

@@ -19,18 +19,13 @@
 //!
 //! ## Fix
 //!
-//! If no service needs `spare`, remove its declaration. Otherwise, list it under the service's
-//! `networks`. In the following file, the network is called `back` (any name works), and `web`
-//! joins it.
+//! If no service needs `spare`, remove its declaration, as shown here. Otherwise, list it under the
+//! service's `networks`.
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     networks: [back]
-//! networks:
-//!   back:
-//!     internal: true
 //! ```
 //!
 //! ## Source

@@ -18,18 +18,13 @@
 //!
 //! ## Fix
 //!
-//! If no service needs `spare`, remove its declaration. Otherwise, list it under the service's
-//! `secrets`. In the following file, the secret is called `back` (any name works), and `web` mounts
-//! it.
+//! If no service needs `spare`, remove its declaration, as shown here. Otherwise, list it under the
+//! service's `secrets`.
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     secrets: [back]
-//! secrets:
-//!   back:
-//!     external: true
 //! ```
 //!
 //! ## Source

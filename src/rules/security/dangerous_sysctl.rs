@@ -16,13 +16,13 @@
 //!
 //! ## Fix
 //!
-//! Remove the `accept_redirects` setting. Other sysctls, such as `net.core.somaxconn`, are fine to use:
+//! Remove the `accept_redirects` setting. Other sysctls, such as `net.core.somaxconn`, are fine to
+//! use.
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: example/shop:4.2
-//!     sysctls: {net.core.somaxconn: 1024}
 //! ```
 //!
 //! ## Source

@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Start the target with `/`. This example also limits the size of the `tmpfs`, which is optional:
+//! Start the target with `/`.
 //!
 //! ```yaml good
 //! services:
@@ -27,7 +27,6 @@
 //!     volumes:
 //!       - type: tmpfs
 //!         target: /cache
-//!         tmpfs: {size: 67108864}
 //! ```
 //!
 //! ## Source

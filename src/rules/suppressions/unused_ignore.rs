@@ -17,13 +17,12 @@
 //!
 //! ## Fix
 //!
-//! Remove the comment, or move it to the line that has the finding. This comment only belongs on an image that uses
-//! `latest`, such as the following one.
+//! Remove the comment. If it was meant for another line, move it there.
 //!
 //! ```yaml good
 //! services:
 //!   web:
-//!     image: nginx:latest  # swarm-plan: ignore[image-latest-tag] the test site follows it
+//!     image: nginx:1.27
 //! ```
 //!
 //! ## Details

@@ -15,14 +15,13 @@
 //!
 //! ## Fix
 //!
-//! Remove `&web` if you don't need it. If another service was meant to reuse these settings, refer to them with the
-//! alias `*web`, as `other` does here.
+//! Remove `&web`. If another service was meant to reuse these settings, refer to them with the
+//! alias `*web` instead.
 //!
 //! ```yaml good
 //! services:
-//!   web: &web
+//!   web:
 //!     image: nginx:1.27
-//!   other: *web
 //! ```
 //!
 //! ## Source

@@ -67,13 +67,13 @@
 //! ## Fix
 //!
 //! For the first example, write each argument as its own list item. This also fixes the last
-//! example, because a quoted list item can contain `#`. The following command combines both.
+//! example, because a quoted list item such as `"Shop #1"` can contain `#`.
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: example/shop:4.2
-//!     command: [serve, --port, "80", --title, "Shop #1"]
+//!     command: [serve, --port, "80"]
 //! ```
 //!
 //! The second and third examples need a shell. Run `sh -c`, and pass the whole script as one list

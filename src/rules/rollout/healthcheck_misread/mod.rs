@@ -71,7 +71,7 @@
 //!
 //! ## Fix
 //!
-//! If you write `test` as a string, leave out `CMD`. Give the interval a unit such as `s`.
+//! If you write `test` as a string, leave out `CMD`. Give durations a unit such as `s`.
 //!
 //! ```yaml good
 //! services:
@@ -79,7 +79,6 @@
 //!     image: example/shop:4.2
 //!     healthcheck:
 //!       test: curl -f http://localhost/
-//!       interval: 30s
 //! ```
 //!
 //! If you write `test` as a list, start it with `CMD`, followed by the program and one item for each argument. In

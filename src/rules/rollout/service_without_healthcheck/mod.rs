@@ -30,8 +30,7 @@
 //!
 //! ## Fix
 //!
-//! Add a health check that succeeds only when the service can handle requests. With `failure_action: rollback`, Swarm
-//! then also undoes an update whose tasks don't become healthy.
+//! Add a health check that succeeds only when the service can handle requests.
 //!
 //! ```yaml good
 //! services:
@@ -41,7 +40,7 @@
 //!       test: [CMD, curl, -fsS, "http://localhost/"]
 //!       interval: 10s
 //!     deploy:
-//!       update_config: {order: start-first, failure_action: rollback}
+//!       update_config: {order: start-first}
 //! ```
 //!
 //! ## Details
