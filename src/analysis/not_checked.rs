@@ -64,6 +64,8 @@ pub(crate) enum GapKind {
     NewerEngine,
     /// Whether values from outside Git were the same in the last deploy. The names are variables or placeholders.
     EarlierValues,
+    /// Whether the firewalls let the required ports through. The name is the inventory, or the rule if there is none.
+    RequiredPorts,
 }
 
 impl GapKind {
@@ -105,6 +107,7 @@ impl GapKind {
             Self::LostInputs => "restore it, unless this is intended",
             Self::RemovedFiles => "change or remove that command",
             Self::NewerEngine => "update swarm-plan",
+            Self::RequiredPorts => "describe each `firewall` in nodes.yml",
             Self::Ports => "set the values, or use --env-file",
         }
     }
@@ -119,7 +122,7 @@ impl GapKind {
 
     /// Whether nearly every report has this gap, so that a report about a change omits it.
     pub(crate) fn is_usual(self) -> bool {
-        matches!(self, Self::Images | Self::StackName | Self::AssumedNodes)
+        matches!(self, Self::Images | Self::StackName | Self::AssumedNodes | Self::RequiredPorts)
     }
 }
 

@@ -167,10 +167,15 @@ pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<Stac
     let mut found =
         stacks_where(&|index| name_of(&root, &project.stacks[index]).as_deref() == Some(word));
     if found.is_empty() {
-        found = stacks_where(&|index| project.label(index) == word);
+        found = stacks_where(&|index| {
+            project.label(index) == word || project.name_with_keywords(index) == word
+        });
     }
-    if found.is_empty() {
-        found = stacks_where(&|index| is_in_label(word, &project.label(index)) && !name.exists());
+    if found.is_empty() && !name.exists() {
+        found = stacks_where(&|index| is_in_label(word, &project.name_with_keywords(index)));
+    }
+    if found.is_empty() && !name.exists() {
+        found = stacks_where(&|index| is_in_label(word, &project.label(index)));
     }
 
     found.into_iter().map(|it| projects.deploy_at(&root, it)).collect()

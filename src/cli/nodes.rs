@@ -20,7 +20,7 @@ use crate::cli::write;
 use crate::deploy::{self, LiveSwarm, StackDeploy};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::masking::mask::stream;
-use crate::output::{self, About, CheckFormat, CheckView, Checked};
+use crate::output::{self, CheckFormat, CheckOptions, CheckReport, Checked, ReportedStack};
 use crate::repository::discovery::SkippedInventory;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -180,11 +180,10 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         all.push(inventory);
     }
 
-    let entries: Vec<_> = all.iter().flat_map(|it| &it.found).map(Entry::of_inventory).collect();
-    let verdict = Verdict::of_command(&entries, Policy::of_check(fail_on));
+    let verdict = Verdict::of_command(&entries(&all), Policy::of_check(fail_on));
     let format = CheckFormat::from(args.format);
     if !global.quiet || verdict.fails() || format.is_document() {
-        write_all(&all, format, &folder, global, terminal)?;
+        write_all(&all, format, &folder, fail_on, global, terminal)?;
     }
     Ok(Outcome::of(&verdict))
 }
@@ -217,8 +216,9 @@ impl CheckedInventory {
         Ok(Self { sources, cluster: inputs.cluster, found, hidden })
     }
 
-    fn view(&self) -> Checked<'_> {
-        Checked { hidden: &self.hidden, ..Checked::new(&self.sources, &self.found) }
+    fn reported(&self) -> ReportedStack<'_> {
+        let file = Checked { hidden: &self.hidden, ..Checked::new(&self.sources, &self.found) };
+        ReportedStack::of_findings(file, None)
     }
 }
 
@@ -227,13 +227,14 @@ fn write_all(
     all: &[CheckedInventory],
     format: CheckFormat,
     folder: &Path,
+    fail_on: Severity,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
+    let options = CheckOptions { folder, width: terminal.width(), ..CheckOptions::default() };
+    let report_of = |inventories| report(inventories, fail_on, options);
     if format != CheckFormat::Human {
-        let stacks: Vec<_> = all.iter().map(CheckedInventory::view).collect();
-        let report = CheckView { folder, width: terminal.width(), ..CheckView::of(&stacks) };
-        return Ok(format.write(report, terminal.out())?);
+        return Ok(format.print(&report_of(all), terminal.out())?);
     }
 
     let shown = all.iter().filter(|it| !global.quiet || !it.found.is_empty());
@@ -241,15 +242,29 @@ fn write_all(
         if at > 0 {
             writeln!(terminal.text())?;
         }
-        write_text(inventory, folder, global, terminal)?;
+        write_text(inventory, &report_of(std::slice::from_ref(inventory)), global, terminal)?;
     }
     Ok(())
 }
 
+/// Returns the report about some inventories.
+fn report<'a>(
+    inventories: &'a [CheckedInventory],
+    fail_on: Severity,
+    options: CheckOptions<'a>,
+) -> CheckReport<'a> {
+    let stacks = inventories.iter().map(CheckedInventory::reported).collect();
+    CheckReport::new(stacks, Verdict::of(&entries(inventories), Policy::of_check(fail_on)), options)
+}
+
+fn entries(inventories: &[CheckedInventory]) -> Vec<Entry> {
+    inventories.iter().flat_map(|it| &it.found).map(Entry::of_inventory).collect()
+}
+
 /// Writes the findings of an inventory, or the table of its nodes if it has none.
 fn write_text(
-    CheckedInventory { sources, cluster, found, hidden }: &CheckedInventory,
-    folder: &Path,
+    CheckedInventory { sources, cluster, found, .. }: &CheckedInventory,
+    report: &CheckReport,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
@@ -260,20 +275,14 @@ fn write_text(
         return Ok(output::write_nodes(&name, cluster, terminal.room(), terminal.text())?);
     }
 
-    let about = &[&About { files: vec![name], ..About::default() }];
-    let stacks = [Checked { hidden, ..Checked::new(sources, found) }];
-    let report = CheckView { about, folder, width: terminal.width(), ..CheckView::of(&stacks) };
-    let out = terminal.text();
-    CheckFormat::Human.write(report, out)?;
-
     // Without the table, this line shows whether the whole file was read.
     let nodes = cluster.iter().flat_map(|it| &it.nodes);
     let names: Vec<_> = nodes.map(|it| output::escaped(&it.name.value).into_owned()).collect();
     if !global.quiet && !names.is_empty() {
         let line = format!("Nodes: {}", output::shortened(&names, MAX_NAMED, "and"));
-        writeln!(out, "{}", output::wrap_to(&line, 0, 2, report.width))?;
+        writeln!(terminal.text(), "{}\n", output::wrap_to(&line, 0, 2, report.options.width))?;
     }
-    Ok(())
+    Ok(CheckFormat::Human.print(report, terminal.text())?)
 }
 
 /// Returns whether a rule checks the inventory.

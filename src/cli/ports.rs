@@ -23,7 +23,7 @@ use crate::deploy::StackDeploy;
 use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::exposed::{ExposedPort, exposed_ports};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::finding::{FindingBlock, fold};
+use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::views::planned::PlannedSwarm;
 use crate::output::{self, Clients, Peers, PortFindings, PortsExtras, PortsView};
 use crate::rules;
@@ -283,7 +283,10 @@ fn published(
     findings.retain(|it| it.breaks && (is_conflict(it.rule) || is_missing(it.rule)));
     let has_conflict = findings.iter().any(|it| is_conflict(it.rule));
 
-    let blocks = fold(findings.iter().map(|it| ((), it.block())));
+    let blocks = group_by_remedy(findings.iter().map(|it| it.block()), false)
+        .into_iter()
+        .map(|it| ((), it))
+        .collect::<Vec<_>>();
     let errors: Vec<_> = blocks.into_iter().map(|((), block)| block).collect();
     if !args.prints_report() {
         for error in &errors {

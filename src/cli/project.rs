@@ -16,7 +16,7 @@ use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
-use crate::output::{CheckFormat, CheckView, Checked};
+use crate::output::{CheckFormat, CheckOptions, CheckReport, Checked, ReportedStack};
 use crate::repository::discovery::{
     self, DeployId, Deployment, Failure, Inventories, Origin, Project, ProjectSettings,
     SettingsCache, SettingsFile, SkippedFile, SkippedInventory, Tree, is_repository,
@@ -402,9 +402,13 @@ fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> 
 
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
     let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
-    let stacks = &[Checked { hidden, ..Checked::new(sources, &diagnostics) }];
+    let file = Checked { hidden, ..Checked::new(sources, &diagnostics) };
+    let report = CheckReport::of_findings(
+        vec![ReportedStack::of_findings(file, None)],
+        CheckOptions::default(),
+    );
     let mut out = terminal::errors(global.color);
-    CheckFormat::Human.write(CheckView::of(stacks), &mut *out)?;
+    CheckFormat::Human.print(&report, &mut *out)?;
     Ok(())
 }
 

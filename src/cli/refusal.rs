@@ -16,7 +16,7 @@ use crate::deploy::DeployInputs;
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::refused::RejectedFiles;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, group_by_remedy};
 use crate::output::views::status_findings;
 use crate::output::{self, Checked};
 use crate::rules::framework::diagnostic::Severity;
@@ -42,7 +42,10 @@ pub(super) fn report_findings(rejected: RejectedStack, args: &args::Stack) -> io
     }
 
     let label = rejected.inputs.deploy.label();
-    let blocks = fold(errors.iter().map(|it| ((), it.block())));
+    let blocks = group_by_remedy(errors.iter().map(|it| it.block()), false)
+        .into_iter()
+        .map(|it| ((), it))
+        .collect::<Vec<_>>();
     let mut text = NoColor::new(Vec::new());
     for ((), block) in blocks.iter().take(MAX_ERRORS) {
         block.write(output::WIDTH, &mut text)?;

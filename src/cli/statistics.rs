@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use swarm_plan_core::plural;
 
-use crate::output::CheckView;
+use crate::output::Checked;
 
 /// Writes the statistics, starting with the rule that has the most findings.
-pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(stacks: &[Checked], took: Duration, out: &mut dyn Write) -> io::Result<()> {
     let mut rules: BTreeMap<&str, usize> = BTreeMap::new();
-    for finding in report.stacks.iter().flat_map(|it| it.diagnostics) {
+    for finding in stacks.iter().flat_map(|it| it.diagnostics) {
         *rules.entry(finding.rule).or_default() += 1;
     }
 
@@ -21,7 +21,7 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
         writeln!(out, "{count:7}  {id}")?;
     }
 
-    let texts = report.stacks.iter().flat_map(|it| it.sources.all()).map(|(_, it)| it);
+    let texts = stacks.iter().flat_map(|it| it.sources.all()).map(|(_, it)| it);
     let mut files = 0_usize;
     let mut lines = 0_usize;
     let mut bytes = 0_usize;
@@ -32,7 +32,7 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
         bytes += source.text.len();
     }
 
-    let stacks = plural::count(report.stacks.len(), "stack");
+    let stacks = plural::count(stacks.len(), "stack");
     let files = plural::count(files, "file");
     let lines = plural::count(lines, "line");
     let bytes = plural::count(bytes, "byte");

@@ -4,6 +4,7 @@
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 
 pub(crate) mod baseline;
+pub(crate) mod check;
 pub(crate) mod diff;
 pub(crate) mod drift;
 pub mod side;

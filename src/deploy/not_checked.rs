@@ -16,6 +16,7 @@ use crate::deploy::{DeployInputs, relative};
 use crate::models::calls;
 use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
+use crate::rules::inventory::required_port_closed;
 use crate::rules::shared::engines;
 
 /// The networks that every node has.
@@ -33,6 +34,7 @@ impl DeployInputs {
         let mut gaps = NotChecked::default();
         self.add_external_objects(stack, &mut gaps);
         self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
+        self.add_unknown_firewalls(&mut gaps);
         self.add_unread_images(stack, sources, &mut gaps);
         self.add_unread_files(stack, sources, &mut gaps);
         self.add_unread_routing(stack, &mut gaps);
@@ -66,6 +68,24 @@ impl DeployInputs {
             let remedy = Some("see `swarm-plan nodes check`");
             let path = path.display().to_string();
             gaps.add(GapKind::UnreadParts, [Gap::new(path, cause, remedy)]);
+        }
+    }
+
+    /// Adds the required ports if no firewall is described, although there is an inventory or the user asks for them.
+    fn add_unknown_firewalls(&self, gaps: &mut NotChecked) {
+        let rule = &required_port_closed::RULE;
+        let levels = &self.deploy.levels;
+        let mut nodes = self.cluster.iter().flat_map(|it| &it.nodes);
+        if levels.is_off(rule) || nodes.any(|it| it.firewall.is_some()) {
+            return;
+        }
+
+        match &self.deploy.nodes {
+            Some(inventory) => {
+                gaps.add(GapKind::RequiredPorts, [self.shown_path(inventory.clone())])
+            }
+            None if levels.is_selected(rule) => gaps.add(GapKind::RequiredPorts, [rule.id]),
+            None => {}
         }
     }
 
@@ -138,7 +158,8 @@ impl DeployInputs {
             .filter(|service| traefik::table(stack).routes_containers_of(&service.name));
         let partly_checked_routes = routed.map(|service| {
             let subject = format!("Traefik's routes to the containers of {}", service.name.value);
-            let unchecked_parts = "their node, network and port, and conflicts with other stacks";
+            let unchecked_parts =
+                "their node, network and port, and conflicts with other stacks are not checked";
             Gap::new(subject, unchecked_parts, None)
         });
         gaps.add(GapKind::UnreadParts, partly_checked_routes);

@@ -7,16 +7,17 @@ use quick_xml::Writer;
 use termcolor::WriteColor;
 
 use crate::output::xml::{self, fit};
-use crate::output::{CheckView, Checked, place};
+use crate::output::{CheckReport, Checked, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    let stacks = report.masked_stacks();
     let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);
     xml::declaration(&mut writer)?;
 
     let root = writer.create_element("checkstyle").with_attribute(("version", "4.3"));
     root.write_inner_content(|writer| {
-        for (name, findings) in xml::by_file(report) {
+        for (name, findings) in xml::by_file(report, &stacks) {
             let file = writer.create_element("file").with_attribute(("name", &*fit(&name)));
             file.write_inner_content(|writer| {
                 findings.into_iter().try_for_each(|(stack, finding)| error(writer, stack, finding))

@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 
 use crate::models::subject::FindingSubject;
 use crate::output::outline::Outlines;
-use crate::output::{CheckView, Checked};
+use crate::output::{CheckReport, Checked};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 
@@ -20,14 +20,16 @@ pub struct Prints {
     pub keys: Vec<String>,
 }
 
-/// Returns the fingerprints of each stack. The findings must already be masked.
-pub(super) fn fingerprints(report: CheckView) -> Vec<Prints> {
-    let mut counts = FxHashMap::default();
-    report.stacks.iter().map(|stack| of_stack(report, stack, &mut counts)).collect()
+impl CheckReport<'_> {
+    /// Returns the fingerprints of each stack.
+    pub(crate) fn fingerprints(&self) -> Vec<Prints> {
+        let mut counts = FxHashMap::default();
+        self.masked_stacks().iter().map(|stack| of_stack(self, stack, &mut counts)).collect()
+    }
 }
 
 /// Computes the fingerprints of one stack. `counts` has the number of earlier findings with each hash.
-fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64>) -> Prints {
+fn of_stack(report: &CheckReport, stack: &Checked, counts: &mut FxHashMap<u128, u64>) -> Prints {
     let mut outlines = Outlines::of(stack);
     let keys = stack.diagnostics.iter().map(|it| outlines.entry(it.span)).collect();
     let mut prints = Prints {

@@ -6,24 +6,18 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::masking::mask::stream;
-use crate::output::CheckExtras;
-use crate::output::mark::ranked;
-use crate::output::{CheckView, Checked, escaped, place};
+use crate::output::{CheckReport, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::is_unchecked_input;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
-pub(super) fn write(
-    report: CheckView,
-    extras: Option<CheckExtras>,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    for it in ranked(report, extras) {
-        if is_unchecked_input(it.finding.rule, it.finding.severity) {
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    for it in report.ranked() {
+        if is_unchecked_input(it.rule, it.severity) {
             continue;
         }
 
-        let command = annotation(report, it.stack, it.finding);
+        let command = annotation(report, &it.stack.masked(), it.masked());
         stream::allow_command(&command);
         writeln!(out, "{command}")?;
     }
@@ -31,7 +25,7 @@ pub(super) fn write(
 }
 
 /// Returns the workflow command for a finding, such as `::error file=stack.yml,line=3,…::MESSAGE`.
-fn annotation(report: CheckView, stack: &Checked, finding: &Diagnostic) -> String {
+fn annotation(report: &CheckReport, stack: &Checked, finding: &Diagnostic) -> String {
     let command = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",

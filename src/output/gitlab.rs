@@ -7,8 +7,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::masking::escape::write_json;
-use crate::output::fingerprint::fingerprints;
-use crate::output::{CheckView, Checked, place};
+use crate::output::{CheckReport, Checked, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
@@ -45,9 +44,10 @@ struct Lines {
     end: usize,
 }
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    let stacks = report.masked_stacks();
     let mut issues = Vec::new();
-    for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
+    for (stack, prints) in stacks.iter().zip(report.fingerprints()) {
         for (it, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
             if !rules::is_unchecked_input(it.rule, it.severity) {
                 issues.push(issue(report, stack, it, print));
@@ -60,7 +60,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
 
 /// Converts a finding to an issue, with GitLab's names for its severity and category.
 fn issue<'a>(
-    report: CheckView<'a>,
+    report: &CheckReport,
     stack: &'a Checked,
     finding: &'a Diagnostic,
     fingerprint: String,

@@ -7,9 +7,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::CheckExtras;
 use crate::output::FindingMetadata;
-use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
 use crate::rules;
@@ -20,7 +18,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::masking::escape::write_json;
-use crate::output::{About, CheckView, Checked, place};
+use crate::output::{About, CheckReport, CheckScope, Checked, place};
 use crate::repository::discovery::DeployEvidence;
 
 const SCHEMA: &str = "swarm-plan/check/1";
@@ -168,41 +166,38 @@ struct Summary {
     still_refused: Option<usize>,
 }
 
-pub(super) fn write(
-    report: CheckView,
-    extras: Option<CheckExtras>,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let check = Check {
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
-        stacks: stacks(report, extras),
-        findings: findings(report, extras),
-        summary: summary(report, extras),
-        not_checked: extras.map(|it| it.not_checked),
+        stacks: stacks(report),
+        findings: findings(report),
+        summary: summary(report),
+        not_checked: report.not_checked.as_ref(),
     };
 
     write_json(out, &check)?;
     writeln!(out)
 }
 
-fn stacks<'a>(report: CheckView<'a>, extras: Option<CheckExtras<'a>>) -> Vec<Stack<'a>> {
-    let stacks = report.about.iter().enumerate().map(|(index, about)| {
-        let deployer = extras.and_then(|it| it.tools.get(index));
-        Stack {
-            about,
-            label: extras.and_then(|it| it.labels.get(index).copied()),
-            deployed_with: deployer.map(|(tool, _)| tool.name()),
-            evidence: deployer.map(|(_, evidence)| *evidence),
-        }
+fn stacks<'a>(report: &'a CheckReport) -> Vec<Stack<'a>> {
+    let stacks = report.stacks.iter().filter_map(|stack| {
+        Some(Stack {
+            about: stack.about?,
+            label: stack.deploy.map(|it| it.label),
+            deployed_with: stack.deploy.map(|it| it.tool.name()),
+            evidence: stack.deploy.map(|it| it.evidence),
+        })
     });
     stacks.collect()
 }
 
-fn summary(report: CheckView, extras: Option<CheckExtras>) -> Summary {
-    let findings = || report.stacks.iter().flat_map(|it| it.diagnostics);
-    let count = |severity| findings().filter(|it| it.severity == severity).count();
-    let novelty = extras.and_then(|it| it.novelty);
+fn summary(report: &CheckReport) -> Summary {
+    let count = |severity| report.findings().filter(|it| it.severity == severity).count();
+    let novelty = match report.scope {
+        CheckScope::Change(omissions) => Some(omissions),
+        CheckScope::All | CheckScope::ChangedStacks => None,
+    };
 
     Summary {
         stacks: report.stacks.len(),
@@ -210,7 +205,7 @@ fn summary(report: CheckView, extras: Option<CheckExtras>) -> Summary {
         warnings: count(Severity::Warning),
         infos: count(Severity::Info),
         hints: count(Severity::Hint),
-        silenced: report.stacks.iter().map(|it| it.silenced.len()).sum(),
+        silenced: report.stacks.iter().map(|it| it.unmasked().silenced.len()).sum(),
         kept: novelty.map(|it| it.kept.len()),
         repaired: novelty.map(|it| it.repaired),
         still_refused: novelty
@@ -218,14 +213,14 @@ fn summary(report: CheckView, extras: Option<CheckExtras>) -> Summary {
     }
 }
 
-fn findings<'a>(report: CheckView<'a>, extras: Option<CheckExtras<'a>>) -> Vec<JsonFinding<'a>> {
+fn findings<'a>(report: &'a CheckReport) -> Vec<JsonFinding<'a>> {
     let mut findings = Vec::new();
-    for (index, (stack, prints)) in report.stacks.iter().zip(fingerprints(report)).enumerate() {
-        let mut marks =
-            extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default().iter();
+    for (stack, prints) in report.stacks.iter().zip(report.fingerprints()) {
         let names = prints.diagnostics.into_iter().zip(prints.keys);
-        for (diagnostic, (fingerprint, key)) in stack.diagnostics.iter().zip(names) {
-            findings.push(finding(stack, diagnostic, fingerprint, key, marks.next()));
+        for (listed, (fingerprint, key)) in stack.findings().zip(names) {
+            // Only the analysis of a deploy knows what a finding stops.
+            let mark = stack.deploy.is_some().then_some(listed.mark);
+            findings.push(finding(&stack.masked(), listed.masked(), fingerprint, key, mark));
         }
     }
     findings

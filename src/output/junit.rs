@@ -9,7 +9,7 @@ use quick_xml::events::BytesText;
 use termcolor::WriteColor;
 
 use crate::output::xml::{self, FileFindings, fit};
-use crate::output::{CheckView, Checked, place};
+use crate::output::{CheckReport, Checked, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
@@ -20,8 +20,9 @@ struct Suite<'a> {
     silenced: Vec<(&'a Checked<'a>, &'a Silenced)>,
 }
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-    let suites = suites(report);
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    let stacks = report.masked_stacks();
+    let suites = suites(report, &stacks);
     let count = |it: fn(&Suite) -> usize| suites.values().map(it).sum::<usize>().to_string();
     let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);
     xml::declaration(&mut writer)?;
@@ -40,9 +41,9 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
 
 /// Returns a suite for each stack's first file, even without findings, and for each other file with
 /// findings.
-fn suites(report: CheckView<'_>) -> IndexMap<String, Suite<'_>> {
+fn suites<'a>(report: &CheckReport, stacks: &'a [Checked<'a>]) -> IndexMap<String, Suite<'a>> {
     let mut suites: IndexMap<String, Suite> = IndexMap::new();
-    for stack in report.stacks {
+    for stack in stacks {
         if let Some((first, _)) = stack.sources.all().next() {
             suites.entry(report.name(stack, first).into_owned()).or_default();
         }

@@ -10,6 +10,7 @@ mod connections;
 mod convert;
 mod diagnosis;
 mod diff;
+mod doubts;
 mod downtime;
 mod excerpt;
 pub mod explain;
@@ -17,7 +18,6 @@ pub(crate) mod finding;
 mod fingerprint;
 mod github;
 mod gitlab;
-mod human;
 mod json;
 mod junit;
 mod links;
@@ -26,11 +26,11 @@ mod markdown;
 mod mask;
 #[cfg(feature = "miette")]
 pub mod miette;
+mod needs;
 mod not_checked;
 mod outline;
 mod plan;
 mod ports;
-mod pull_request;
 mod sarif;
 #[cfg(test)]
 mod schema;
@@ -61,6 +61,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
 pub use crate::change::history::Origin;
+pub use crate::compat::check::{CheckView, Show, fingerprints};
 pub use crate::compat::diff::{Overview, StackChange};
 pub use crate::compat::drift::{Drift, Drifted, ServiceDrift, StackDrift};
 #[expect(deprecated, reason = "part of the released API")]
@@ -73,15 +74,16 @@ pub(crate) use changes::{
     WrittenVersions,
 };
 pub use changes::{Comparison, View, service_lines};
-pub(crate) use check::CheckExtras;
-pub use check::{About, Again, CheckFormat, CheckView, Show};
+pub use check::{About, Again, CheckFormat};
+pub(crate) use check::{
+    CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
+};
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
 pub(crate) use diff::write_starred_diff;
 pub use diff::{starred, write_diff};
 pub use fingerprint::Prints;
-pub(crate) use human::QuotableFindings;
 pub(crate) use mark::FindingMetadata;
 pub use mask::masked;
 pub(crate) use mask::{VOCABULARY, hidden_in_settings};
@@ -92,9 +94,7 @@ pub(crate) use ports::{ClosedPorts, PortFindings, PortsExtras};
 pub(crate) use reported_finding::ReportedFinding;
 pub(crate) use service_note::missing_tasks;
 pub use status_symbols::{Sign, Signs};
-pub(crate) use summary::{
-    ChangeOmissions, Corrections, MAX_HIGHLIGHTS, OldFailure, is_highlighted,
-};
+pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
 pub(crate) use text::{few, shortened, wrap_to};
 pub use unused::UnusedReport;
 pub(crate) use watch::NO_NETWORKS;
@@ -142,12 +142,12 @@ impl<'a> Checked<'a> {
     }
 
     /// Returns the stack with its findings replaced by the `masked` ones, if there are any.
-    fn masked<'b>(&'b self, masked: Option<&'b mask::MaskedFindings>) -> Checked<'b> {
+    fn with_findings(self, masked: Option<&'a mask::MaskedFindings>) -> Self {
         match masked {
             Some(mask::MaskedFindings { diagnostics, silenced, unshown }) => {
-                Checked { diagnostics, silenced, unshown, ..*self }
+                Self { diagnostics, silenced, unshown, ..self }
             }
-            None => *self,
+            None => self,
         }
     }
 
@@ -183,16 +183,6 @@ impl<'a> Checked<'a> {
 /// Returns the findings of a stack with secrets masked.
 pub fn without_secrets(stack: &Checked) -> Vec<Diagnostic> {
     mask::findings(stack).map_or_else(|| stack.diagnostics.to_vec(), |it| it.diagnostics)
-}
-
-/// Returns the fingerprints of a report's findings, by stack. They are unique, even for identical
-/// findings.
-pub fn fingerprints<'a>(report: impl Into<CheckView<'a>>) -> Vec<Prints> {
-    let report = report.into();
-    let masked: Vec<_> = report.stacks.iter().map(mask::findings).collect();
-    let stacks: Vec<_> =
-        report.stacks.iter().zip(&masked).map(|(it, masked)| it.masked(masked.as_ref())).collect();
-    fingerprint::fingerprints(CheckView { stacks: &stacks, ..report })
 }
 
 /// Counts severities, such as `2 errors, 1 warning`. Returns an empty string if there are none.

@@ -38,6 +38,10 @@ impl<'a> Outlines<'a> {
 
     /// Returns the keys that enclose a span, including the key on its line, joined by dots.
     pub(super) fn path(&mut self, span: Span) -> String {
+        self.enclosing_keys(span).join(".")
+    }
+
+    fn enclosing_keys(&mut self, span: Span) -> Vec<&'a str> {
         let source = self.stack.sources.get(span.source);
         let outline = self.known.entry(span.source).or_insert_with(|| Outline::of(source));
 
@@ -52,25 +56,32 @@ impl<'a> Outlines<'a> {
         }
 
         keys.reverse();
-        keys.join(".")
+        keys
     }
 
     /// Like `path`, but adds the inline key of the span. The result ends with `environment.B` for
     /// both `environment: {A: 1, B: 2}` and the list item `- B=2`.
     pub(super) fn entry(&mut self, span: Span) -> String {
-        let mut path = self.path(span);
+        let path = self.path(span);
+        self.inline_key(span).map_or_else(|| path.clone(), |key| format!("{path}.{key}"))
+    }
+
+    /// Returns the parts of the span's [entry](Self::entry).
+    pub(super) fn keys(&mut self, span: Span) -> Vec<String> {
+        let enclosing = self.enclosing_keys(span);
+        enclosing.into_iter().chain(self.inline_key(span)).map(str::to_owned).collect()
+    }
+
+    /// Returns the key of the span within its line, unless the line starts with it. The outline must be known.
+    fn inline_key(&self, span: Span) -> Option<&'a str> {
         let source = self.stack.sources.get(span.source);
         let line = source.line_of(span.start());
         let own = self.known.get(&span.source).and_then(|it| it.lines.get(line));
         let own = own.map_or(0..0, |it| it.key.clone());
-        let name = name_at(source, line, span.start()).filter(|it| *it != own);
+        let name = name_at(source, line, span.start()).filter(|it| *it != own)?;
 
-        let Some(name) = name else { return path };
-        if !self.stack.is_hidden(Span::new(span.source, name.start, name.end)) {
-            path.push('.');
-            path.push_str(&source.text[name]);
-        }
-        path
+        let is_secret = self.stack.is_hidden(Span::new(span.source, name.start, name.end));
+        (!is_secret).then(|| &source.text[name])
     }
 }
 

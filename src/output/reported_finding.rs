@@ -25,6 +25,8 @@ pub(crate) struct ReportedFinding {
     pub line: usize,
     /// Starts at 1, in characters.
     pub column: usize,
+    /// The keys that lead to its location.
+    pub keys: Vec<String>,
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
     pub breaks: bool,
     pub weight: Weight,
@@ -116,6 +118,8 @@ impl ReportedFinding {
         FindingBlock {
             rule: Some(self.rule),
             locations: vec![location],
+            subject: self.service.clone().or_else(|| self.removed_service.clone()),
+            keys: self.keys.clone(),
             services: Vec::from_iter(self.service.clone()),
             named_services: self.named_services.clone(),
             conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),

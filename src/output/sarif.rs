@@ -8,10 +8,9 @@ use swarm_plan_core::source::{Columns, SourceId, Span};
 use termcolor::WriteColor;
 
 use crate::masking::escape::write_json;
-use crate::output::fingerprint::fingerprints;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
-use crate::output::{CheckView, Checked, escaped};
+use crate::output::{CheckReport, Checked, escaped};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
 use crate::rules::framework::rule::Group;
@@ -21,10 +20,11 @@ const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 /// Writes a log with one run, which has the reported findings of all stacks.
 ///
 /// Ignored findings are left out. GitHub does not read `suppressions`, and would open an alert for each of them.
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    let stacks = report.masked_stacks();
     let mut rules = IndexSet::new();
     let mut results = Vec::new();
-    for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
+    for (stack, prints) in stacks.iter().zip(report.fingerprints()) {
         let mut locator = Locator { report, stack, outlines: Outlines::of(stack) };
         for (finding, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
             let (rule_index, _) = rules.insert_full(finding.rule);
@@ -109,7 +109,7 @@ fn level(severity: Severity) -> &'static str {
 
 /// Builds the SARIF locations of one stack's findings.
 struct Locator<'a> {
-    report: CheckView<'a>,
+    report: &'a CheckReport<'a>,
     stack: &'a Checked<'a>,
     outlines: Outlines<'a>,
 }

@@ -6,17 +6,12 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::{CheckExtras, CheckView, escaped, place};
+use crate::output::{CheckReport, escaped, place};
 
-pub(super) fn write(
-    report: CheckView,
-    extras: Option<CheckExtras>,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    for (index, stack) in report.stacks.iter().enumerate() {
-        let marks = extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default();
-        for (at, finding) in stack.diagnostics.iter().enumerate() {
-            let only_in = marks.get(at).and_then(|it| it.only_in.as_deref());
+pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    for (stack, reported) in report.masked_stacks().iter().zip(&report.stacks) {
+        for (finding, mark) in stack.diagnostics.iter().zip(reported.marks.iter()) {
+            let only_in = mark.only_in.as_deref();
             let labels = only_in.map(|it| format!("; in {}", escaped(it))).unwrap_or_default();
             let name = escaped(&stack.sources.get(finding.span.source).name);
             let (line, column) = place(stack.sources, finding.span, finding.span.start());

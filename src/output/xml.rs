@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, Event};
 
-use crate::output::{CheckView, Checked, escaped};
+use crate::output::{CheckReport, Checked, escaped};
 use crate::rules::framework::diagnostic::Diagnostic;
 
 /// Writes `<?xml version="1.0" encoding="UTF-8"?>`.
@@ -26,9 +26,12 @@ pub(super) fn fit(text: &str) -> Cow<'_, str> {
 pub(super) type FileFindings<'a> = Vec<(&'a Checked<'a>, &'a Diagnostic)>;
 
 /// Groups the findings by file name, in order of first occurrence.
-pub(super) fn by_file(report: CheckView<'_>) -> IndexMap<Cow<'_, str>, FileFindings<'_>> {
+pub(super) fn by_file<'a>(
+    report: &CheckReport,
+    stacks: &'a [Checked<'a>],
+) -> IndexMap<Cow<'a, str>, FileFindings<'a>> {
     let mut files: IndexMap<Cow<str>, FileFindings> = IndexMap::new();
-    for stack in report.stacks {
+    for stack in stacks {
         for finding in stack.diagnostics {
             files.entry(report.path(stack, finding.span)).or_default().push((stack, finding));
         }

@@ -81,7 +81,7 @@ pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
 pub(crate) use rollout::change_effect_unknown::{
-    is_doubt, is_unchecked_input, join_doubts, of_file as unknown_effect,
+    is_doubt, is_unchecked_input, of_file as unknown_effect,
 };
 pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;

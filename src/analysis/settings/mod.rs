@@ -224,6 +224,11 @@ impl Levels {
         }
     }
 
+    /// Returns whether `--select` asks for a rule.
+    pub(crate) fn is_selected(&self, rule: &Rule) -> bool {
+        self.selected.as_ref().is_some_and(|it| it.contains(rule.id))
+    }
+
     /// Returns these levels with the team's own rules.
     pub(crate) fn with_policies(self, policies: Vec<policy::CompiledPolicy>) -> Self {
         Self { policies, ..self }

@@ -1,9 +1,11 @@
 //! The report of one stack, in the form that the output formats take.
 
+use swarm_plan_core::hidden::Hidden;
+
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deploy_tools::Tool;
-use crate::output::{About, Checked, FindingMetadata};
+use crate::output::{About, Checked, FindingMetadata, ReportedDeploy, ReportedStack, Secrets};
 use crate::repository::discovery::{DeployEvidence, is_repository};
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Diagnostic;
@@ -84,10 +86,17 @@ impl CheckedStack {
         }
     }
 
-    /// Returns a view for reports that quote the files. The first call locates the secrets to mask.
-    pub(super) fn masked_view(&self) -> Checked<'_> {
-        let hidden = self.report.hidden();
-        Checked { hidden, ..self.summary_view() }
+    /// Returns the stack as a part of a report.
+    pub(super) fn reported(&self) -> ReportedStack<'_> {
+        let deploy =
+            ReportedDeploy { label: &self.report.label, tool: self.tool, evidence: self.evidence };
+        ReportedStack::of_deploy(
+            self.summary_view(),
+            &self.report,
+            &self.marks,
+            &self.about,
+            deploy,
+        )
     }
 
     /// Returns a view for counting findings. It masks no secrets, so it must not be used to quote
@@ -99,6 +108,12 @@ impl CheckedStack {
             accepted: self.accepted,
             ..Checked::new(&self.report.sources, &self.diagnostics)
         }
+    }
+}
+
+impl Secrets for StackReport {
+    fn locate(&self) -> &Hidden {
+        self.hidden()
     }
 }
 

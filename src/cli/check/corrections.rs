@@ -1,6 +1,7 @@
 //! Decides which corrections a report suggests to the owner of a repository.
 
-use crate::cli::check::arguments::Arguments;
+use crate::cli::args::Global;
+use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::output::Corrections;
 use crate::repository::discovery::DeployEvidence;
@@ -9,9 +10,12 @@ use crate::rules::framework::finding::Finding;
 use crate::rules::{self, id};
 
 /// Returns the corrections that could change the listed findings, or the stacks themselves.
-pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments) -> Corrections {
+pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments, global: &Global) -> Corrections {
     // A hook would repeat the guesses at every commit.
-    let shows_guesses = !args.changed && args.new.is_none() && args.stack.name.is_none();
+    let shows_guesses = args.shows(CheckSection::All, global)
+        && !args.changed
+        && args.new.is_none()
+        && args.stack.name.is_none();
     // With a single file, there was nothing to choose from.
     let is_lone_file = matches!(checked, [only] if only.about.files.len() == 1);
 

@@ -2,11 +2,9 @@
 
 use std::path::Path;
 
-use swarm_plan_core::parallel::in_parallel;
 use termcolor::NoColor;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Objection, Reason, Verdict};
+use crate::analysis::verdict::{Objection, Reason};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -18,7 +16,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::read_text;
 use crate::masking::mask::stream;
-use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
+use crate::output::{CheckFormat, CheckOptions, CheckReport, GateReport};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -69,57 +67,38 @@ impl<'a> CiGate<'a> {
     pub(super) fn finish(
         mut self,
         findings: &CheckResults,
-        options: CheckView,
+        options: CheckOptions,
         terminal: &mut Terminal,
     ) -> Result<Outcome, Error> {
         let _phase = Phase::start("printing");
         self.report.is_incomplete |= findings.is_incomplete;
 
-        let stacks = in_parallel(findings.stacks.iter().collect(), CheckedStack::masked_view);
-        let about: Vec<_> = findings.stacks.iter().map(|it| &it.about).collect();
-        let view = CheckView { stacks: &stacks, about: &about, ..options };
-
-        let verdict = self.report.verdict();
-        self.save_annotations(view, &verdict, &findings.stacks)?;
+        let stacks = findings.stacks.iter().map(CheckedStack::reported).collect();
+        let checked = CheckReport::new(stacks, self.report.verdict(), options);
+        self.save_annotations(&checked)?;
         if self.report.is_touched() {
             save(self.directory, "touched", "")?;
         }
-        let comment = self.report.write(view, &verdict, terminal.text())?;
+        let comment = self.report.write(&checked, terminal.text())?;
         save(self.directory, "comment.md", &comment)?;
 
         let is_only_incomplete =
-            verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
+            checked.verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
         if findings.is_incomplete || is_only_incomplete {
             return terminal.finish().and(Err(Error::Told));
         }
-        Ok(Outcome::of(&verdict))
+        Ok(Outcome::of(&checked.verdict))
     }
 
     /// Saves the findings in each format that a CI system reads.
-    fn save_annotations(
-        &self,
-        view: CheckView,
-        verdict: &Verdict,
-        checked: &[CheckedStack],
-    ) -> Result<(), Error> {
-        let marks: Vec<_> = checked.iter().map(|it| &it.marks[..]).collect();
-        let extras = CheckExtras {
-            verdict,
-            tools: &[],
-            labels: &[],
-            corrections: None,
-            not_checked: &NotChecked::default(),
-            marks: &marks,
-            novelty: None,
-        };
-
+    fn save_annotations(&self, checked: &CheckReport) -> Result<(), Error> {
         for (name, format) in [
             ("annotations.txt", CheckFormat::Github),
             ("gl-code-quality-report.json", CheckFormat::Gitlab),
             ("swarm-plan.xml", CheckFormat::Junit),
         ] {
             let mut text = NoColor::new(Vec::new());
-            format.write_with(view, Some(extras), &mut text)?;
+            format.print(checked, &mut text)?;
             save(self.directory, name, &String::from_utf8_lossy(text.get_ref()))?;
         }
         Ok(())

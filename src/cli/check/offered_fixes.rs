@@ -12,31 +12,34 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{DeployInputs, is_stdin};
-use crate::output::{CheckFormat, CheckView, QuotableFindings};
+use crate::output::{CheckFormat, CheckOptions};
 use crate::repository::phase::Phase;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::diagnostic::{Diagnostic, Safety};
 use crate::rules::framework::rule::{Group, Subjects};
 
 /// The rule and the bytes of a finding. A trial can number env files differently than the report.
 type Key = (&'static str, usize, usize);
 
-/// Takes the fix from each finding, unless the report offers it and `--fix` would make it. `view` has the options of
-/// the report.
+/// With findings in more stacks than this, a report does not offer the fixes that need a review. Trying a fix takes
+/// as long as checking its stack.
+const MAX_STACKS_TO_REVIEW: usize = 3;
+
+/// Takes the fix from each finding, unless the report offers it and `--fix` would make it.
 pub(super) fn keep_sound(
     checked: &mut [CheckedStack],
     stacks: &StacksToCheck,
     args: &Arguments,
-    view: CheckView,
+    options: CheckOptions,
 ) {
     let _phase = Phase::start("trying the fixes");
     let format = CheckFormat::from(args.format);
 
-    let views: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
-    // A summary suggests how to see the findings, before any fix that needs a review.
-    let is_summary = format.quoted(CheckView { stacks: &views, ..view }) != QuotableFindings::All;
+    let is_printed = |it: &Diagnostic| it.severity >= options.least;
+    let with_findings = checked.iter().filter(|it| it.diagnostics.iter().any(is_printed));
+    let offers_unsafe = options.shows_all || with_findings.count() <= MAX_STACKS_TO_REVIEW;
     for stack in &mut *checked {
-        keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, &view, is_summary));
+        keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, options, offers_unsafe));
     }
 
     let fixable =
@@ -51,18 +54,17 @@ pub(super) fn keep_sound(
 fn is_offered(
     finding: &Diagnostic,
     format: CheckFormat,
-    view: &CheckView,
-    is_summary: bool,
+    options: CheckOptions,
+    offers_unsafe: bool,
 ) -> bool {
     let Some(fix) = &finding.fix else { return false };
 
     match format {
         CheckFormat::Json | CheckFormat::Sarif => true,
         CheckFormat::Human => {
-            let least = if view.show.info { Severity::Hint } else { view.least };
-            view.again.is_some()
-                && finding.severity >= least
-                && (fix.safety == Safety::Safe || !is_summary)
+            options.again.is_some()
+                && finding.severity >= options.least
+                && (fix.safety == Safety::Safe || offers_unsafe)
         }
         _ => false,
     }

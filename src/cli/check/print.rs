@@ -3,8 +3,6 @@
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use rustc_hash::FxHashMap;
-use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
@@ -20,13 +18,11 @@ use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
-use crate::output::{
-    Again, CheckExtras, CheckFormat, CheckView, Checked, MAX_HIGHLIGHTS, QuotableFindings, Show,
-    is_highlighted,
-};
+use crate::output::{Again, CheckFormat, CheckOptions, CheckReport, CheckScope};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::phase::Phase;
+use crate::rules::framework::diagnostic::Severity;
 
 /// Decides whether, where and how the findings are printed.
 pub(super) struct CheckPrinter<'a> {
@@ -71,18 +67,17 @@ impl<'a> CheckPrinter<'a> {
         })
     }
 
-    /// Returns the options of the report, as a view without stacks.
-    pub(super) fn options(&self) -> CheckView<'_> {
+    /// Returns how the report is displayed.
+    pub(super) fn options(&self) -> CheckOptions<'_> {
         let shows = |section| self.args.shows(section, self.global);
-        CheckView {
+        CheckOptions {
             folder: &self.directory,
             below: &self.below_root,
             width: self.width,
-            whole: shows(CheckSection::All),
-            least: self.levels.shown,
-            show: Show { info: shows(CheckSection::Info), stacks: shows(CheckSection::Stacks) },
+            least: if shows(CheckSection::Info) { Severity::Hint } else { self.levels.shown },
+            shows_all: shows(CheckSection::All),
+            shows_stacks: shows(CheckSection::Stacks),
             again: self.again.as_ref(),
-            ..CheckView::of(&[])
         }
     }
 
@@ -95,19 +90,18 @@ impl<'a> CheckPrinter<'a> {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         let _phase = Phase::start("printing");
-        let stacks: Vec<_> = findings.stacks.iter().map(CheckedStack::summary_view).collect();
-        let about: Vec<_> = findings.stacks.iter().map(|it| &it.about).collect();
-        let view = CheckView { stacks: &stacks, about: &about, ..self.options() };
+        let report = self.report(findings, verdict);
+        let write = |out: &mut dyn WriteColor| self.format.print(&report, out);
 
         if self.should_print(findings, verdict) {
             match fixer.as_ref().map_or(StdoutContent::Findings, FixApplier::stdout) {
                 StdoutContent::Findings if self.is_for_people() => {
-                    self.write(findings, verdict, view, terminal.text())?;
+                    write(terminal.text())?;
                 }
-                StdoutContent::Findings => self.write(findings, verdict, view, terminal.out())?,
+                StdoutContent::Findings => write(terminal.out())?,
                 StdoutContent::FixedFile => {
                     terminal.finish()?;
-                    self.write(findings, verdict, view, &mut *terminal::errors(self.global.color))?;
+                    write(&mut *terminal::errors(self.global.color))?;
                 }
                 StdoutContent::Diff => {}
             }
@@ -118,7 +112,8 @@ impl<'a> CheckPrinter<'a> {
         }
         if self.global.verbose {
             let mut errors = terminal::errors(self.global.color);
-            statistics::write(view, self.started.elapsed(), &mut errors)?;
+            let stacks: Vec<_> = findings.stacks.iter().map(CheckedStack::summary_view).collect();
+            statistics::write(&stacks, self.started.elapsed(), &mut errors)?;
         }
         Ok(())
     }
@@ -153,36 +148,23 @@ impl<'a> CheckPrinter<'a> {
         self.format == CheckFormat::Human
     }
 
-    /// Writes the findings in the chosen format, with their secrets masked.
-    fn write(
-        &self,
-        findings: &CheckResults,
-        verdict: &Verdict,
-        view: CheckView,
-        out: &mut dyn WriteColor,
-    ) -> Result<(), Error> {
-        let checked = &findings.stacks;
-        let is_for_reader = self.is_for_people() && !self.global.quiet;
-        let corrections = is_for_reader.then(|| corrections::suggest(checked, self.args));
-
-        let tools: Vec<_> = checked.iter().map(|it| (it.tool, it.evidence)).collect();
-        let labels: Vec<_> = checked.iter().map(|it| it.report.label.as_str()).collect();
-        let marks: Vec<_> = checked.iter().map(|it| &it.marks[..]).collect();
-        let extras = CheckExtras {
-            verdict,
-            tools: &tools,
-            labels: &labels,
-            not_checked: &self.gaps(findings),
-            marks: &marks,
-            corrections: corrections.as_ref(),
-            novelty: findings.novelty.as_ref(),
+    /// Returns the value that the formats print.
+    fn report<'r>(&'r self, findings: &'r CheckResults, verdict: &Verdict) -> CheckReport<'r> {
+        let stacks = findings.stacks.iter().map(CheckedStack::reported).collect();
+        let mut report = CheckReport::new(stacks, verdict.clone(), self.options());
+        report.not_checked = Some(self.gaps(findings));
+        report.scope = match &findings.novelty {
+            Some(omissions) => CheckScope::Change(omissions),
+            None if self.args.changed => CheckScope::ChangedStacks,
+            None => CheckScope::All,
         };
-
-        let stacks = masked_views(checked, self.format.quoted(view));
-        Ok(self.format.write_with(CheckView { stacks: &stacks, ..view }, Some(extras), out)?)
+        if self.is_for_people() && !self.global.quiet {
+            report.corrections = corrections::suggest(&findings.stacks, self.args, self.global);
+        }
+        report
     }
 
-    /// Returns the content of the section `Not checked`.
+    /// Returns what the report lists as not checked.
     fn gaps(&self, findings: &CheckResults) -> NotChecked {
         if self.is_for_people() && self.global.quiet {
             return NotChecked::default();
@@ -197,36 +179,13 @@ impl<'a> CheckPrinter<'a> {
             gaps.remove_usual();
         }
 
-        // The summary says which stacks were inferred, if that matters.
+        // With `-v`, a sentence says which stacks were inferred.
         let has_inferred_stack = findings.stacks.iter().any(|it| it.open_questions.is_guessed);
         if self.is_for_people() && has_inferred_stack {
             gaps.remove(GapKind::StackName);
         }
         gaps
     }
-}
-
-/// Returns the stacks with their secrets located. That is expensive, so a summary does it only for the stacks
-/// that it quotes.
-fn masked_views(checked: &[CheckedStack], quoted: QuotableFindings) -> Vec<Checked<'_>> {
-    let mut highlights_by_rule: FxHashMap<&str, usize> = FxHashMap::default();
-    let mut stacks = Vec::new();
-    for stack in checked {
-        let mut is_quoted = quoted == QuotableFindings::All;
-        for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
-            is_quoted |= quoted.needs_masking(mark.facts.harm(), finding.severity);
-            if is_highlighted(finding) {
-                let count = highlights_by_rule.entry(finding.rule).or_default();
-                *count += 1;
-                is_quoted |= *count <= MAX_HIGHLIGHTS;
-            }
-        }
-        stacks.push((stack, is_quoted));
-    }
-
-    parallel::in_parallel(stacks, |(stack, is_quoted): (&CheckedStack, bool)| {
-        if is_quoted { stack.masked_view() } else { stack.summary_view() }
-    })
 }
 
 /// Returns the directory relative to its repository's root, with a trailing `/`. Returns an empty

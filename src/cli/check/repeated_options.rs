@@ -6,7 +6,11 @@ use clap::ValueEnum;
 
 use crate::cli::args::Global;
 use crate::cli::check::arguments::{Arguments, CheckSection};
+use crate::cli::check::hook;
+use crate::deploy;
 use crate::output::Again;
+use crate::repository::discovery::root_of;
+use crate::repository::disk::Disk;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
 pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
@@ -50,9 +54,20 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     options.extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).to_owned()));
     match &args.new {
         Some(Some(revision)) => options.push(format!("--new={revision}")),
+        // Before a push, the problems are already committed, so `--new` alone would not find them.
+        Some(None) if args.judged.push.is_some() => {
+            options.extend(base_of_push(args).map(|it| format!("--new={it}")));
+        }
         Some(None) => options.push("--new".to_owned()),
         None => {}
     }
 
     Again { options, paths: args.paths.iter().map(|it| path(it)).collect() }
+}
+
+/// Returns the start of the ID of the commit that a push builds on.
+fn base_of_push(args: &Arguments) -> Option<String> {
+    const SHORT_ID: usize = 12;
+    let root = root_of(&deploy::directory_of(None).ok()?, &Disk);
+    Some(hook::bases(args, &root).ok()?.first()?.chars().take(SHORT_ID).collect())
 }

@@ -15,8 +15,8 @@ use crate::output::changes::terminal::Printer;
 use crate::output::links::WebLinks;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckFormat, CheckView, Checked, FindingMetadata, ReportedFinding, fingerprint, place,
-    pull_request, without_secrets,
+    CheckFormat, CheckOptions, CheckReport, Checked, FindingMetadata, ReportedFinding,
+    ReportedStack, check, fingerprint, place,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, ListingFacts};
@@ -161,9 +161,9 @@ impl GateReport {
         }
     }
 
-    /// Returns the findings of `check` in a stack that the changes do not show, without secrets.
+    /// Returns the findings of `check` in a stack that the changes do not show.
     fn other_findings(&self, stack: &Checked, least: Severity) -> Vec<Diagnostic> {
-        let mut findings = without_secrets(stack);
+        let mut findings = stack.diagnostics.to_vec();
         findings
             .retain(|it| it.severity >= least && !self.shown.contains(&key_of(it, stack.sources)));
         findings
@@ -174,21 +174,25 @@ impl GateReport {
         self.has_edit || self.change.is_none() || self.is_incomplete || !self.shown.is_empty()
     }
 
-    /// Writes the report to the `log`, and returns it as Markdown. `check` has all findings.
+    /// Writes the report to the `log`, and returns it as Markdown. `checked` has all findings, and the verdict.
     pub(crate) fn write(
         mut self,
-        check: CheckView,
-        verdict: &Verdict,
+        checked: &CheckReport,
         log: &mut dyn WriteColor,
     ) -> io::Result<String> {
-        let findings: Vec<_> =
-            check.stacks.iter().map(|it| self.other_findings(it, check.least)).collect();
-        let stacks = check.stacks.iter().zip(&findings);
-        let stacks: Vec<_> =
-            stacks.map(|(it, diagnostics)| Checked { diagnostics, ..*it }).collect();
-        let others = CheckView { stacks: &stacks, ..check };
+        let CheckOptions { least, width, below, .. } = checked.options;
+        let verdict = &checked.verdict;
+        let stacks = checked.masked_stacks();
+        let findings: Vec<_> = stacks.iter().map(|it| self.other_findings(it, least)).collect();
+        let stacks = stacks.iter().zip(&findings).map(|(stack, diagnostics)| {
+            ReportedStack::of_findings(Checked { diagnostics, ..*stack }, None)
+        });
+        let others = CheckReport::of_findings(
+            stacks.collect(),
+            CheckOptions { again: None, ..checked.options },
+        );
 
-        let view = View { width: Some(check.width), ..View::default() };
+        let view = View { width: Some(width), ..View::default() };
         let options =
             ReportOptions { view, is_of_job: true, ..ReportOptions::new(self.job_policy()) };
         let has_base = self.change.is_some();
@@ -202,7 +206,7 @@ impl GateReport {
             report.verdict_text = reason.unwrap_or_default() + NO_BASE;
         }
 
-        let links = WebLinks { top: self.files_url.as_deref(), below: check.below };
+        let links = WebLinks { top: self.files_url.as_deref(), below };
         let mut comment = report.markdown(links);
         let mut printer = Printer::new(view, log);
         printer.body(&report)?;
@@ -212,9 +216,9 @@ impl GateReport {
             let title = format!("Other findings: {}", finding_counts(levels));
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
-            CheckFormat::Short.write(others, out)?;
+            CheckFormat::Short.print(&others, out)?;
             let is_folded = change.listed_elsewhere.is_empty();
-            pull_request::add_findings(others, &title, is_folded, links, &mut comment);
+            check::markdown::add_findings(&others, &title, is_folded, links.top, &mut comment);
         }
         printer.ending(&report)?;
         Ok(comment.into_text())

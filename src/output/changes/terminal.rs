@@ -63,7 +63,7 @@ impl<'a> Printer<'a> {
     pub(super) fn ending(&mut self, report: &DiffReport) -> io::Result<()> {
         self.sentences(&report.closing)?;
         if report.all_gaps.iter().next().is_some() {
-            not_checked::human_with_all_topics(&report.all_gaps, self.width, self.out)?;
+            not_checked::table_with_all_topics(&report.all_gaps, self.width, self.out)?;
             self.is_empty = false;
         }
 

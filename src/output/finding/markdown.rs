@@ -1,7 +1,7 @@
 //! Formats a finding as Markdown, with the same sentences as in a terminal.
 
 use crate::output::Sign;
-use crate::output::finding::{FindingBlock, RemarkLine};
+use crate::output::finding::{ALSO, FindingBlock, RemarkLine};
 use crate::output::links::WebLinks;
 use crate::output::markdown::{code, plain, with_code};
 use crate::rules::framework::diagnostic::Severity;
@@ -9,8 +9,12 @@ use crate::rules::framework::diagnostic::Severity;
 impl FindingBlock {
     /// Returns the finding as a list item.
     pub(in crate::output) fn markdown_item(&self, links: WebLinks) -> String {
-        let status = if self.severity == Severity::Error { Sign::Fails } else { Sign::Risk };
-        let mut parts = vec![format!("- {} {}", status.emoji(), with_code(&self.message))];
+        let lead = match self.severity {
+            Severity::Error => Sign::Fails.emoji().to_owned(),
+            Severity::Warning => Sign::Risk.emoji().to_owned(),
+            mild => format!("{mild}:"),
+        };
+        let mut parts = vec![format!("- {lead} {}", with_code(&self.message))];
         parts.extend(self.markdown_details(links));
         parts.join("<br>") + "\n"
     }
@@ -35,6 +39,10 @@ impl RemarkLine {
         let (initial, rest) = self.label.split_at(1);
         let mut parts =
             vec![format!("{}{rest}: {}", initial.to_uppercase(), with_code(&self.text))];
+        if self.label == ALSO {
+            parts.extend(self.commands.iter().map(|it| with_code(it)));
+            return parts.join(", ");
+        }
         parts.extend(self.commands.iter().map(|it| code(it)));
         parts.join("<br>")
     }

@@ -1,23 +1,21 @@
 //! The layout of a finding in every report: severity and message, location and rule ID, excerpt, notes and help.
 //!
-//! Each command converts its findings to [`FindingBlock`]s. The full form has a [`Snippet`] of the source. The compact
-//! form omits it, and names the service instead.
+//! Each command converts its findings to [`FindingBlock`]s. `check` prints each with a [`Snippet`] of the
+//! source. A report that has already shown the edit or the service omits it, and names the service instead.
 
 mod grouping;
 mod markdown;
-mod pattern;
 mod snippet;
 mod terminal;
 
-pub(super) use grouping::{FoldKey, other_occurrences, repetitions};
-pub(crate) use grouping::{drop_repeated_notes, fold, group_by_remedy};
+pub(super) use grouping::{Remedy, group};
+pub(crate) use grouping::{drop_repeated_notes, group_by_remedy};
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::{Sources, Span};
 
-use crate::output::finding::pattern::TextPattern;
 use crate::output::place;
 use crate::output::text::shortened;
 use crate::rules::framework::acceptance;
@@ -27,20 +25,23 @@ use crate::rules::framework::diagnostic::{Severity, help_lines};
 const MAX_LOCATIONS: usize = 20;
 const MAX_LOCATIONS_PER_FILE: usize = 3;
 
+/// The label of the remark that names other findings.
+const ALSO: &str = "also";
+
 /// The maximum number of services or stacks that follow the locations.
 const MAX_NAMES: usize = 10;
 
-/// One finding, or several with the same message, ready to be printed. Its texts are masked, but not escaped.
+/// One finding, or several with the same remedy, ready to be printed. Its texts are masked, but not escaped.
 #[derive(Clone, Debug)]
 pub(crate) struct FindingBlock {
     pub severity: Severity,
     pub message: String,
-    /// The original message, by which blocks are folded.
-    pub pattern: TextPattern,
     pub rule: Option<&'static str>,
     pub locations: Vec<FindingLocation>,
-    /// The number of further locations, which are only counted.
-    pub omitted_locations: usize,
+    /// What the finding is about, usually its service.
+    pub subject: Option<String>,
+    /// The keys that lead to its location, such as `services`, `db`, `environment` and `PASSWORD`.
+    pub keys: Vec<String>,
     /// The services that have the problem.
     pub services: Vec<String>,
     /// The services that the message already names.
@@ -60,8 +61,18 @@ pub(crate) struct FindingBlock {
     pub docker_notes: Vec<String>,
     pub help: Vec<HelpLine>,
     pub ignore_comments: Vec<IgnoreHint>,
-    /// A line for each other finding with the same remedy.
-    pub others: Vec<String>,
+    /// The other findings with the same remedy.
+    pub others: Vec<OtherPlace>,
+    /// The number of further such findings, which are only counted.
+    pub omitted_others: usize,
+}
+
+/// A finding that the block of another one names.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct OtherPlace {
+    location: FindingLocation,
+    /// What tells it from the finding that is shown in full.
+    subject: Option<String>,
 }
 
 /// A position in a file. Lines and columns start at 1.
@@ -112,6 +123,13 @@ impl std::fmt::Display for FindingLocation {
     }
 }
 
+impl std::fmt::Display for OtherPlace {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}:{}", self.location.path, self.location.line)?;
+        self.subject.iter().try_for_each(|it| write!(f, " ({it})"))
+    }
+}
+
 impl HelpLine {
     /// Creates a help line without commands.
     pub(crate) fn new(text: impl Into<String>) -> Self {
@@ -141,14 +159,13 @@ impl HelpLine {
 impl FindingBlock {
     /// Creates a block that has only a message.
     pub(crate) fn new(severity: Severity, message: impl Into<String>) -> Self {
-        let message = message.into();
         Self {
             severity,
-            pattern: TextPattern::of(&message),
-            message,
+            message: message.into(),
             rule: None,
             locations: Vec::new(),
-            omitted_locations: 0,
+            subject: None,
+            keys: Vec::new(),
             services: Vec::new(),
             named_services: Vec::new(),
             stacks: Vec::new(),
@@ -161,6 +178,7 @@ impl FindingBlock {
             help: Vec::new(),
             ignore_comments: Vec::new(),
             others: Vec::new(),
+            omitted_others: 0,
         }
     }
 
@@ -203,12 +221,24 @@ impl FindingBlock {
         let notes =
             notes.map(|it| RemarkLine { label: "note", text: it.clone(), commands: Vec::new() });
         let help = self.help.iter().cloned().chain(self.ignore_help());
-        let others = self.others.split_first().map(|(first, rest)| RemarkLine {
-            label: "also",
-            text: first.clone(),
-            commands: rest.to_vec(),
-        });
-        notes.chain(help.map(HelpLine::into_remark)).chain(others).collect()
+        notes.chain(help.map(HelpLine::into_remark)).chain(self.also()).collect()
+    }
+
+    /// Returns the remark that names the other findings, one on each line.
+    fn also(&self) -> Option<RemarkLine> {
+        let omitted = self.omitted_others;
+        let omitted = (omitted > 0).then(|| format!("and {omitted} more (-v lists them all)"));
+        let mut lines = self.others.iter().map(ToString::to_string).chain(omitted);
+        Some(RemarkLine { label: ALSO, text: lines.next()?, commands: lines.collect() })
+    }
+
+    /// Replaces the path of each location.
+    pub(in crate::output) fn rename_files(&mut self, rename: impl Fn(&str) -> String) {
+        let others = self.others.iter_mut().map(|it| &mut it.location);
+        let comments = self.ignore_comments.iter_mut().map(|it| &mut it.location);
+        for location in self.locations.iter_mut().chain(others).chain(comments) {
+            location.path = rename(&location.path);
+        }
     }
 
     /// Returns a help line for each source line that needs ignore comments.
@@ -238,7 +268,7 @@ impl FindingBlock {
             if locations.len() <= MAX_LOCATIONS { MAX_LOCATIONS } else { MAX_LOCATIONS_PER_FILE };
         let by_file = locations.chunk_by(|left, right| left.path == right.path);
         let shown: Vec<_> = by_file.flat_map(|it| it.iter().take(per_file)).map(format).collect();
-        match locations.len() - shown.len() + self.omitted_locations {
+        match locations.len() - shown.len() {
             0 => shown.join(", "),
             more => format!("{} and {more} more", shown.join(", ")),
         }

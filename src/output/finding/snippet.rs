@@ -17,7 +17,7 @@ use crate::output::excerpt::{self, ExcerptLine};
 use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
 use crate::output::text::{prose_width, wrapped};
-use crate::output::{CheckView, Checked, escaped};
+use crate::output::{Checked, escaped};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 
 /// The maximum number of related spans that are underlined.
@@ -36,26 +36,22 @@ pub(in crate::output) struct Snippet<'a> {
     /// The span of the finding, followed by those of the `labels`.
     spans: Vec<Span>,
     labels: Vec<&'a Label>,
-    /// The lines about locations whose source is not shown.
-    omitted: Vec<String>,
+    /// The line that counts the locations whose source is not shown.
+    omitted: Option<String>,
 }
 
 impl<'a> Snippet<'a> {
-    /// Selects the spans to show. `other_occurrences` lists the lines that have the same problem.
+    /// Selects the spans to show in a terminal of `width` columns. Paths are relative to `folder`.
     pub(in crate::output) fn new(
-        report: CheckView<'a>,
         stack: &'a Checked<'a>,
         finding: &'a Diagnostic,
-        other_occurrences: Option<String>,
+        folder: &'a Path,
+        width: usize,
     ) -> Self {
         let mut related = finding.related.iter().filter(|it| it.text() != ALSO_HERE);
         let labels: Vec<&Label> = related.by_ref().take(MAX_RELATED).collect();
         let rest = related.count();
-        let mut omitted =
-            Vec::from_iter(other_occurrences.map(|it| format!("the same problem is also in {it}")));
-        if rest > 0 {
-            omitted.push(format!("and {}", count(rest, "more location")));
-        }
+        let omitted = (rest > 0).then(|| format!("and {}", count(rest, "more location")));
 
         let spans: Vec<Span> =
             std::iter::once(finding.span).chain(labels.iter().map(|it| it.span)).collect();
@@ -63,8 +59,8 @@ impl<'a> Snippet<'a> {
         let numbers = spans.iter().map(|it| stack.sources.get(it.source).line_of(it.start()) + 1);
         let margin = numbers.max().unwrap_or_default().to_string().len().max(MIN_MARGIN);
 
-        let frame = FindingFrame { margin, width: report.width };
-        Self { frame, folder: report.folder, stack, finding, spans, labels, omitted }
+        let frame = FindingFrame { margin, width };
+        Self { frame, folder, stack, finding, spans, labels, omitted }
     }
 
     /// Writes the location and the source lines for each file.

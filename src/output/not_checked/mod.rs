@@ -1,6 +1,9 @@
-//! The `Not checked` section, which ends a report and has one entry for each topic.
+//! What a report did not check: two sentences by default, and a table of all topics with `-v`.
 
+mod sentences;
 mod topic;
+
+pub(super) use sentences::{offline_limits, unread_inputs};
 
 use std::io;
 
@@ -12,7 +15,7 @@ use crate::output::markdown::{plain, with_code};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::plan::escaped_html;
 use crate::output::style::Style;
-use crate::output::text::{padded, wrap_to};
+use crate::output::text::{padded, prose_width, wrap_to};
 
 /// The maximum width of a line in columns, also in a pipe.
 const WIDEST: usize = 100;
@@ -20,31 +23,43 @@ const WIDEST: usize = 100;
 /// The width of the indentation, and of the space between the two columns.
 const MARGIN: usize = 2;
 
-/// Writes the section for a terminal of `width` columns, after an empty line.
+/// Writes the sentences of the closing paragraph for a terminal of `width` columns.
 pub(super) fn human(
     not_checked: &NotChecked,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    write_section(&topics(not_checked, Coverage::Usual), width, out)
+    closing_sentences(not_checked).try_for_each(|it| {
+        Style::Prose.write_line(&wrap_to(&it, 0, MARGIN, prose_width(width)), out)
+    })
 }
 
-/// Like [`human`], but no name is left out.
-pub(super) fn human_with_all_names(
+fn closing_sentences(not_checked: &NotChecked) -> impl Iterator<Item = String> {
+    unread_inputs(not_checked).into_iter().chain(offline_limits(not_checked))
+}
+
+/// Writes a table in which no name is left out, followed by an empty line.
+pub(super) fn table_with_all_names(
     not_checked: &NotChecked,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    write_section(&topics(not_checked, Coverage::AllNames), width, out)
+    let topics = topics(not_checked, Coverage::AllNames);
+    write_section(&topics, width, out)?;
+    if topics.is_empty() { Ok(()) } else { writeln!(out) }
 }
 
-/// Like [`human`], but also has the topics that nearly every report would have.
-pub(super) fn human_with_all_topics(
+/// Writes a table that also has the topics of nearly every report, after an empty line.
+pub(super) fn table_with_all_topics(
     not_checked: &NotChecked,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    write_section(&topics(not_checked, Coverage::AllTopics), width, out)
+    let topics = topics(not_checked, Coverage::AllTopics);
+    if !topics.is_empty() {
+        writeln!(out)?;
+    }
+    write_section(&topics, width, out)
 }
 
 /// Returns the gaps as one sentence, or `None` if there are none.
@@ -68,7 +83,7 @@ fn write_section(
 }
 
 fn write_line(text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    writeln!(out, "\n{}", wrap_to(&format!("Not checked: {text}"), 0, MARGIN, width))
+    writeln!(out, "{}", wrap_to(&format!("Not checked: {text}"), 0, MARGIN, width))
 }
 
 /// Writes two left-aligned columns. A subject that is too long for the first one gets a line of its own.
@@ -82,7 +97,7 @@ fn write_table(
     let longest = subjects.iter().flatten().map(|it| it.chars().count()).max().unwrap_or(MARGIN);
     let column = longest + 2 * MARGIN;
 
-    writeln!(out, "\nNot checked:")?;
+    writeln!(out, "Not checked:")?;
     for (topic, subject) in topics.iter().zip(subjects) {
         if subject.is_none() {
             let subject = topic.subject_cut_to(WIDEST - MARGIN);
@@ -94,8 +109,14 @@ fn write_table(
     Ok(())
 }
 
-/// Returns the section as Markdown, after an empty line.
+/// Returns the sentences of the closing paragraph as Markdown, each after an empty line.
 pub(super) fn markdown(not_checked: &NotChecked) -> String {
+    let paragraphs = closing_sentences(not_checked).map(|it| format!("\n{}\n", with_code(&it)));
+    paragraphs.collect::<Vec<_>>().concat()
+}
+
+/// Returns all topics as a Markdown list, after an empty line.
+pub(super) fn markdown_list(not_checked: &NotChecked) -> String {
     let describe = |topic: &UncheckedTopic| {
         format!("{} ({})", plain(&topic.subject(NAMED)), with_code(&topic.explanation()))
     };

@@ -72,7 +72,11 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::ExternalConfigs
         | GapKind::HiddenObjects
         | GapKind::PruneSwitch => 1,
-        GapKind::Placement | GapKind::ImageLookups | GapKind::Ports | GapKind::NewerEngine => 2,
+        GapKind::Placement
+        | GapKind::ImageLookups
+        | GapKind::Ports
+        | GapKind::RequiredPorts
+        | GapKind::NewerEngine => 2,
         GapKind::Variables
         | GapKind::Files
         | GapKind::PullSwitch
@@ -117,6 +121,30 @@ impl UncheckedTopic<'_> {
     /// Returns a phrase such as `images (use --images)`.
     pub(super) fn with_explanation(&self) -> String {
         format!("{} ({})", self.subject(NAMED), self.explanation())
+    }
+
+    /// Returns a phrase such as `stack.yml.j2 (written as a template)`, which follows "Could not read".
+    pub(super) fn with_cause(&self) -> String {
+        let names: Vec<_> = self.gaps.iter().map(|it| escaped(&it.name)).collect();
+        let names = shortened(&names, 1, "and");
+        match self.kind {
+            GapKind::PartialStack => {
+                format!("the files that the deploy might add to {names} (not found)")
+            }
+            GapKind::ConfigCalls => {
+                format!("{names} (its hostnames or its syntax are not understood)")
+            }
+            GapKind::Files => format!("{names} (not found, and assumed to exist at deploy time)"),
+            _ => format!(
+                "{names} ({})",
+                escaped(self.reason.as_deref().unwrap_or(self.kind.remedy()))
+            ),
+        }
+    }
+
+    /// Returns the number of inputs.
+    pub(super) fn len(&self) -> usize {
+        self.gaps.len()
     }
 
     /// Says how to check the inputs, or why they could not be checked.
@@ -187,6 +215,7 @@ impl UncheckedTopic<'_> {
             GapKind::NewerEngine => {
                 format!("bugs and options of Docker {names} (known up to {})", engines::NEWEST)
             }
+            GapKind::RequiredPorts => "the required ports".to_owned(),
             GapKind::Ports => format!("ports that depend on {names}"),
         }
     }

@@ -40,7 +40,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
 use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::finding::{FindingBlock, drop_repeated_notes, fold};
+use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::ports::ClosedPorts;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::Sign;
@@ -258,8 +258,8 @@ impl<'a> PlanExtras<'a> {
 
     /// Like [`Self::shown`], ready to print. Findings with the same message share one block.
     fn findings(extras: Option<Self>, plan: &Plan) -> Vec<FindingBlock> {
-        let blocks = Self::shown(extras, plan).into_iter().map(|it| (it.breaks, it.block()));
-        let mut blocks: Vec<_> = fold(blocks).into_iter().map(|(_, block)| block).collect();
+        let blocks = Self::shown(extras, plan).into_iter().map(ReportedFinding::block);
+        let mut blocks = group_by_remedy(blocks, false);
         drop_repeated_notes(&mut blocks);
         blocks
     }

@@ -1,13 +1,16 @@
 //! The verdict of `check --new`: what a change adds, what already existed, and what it fixes.
 
+use indexmap::IndexSet;
 use swarm_plan_core::plural::count;
 
-use crate::output::mark::ranked;
-use crate::output::summary::{existing_findings, finding_counts, is_listed};
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::output::doubts::Doubts;
+use crate::output::needs::{self, required_variables};
+use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::text::few;
-use crate::output::{CheckExtras, CheckView, Checked, masked};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::{is_doubt, join_doubts};
+use crate::output::{CheckReport, ReportedStack, not_checked};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::is_doubt;
 
 /// The findings that a report about a change does not list.
 #[derive(Clone, Debug, Default)]
@@ -32,19 +35,48 @@ pub(crate) struct OldFailure {
     pub finding: Option<String>,
 }
 
-/// Lists the labels of the stacks for which `is_named` holds. Returns `None` if there are none.
-fn stack_names(
-    report: CheckView,
-    labels: &[&str],
-    is_named: impl Fn(&str, &Checked) -> bool,
-) -> Option<String> {
-    let stacks = labels.iter().zip(report.stacks).filter(|(label, stack)| is_named(label, stack));
-    let mut names: Vec<_> = stacks.map(|(label, _)| *label).collect();
-    names.dedup();
-    (!names.is_empty()).then(|| few(&names))
-}
-
 impl ChangeOmissions {
+    /// Returns the verdict of a report that lists only the added findings, and the sentences above it. `gaps` are
+    /// those that the change adds.
+    pub(super) fn summary(
+        &self,
+        report: &CheckReport,
+        gaps: &NotChecked,
+        doubts: &mut Doubts,
+    ) -> (String, Vec<String>) {
+        let mut failure = self.failure();
+
+        // The most serious fact is the verdict, and the others precede it.
+        let verdict = if let Some(added) = added_findings(report) {
+            added + &threshold(report)
+        } else if let Some(failure) = failure.take() {
+            format!("no new problems, but {failure}")
+        } else if let Some(stacks) = stack_names(report) {
+            format!("no new problems in {stacks}{}", self.existing_errors())
+        } else if doubts.count().is_some() {
+            "no new problems".to_owned()
+        } else {
+            "this change affects no stack that can be checked".to_owned()
+        };
+        let repairs = (self.repaired > 0)
+            .then(|| format!("this change fixes {}", count(self.repaired, "problem")));
+        let parts: Vec<_> = [verdict].into_iter().chain(doubts.count()).chain(repairs).collect();
+
+        let mut sentences = Vec::from_iter(failure.map(|it| format!("Also, {it}.")));
+        sentences
+            .extend(self.unnamed_harms.iter().map(|it| format!("Ignored by a comment: {it}.")));
+        sentences.extend(needs::sentence(&new_needs(report, gaps)));
+        if !report.options.shows_all {
+            let mut unread = gaps.clone();
+            unread.remove(GapKind::SkippedFiles);
+            sentences.extend(not_checked::unread_inputs(&unread));
+            doubts.add_skipped_files(gaps);
+        } else if !self.kept.is_empty() {
+            sentences.push(existing_findings(self.kept.iter().copied()));
+        }
+        (parts.join("; "), sentences)
+    }
+
     /// Describes the worst of the failures.
     fn failure(&self) -> Option<String> {
         let worst = self.failures.iter().min_by_key(|it| (!it.is_refusal, it.finding.is_none()))?;
@@ -61,67 +93,46 @@ impl ChangeOmissions {
         })
     }
 
-    /// Summarizes a report that lists only the added findings.
-    pub(super) fn summary(&self, report: CheckView, extras: CheckExtras) -> (String, Vec<String>) {
-        let labels = extras.labels;
-        let mut failure = self.failure();
-        let mut doubts = doubts(report, Some(extras));
-
-        // The most serious fact is the verdict, and the others follow it.
-        let verdict = if let Some(added) = added_findings(report, labels) {
-            added
-        } else if let Some(failure) = failure.take() {
-            format!("no new problems, but {failure}")
-        } else if let Some(doubts) = doubts.take() {
-            // A file that belongs to no stack has its path as its label.
-            let stacks = stack_names(report, labels, |label, stack| {
-                doubts_of(stack).any(|it| stack.sources.get(it.span.source).name != label)
-            });
-            stacks.map(|it| it + ": ").unwrap_or_default() + &doubts
-        } else if let Some(stacks) = stack_names(report, labels, |_, _| true) {
-            format!("no new problems in {stacks}")
-        } else {
-            "this change affects no stack that can be checked".to_owned()
-        };
-
-        let mut details: Vec<_> =
-            failure.iter().chain(&doubts).map(|it| format!("Also, {it}.")).collect();
-        details.extend(self.unnamed_harms.iter().map(|it| format!("Ignored by a comment: {it}.")));
-        if self.repaired > 0 {
-            details.push(format!("This change fixes {}.", count(self.repaired, "problem")));
+    /// Returns a suffix such as ` (4 existing errors: swarm-plan check)`, or an empty string.
+    fn existing_errors(&self) -> String {
+        match self.kept.iter().filter(|it| **it == Severity::Error).count() {
+            0 => String::new(),
+            errors => format!(" ({}: swarm-plan check)", count(errors, "existing error")),
         }
-        if self.kept.len() > self.failures.len() {
-            details.push(existing_findings(self.kept.iter().copied()));
-        }
-        (verdict, details)
     }
+}
+
+/// Lists the labels of the stacks. A file that belongs to no stack has its path as its label, and is left out.
+fn stack_names(report: &CheckReport) -> Option<String> {
+    let is_stack = |it: &&ReportedStack| {
+        let label = it.label();
+        it.findings().all(|finding| finding.file() != label)
+    };
+    let names: IndexSet<_> =
+        report.stacks.iter().filter(is_stack).map(ReportedStack::label).collect();
+    (!names.is_empty()).then(|| few(&Vec::from_iter(names)))
 }
 
 /// Returns the verdict of a change that adds findings.
-fn added_findings(report: CheckView, labels: &[&str]) -> Option<String> {
-    let is_added =
-        |it: &Diagnostic| is_listed(it.severity, report) && !is_doubt(it.rule, it.severity);
-    let findings = report.stacks.iter().flat_map(|it| it.diagnostics);
-    let added: Vec<_> = findings.filter(|it| is_added(it)).map(|it| it.severity).collect();
-    if added.is_empty() {
-        return None;
+fn added_findings(report: &CheckReport) -> Option<String> {
+    let added = printed(report).filter(|it| !is_doubt(it.rule, it.severity));
+    let stacks: IndexSet<_> = added.clone().map(|it| it.stack.label()).collect();
+    let counts = finding_counts(added.map(|it| it.severity));
+    (!stacks.is_empty())
+        .then(|| format!("this change adds {counts} to {}", few(&Vec::from_iter(stacks))))
+}
+
+/// Returns the external objects among the new `gaps`, and the variables that have no default.
+fn new_needs(report: &CheckReport, gaps: &NotChecked) -> NotChecked {
+    let is_required = |name: &str| {
+        report.stacks.iter().any(|it| required_variables(it.unmasked().sources).contains(name))
+    };
+
+    let mut all = NotChecked::default();
+    for (kind, gap) in gaps.each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
+        if kind != GapKind::Variables || is_required(&gap.name) {
+            all.add(kind, [gap.clone()]);
+        }
     }
-
-    let stacks = stack_names(report, labels, |_, stack| stack.diagnostics.iter().any(is_added));
-    let counts = finding_counts(added.into_iter());
-    Some(format!("this change adds {counts} to {}", stacks.unwrap_or_default()))
-}
-
-fn doubts_of<'a>(stack: &Checked<'a>) -> impl Iterator<Item = &'a Diagnostic> {
-    stack.diagnostics.iter().filter(|it| is_doubt(it.rule, it.severity))
-}
-
-/// Returns the sentence about the changed inputs that were not understood, if there are any.
-pub(super) fn doubts(report: CheckView, extras: Option<CheckExtras>) -> Option<String> {
-    let mut findings = ranked(report, extras);
-    findings.retain(|it| is_doubt(it.finding.rule, it.finding.severity));
-    join_doubts(findings.iter().map(|it| {
-        let doubt = it.mark.map(|mark| mark.facts.doubt.map_paths(|path| masked(it.stack, path)));
-        (doubt.unwrap_or_default(), it.finding.message.clone())
-    }))
+    all
 }

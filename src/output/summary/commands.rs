@@ -1,12 +1,13 @@
-//! The commands that `check` suggests below its verdict. They can be pasted into a shell.
+//! The commands that `check` suggests above its verdict. They can be pasted into a shell.
 
 use std::collections::BTreeSet;
 
 use swarm_plan_core::plural;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::human::files;
-use crate::output::{Again, CheckExtras, CheckView, Checked};
+use crate::output::check::ListedFinding;
+use crate::output::summary::printed;
+use crate::output::{Again, CheckReport, CheckScope, ReportedStack};
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
@@ -14,16 +15,9 @@ use crate::rules::{self, id};
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// Returns a sentence for each command that helps with a report, the most useful first.
-pub(super) fn suggestions(
-    report: CheckView,
-    extras: Option<CheckExtras>,
-    is_shortened: bool,
-) -> Vec<String> {
-    let findings = || report.stacks.iter().flat_map(|it| it.diagnostics);
-    let worst = findings().map(|it| it.severity).max().filter(|it| *it >= report.least);
-    let (Some(again), Some(worst)) = (report.again, worst) else { return Vec::new() };
-
+/// Returns a sentence for the command that helps most with a report, or with `-v` for all that help.
+pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String> {
+    let Some(again) = report.options.again else { return Vec::new() };
     let mut commands = Vec::new();
     let mut offer = |command: String, purpose: &str| {
         commands.push(format!("Run `{command}` {purpose}."));
@@ -38,24 +32,15 @@ pub(super) fn suggestions(
             offer(command, "to write a stack file for Swarm");
         }
 
-        let shown = findings().filter(|it| report.show.info || it.severity >= report.least);
-        let (safe, to_review) = fixable(shown);
-        let narrowed = for_fixes(again, report, extras);
+        let (safe, to_review) = fixable(printed(report).map(ListedFinding::unmasked));
+        let narrowed = for_fixes(again, report);
         if safe > 0 {
             offer(narrowed.with(&["--fix"]), &format!("to fix {}", plural::count(safe, "problem")));
         }
 
-        let errors = findings().filter(|it| it.severity == Severity::Error).count();
+        let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
         if errors >= MANY_ERRORS && again.is_of_whole_repository() {
             offer(again.with(&["--new"]), "to see only problems added since the last commit");
-        }
-
-        if is_shortened
-            && report.stacks.len() > 1
-            && let Some(file) = worst_stack(report)
-        {
-            let one = Again { paths: vec![file], ..again.clone() };
-            offer(one.with(&[]), "to see the details for one stack");
         }
 
         if to_review > 0 {
@@ -67,72 +52,55 @@ pub(super) fn suggestions(
         }
     }
 
-    // The hook would repeat this tip at every commit.
-    if extras.is_none_or(|it| it.novelty.is_none())
-        && let Some(first) =
-            findings().find(|it| it.severity == worst && rules::find(it.rule).is_some())
-    {
-        offer(format!("swarm-plan rules {}", first.rule), "for an explanation");
+    if !report.options.shows_all {
+        commands.truncate(1);
+    } else if let Some(worst) = report.ranked().iter().find(|it| rules::find(it.rule).is_some()) {
+        offer(format!("swarm-plan rules {}", worst.rule), "for an explanation");
     }
     commands
 }
 
-/// The hook gets every file of a commit. Returns its command with only the files of the stacks that have a fix, if
-/// those select them all, and without the options that then make no difference.
-fn for_fixes(again: &Again, report: CheckView, extras: Option<CheckExtras>) -> Again {
-    let has_fix = |(_, it): &(usize, &Checked)| it.diagnostics.iter().any(|it| it.fix.is_some());
-    let stacks = report.stacks.iter().enumerate().filter(has_fix);
-    let stacks: Vec<_> = stacks.map(|(at, _)| files(report, at)).collect();
-
-    let given: BTreeSet<_> = again.paths.iter().collect();
+/// Returns the command of a hook with the files of the stacks that have a fix, and without the options that then make
+/// no difference. After a commit, `--changed` alone would no longer select these stacks.
+fn for_fixes(again: &Again, report: &CheckReport) -> Again {
     let mut narrowed = again.clone();
-    if again.options.iter().any(|it| it == "--changed")
-        && stacks.iter().all(|files| files.iter().any(|it| given.contains(it)))
-    {
-        let needed: BTreeSet<_> = stacks.iter().flatten().collect();
-        narrowed.paths.retain(|it| needed.contains(it));
-        if extras.is_some_and(|it| equals_plain_check(report, it)) {
-            narrowed.options.retain(|it| it != "--changed" && it != "--new");
-        }
+    if !again.options.iter().any(|it| it == "--changed") {
+        return narrowed;
+    }
+
+    let has_fix = |it: &&ReportedStack| it.findings().any(|it| it.unmasked().fix.is_some());
+    let files = report.stacks.iter().filter(has_fix).flat_map(ReportedStack::files);
+    narrowed.paths = files.collect::<BTreeSet<_>>().into_iter().collect();
+    if equals_plain_check(report) {
+        narrowed.options.retain(|it| !matches!(it.split('=').next(), Some("--changed" | "--new")));
     }
     narrowed
 }
 
 /// Whether a report about a change has the same fixes as a plain `check` of its stack files.
-fn equals_plain_check(report: CheckView, extras: CheckExtras) -> bool {
+fn equals_plain_check(report: &CheckReport) -> bool {
     // Old findings are counted from the level warning on.
-    let hides_nothing = !report.show.info && extras.novelty.is_some_and(|it| it.kept.is_empty());
+    let hides_nothing = report.options.least >= Severity::Warning
+        && matches!(report.scope, CheckScope::Change(omissions) if omissions.kept.is_empty());
 
     // A warning can be info unless a change adds it.
-    let mut findings = report.stacks.iter().flat_map(|it| it.diagnostics);
-    let fixes_a_warning = findings.any(|it| it.fix.is_some() && it.severity == Severity::Warning);
+    let fixes_a_warning =
+        report.findings().any(|it| it.unmasked().fix.is_some() && it.severity == Severity::Warning);
 
     // Naming a file that nothing deploys makes the check stricter.
-    hides_nothing
-        && !fixes_a_warning
-        && extras.tools.iter().all(|(_, evidence)| *evidence == DeployEvidence::Deployed)
-}
-
-/// The first file of the stack with the most errors, then warnings.
-fn worst_stack(report: CheckView) -> Option<String> {
-    let badness = |(_, it): &(usize, &Checked)| {
-        let mut severities: Vec<_> = it.diagnostics.iter().map(|it| it.severity).collect();
-        severities.sort_by(|one, other| other.cmp(one));
-        severities
-    };
-    let (worst, _) = report.stacks.iter().enumerate().rev().max_by_key(badness)?;
-    files(report, worst).into_iter().next()
+    let mut deploys = report.stacks.iter().filter_map(|it| it.deploy);
+    hides_nothing && !fixes_a_warning && deploys.all(|it| it.evidence == DeployEvidence::Deployed)
 }
 
 /// The files of the first stack that Docker refuses for several keys of Compose.
-fn compose_project(report: CheckView) -> Option<Vec<String>> {
+fn compose_project(report: &CheckReport) -> Option<Vec<String>> {
     const OF_COMPOSE: [&str; 4] =
         [id::COMPOSE_ONLY_KEY, id::FORBIDDEN_KEY, id::DEPENDS_ON_LONG_FORM, id::ENV_FILE_LONG_FORM];
-    let is_refused = |stack: &Checked| {
-        let keys = stack.diagnostics.iter().filter(|it| OF_COMPOSE.contains(&it.rule));
-        keys.map(|it| 1 + it.related.len()).sum::<usize>() > 1
+    let is_refused = |stack: &&ReportedStack| {
+        let keys = stack.findings().filter(|it| OF_COMPOSE.contains(&it.rule));
+        keys.map(|it| 1 + it.unmasked().related.len()).sum::<usize>() > 1
     };
-    Some(files(report, report.stacks.iter().position(is_refused)?))
+    report.stacks.iter().find(is_refused).map(ReportedStack::files)
 }
 
 /// Counts the findings with a safe fix, and those with an unsafe one.

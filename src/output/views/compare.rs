@@ -16,6 +16,7 @@ use crate::change::weigh::Scale;
 use crate::deploy::refused::RejectedFiles;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
+use crate::output::needs::{required_variables, variable_uses};
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
@@ -191,25 +192,10 @@ fn written_versions(
 fn new_variables(stack: &Stack, sources: &Sources, old: &OldState) -> BTreeSet<String> {
     let Some(old) = &old.stack else { return BTreeSet::new() };
     let known: BTreeSet<_> = variable_uses(&old.sources).map(|(name, _)| name).collect();
-    // Even an empty default, as in `${LEVEL:-}`, says that the variable is optional.
-    let required = variable_uses(sources)
-        .filter(|(_, rest)| !rest.trim_start_matches(':').starts_with(['-', '+']));
-    let required: BTreeSet<_> = required.map(|(name, _)| name).collect();
+    let required = required_variables(sources);
 
     let names = stack.variables.iter().map(|it| it.name.as_str());
     names.filter(|it| required.contains(it) && !known.contains(it)).map(str::to_owned).collect()
-}
-
-/// Returns the name after each `$` in some files, and what follows that name inside its braces.
-fn variable_uses(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
-    let uses = sources.all().flat_map(|(_, source)| source.text.split("$$"));
-    let uses = uses.flat_map(|text| text.split('$').skip(1));
-    uses.map(|text| {
-        let inner = text.trim_start_matches('{');
-        let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');
-        let (name, rest) = inner.split_at(end.unwrap_or(inner.len()));
-        (name, if text.starts_with('{') { rest } else { "" })
-    })
 }
 
 /// Describes stack files that Docker cannot load, after the state `old`. `dockers_error` is the reason if no finding

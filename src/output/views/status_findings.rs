@@ -11,6 +11,7 @@ use crate::change::weigh::weigh_alone;
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::FindingLocation;
+use crate::output::outline::Outlines;
 use crate::output::{self, Checked, ReportedFinding, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, NoteRole};
@@ -95,11 +96,13 @@ pub(super) fn weighed(
         make_names_relative(&mut sources);
     }
 
-    concerns
-        .iter()
-        .zip(findings)
-        .map(|(&(original, weight), finding)| describe_one(original, weight, finding, &sources))
-        .collect()
+    let stack = Checked::new(&sources, &[]);
+    let stack = Checked { hidden: hidden.unwrap_or(stack.hidden), ..stack };
+    let mut outlines = Outlines::of(&stack);
+    let described = concerns.iter().zip(findings).map(|(&(original, weight), finding)| {
+        describe_one(original, weight, finding, outlines.keys(original.span), &sources)
+    });
+    described.collect()
 }
 
 /// Describes a concern with the texts of its `masked` diagnostic.
@@ -107,6 +110,7 @@ fn describe_one(
     original: &Finding,
     weight: Weight,
     mut masked: Diagnostic,
+    keys: Vec<String>,
     sources: &Sources,
 ) -> ReportedFinding {
     let mut finding = original.clone();
@@ -126,6 +130,7 @@ fn describe_one(
         path,
         line,
         column,
+        keys,
         breaks: weight.effect().is_certain_failure(),
         weight,
         copies: original.copies(sources),

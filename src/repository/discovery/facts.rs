@@ -18,6 +18,8 @@ pub(crate) struct DeployFacts {
     pub(crate) id: DeployId,
     /// What its label adds to its name, if another deploy has that name too.
     pub(crate) qualifier: Option<String>,
+    /// The words that tell it from those deploys, such as `prod, scripts`. A command line can select it by them.
+    pub(crate) keywords: Option<String>,
     /// Its entry in the settings.
     pub(crate) entry: Option<ListedEntry>,
     pub(crate) evidence: DeployEvidence,

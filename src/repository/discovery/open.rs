@@ -248,6 +248,12 @@ impl Project {
         label::label(&name, self.facts[index].qualifier.as_deref())
     }
 
+    /// Returns the name of the stack at this index with its keywords, in the form of a label.
+    pub(crate) fn name_with_keywords(&self, index: usize) -> String {
+        let name = name_of(&self.root, &self.stacks[index]).unwrap_or_default();
+        label::label(&name, self.facts[index].keywords.as_deref())
+    }
+
     /// Returns `environment` with the changes made by the tool that deploys `stack`.
     #[doc(hidden)]
     pub fn tool_environment(

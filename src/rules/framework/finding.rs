@@ -156,7 +156,12 @@ impl Finding {
         self.pinned_notes.push(text);
     }
 
-    /// Adds a note that quotes Docker's error. Compact reports keep it.
+    /// Returns the notes that were added with [`Self::essential_note`].
+    pub(crate) fn essential_notes(&self) -> &[String] {
+        &self.pinned_notes
+    }
+
+    /// Adds a note that quotes Docker's error. Reports for people show it with `-v`.
     pub(crate) fn quote_docker(&mut self, error: impl Display) {
         let note = docker_note(error);
         self.notes.push(note.clone());

@@ -80,7 +80,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
+    Traits { has_one_remedy: true, can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };

@@ -8,6 +8,6 @@ pub(super) mod inventory_drift;
 pub(super) mod manager_down;
 pub(super) mod managers_in_one_zone;
 pub(super) mod quorum_lost;
-pub(super) mod required_port_closed;
+pub(crate) mod required_port_closed;
 pub(super) mod single_manager;
 pub(crate) mod swarm_port_open_to_all;

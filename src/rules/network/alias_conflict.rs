@@ -87,7 +87,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { can_rise_to: Some(Severity::Warning), ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { has_one_remedy: true, can_rise_to: Some(Severity::Warning), ..Traits::BREAKS };
 
 /// The maximum number of further calls that a finding points at.
 const MAX_OTHER_CALLS: usize = 5;

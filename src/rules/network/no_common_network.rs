@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
+    Traits { has_one_remedy: true, can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {

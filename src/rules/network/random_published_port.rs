@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {

@@ -84,7 +84,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { has_one_remedy: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls() {

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut used: Vec<&Text> =

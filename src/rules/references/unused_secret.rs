@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let references = stack.services.iter().flat_map(|it| &it.secrets);

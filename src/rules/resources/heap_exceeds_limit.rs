@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };

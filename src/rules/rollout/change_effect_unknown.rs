@@ -59,9 +59,7 @@
 
 use std::collections::BTreeSet;
 
-use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
-use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
@@ -284,41 +282,6 @@ pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
 /// Whether a finding only says that an input was not checked, so that no line of a file is at fault.
 pub(crate) fn is_unchecked_input(rule: &str, level: Severity) -> bool {
     rule == RULE.id && level < Severity::Warning
-}
-
-/// Joins such findings, each with its message, into one sentence. Returns `None` if there are none.
-pub(crate) fn join_doubts(
-    doubts: impl IntoIterator<Item = (ChangeDoubt, String)>,
-) -> Option<String> {
-    let mut files = IndexMap::new();
-    let mut broken_scripts = IndexSet::new();
-    let mut reasons = IndexSet::new();
-    for (doubt, message) in doubts {
-        match doubt {
-            ChangeDoubt::UncheckedFiles(unchecked) => {
-                for file in unchecked {
-                    files.entry(file.path.clone()).or_insert(file);
-                }
-            }
-            ChangeDoubt::BrokenScript(script) => {
-                broken_scripts.insert(script);
-                reasons.insert(message);
-            }
-            ChangeDoubt::ShownInRows | ChangeDoubt::Other => _ = reasons.insert(message),
-        }
-    }
-
-    // The message about a broken script already names it.
-    let files: Vec<_> =
-        files.into_values().filter(|it| !broken_scripts.contains(&it.path)).collect();
-    let mut clauses = if files.is_empty() { Vec::new() } else { vec![has_changed(&files)] };
-
-    let omitted = reasons.len().saturating_sub(MAX_NAMED);
-    clauses.extend(reasons.into_iter().take(MAX_NAMED));
-    if omitted > 0 {
-        clauses.push(format!("{} could not be checked", count(omitted, "more change")));
-    }
-    (!clauses.is_empty()).then(|| clauses.join("; "))
 }
 
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.

@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::EXPOSES };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::EXPOSES };
 
 /// A value that is a credential wherever one can be.
 const SAMPLE: &str = "Kx9-vTq27LmW";

@@ -56,7 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
+pub(crate) const TRAITS: Traits =
+    Traits { has_one_remedy: true, can_be_info: true, ..Traits::EXPOSES };
 
 /// Images whose entrypoint is `docker-entrypoint.sh`.
 const WITH_USUAL_ENTRYPOINT: &[&str] = &["mariadb", "mongo", "mysql", "postgres", "redis"];

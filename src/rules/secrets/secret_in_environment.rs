@@ -90,7 +90,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
+pub(crate) const TRAITS: Traits =
+    Traits { has_one_remedy: true, can_be_info: true, ..Traits::EXPOSES };
 
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Environment | Section::Extension) {

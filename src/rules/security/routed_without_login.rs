@@ -78,8 +78,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Warning), needs_all_files: true, ..Traits::OPENS };
+pub(crate) const TRAITS: Traits = Traits {
+    has_one_remedy: true,
+    can_rise_to: Some(Severity::Warning),
+    needs_all_files: true,
+    ..Traits::OPENS
+};
 
 /// Middlewares that do not restrict access. All others are assumed to be able to reject a request.
 const HARMLESS: &[&str] = &[

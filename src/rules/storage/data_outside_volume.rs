@@ -71,8 +71,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, needs_registry: true, is_of_restart: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits = Traits {
+    has_one_remedy: true,
+    can_be_info: true,
+    needs_registry: true,
+    is_of_restart: true,
+    ..Traits::BREAKS
+};
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };

@@ -26,8 +26,8 @@ use indexmap::IndexSet;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict, Weight};
 use crate::output::PlanFormat;
-use crate::output::changes::report::closing::{Doubts, sentence};
 use crate::output::changes::{JsonShape, UndeclaredObjects, View};
+use crate::output::doubts::sentence;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::not_checked;
 use crate::rules::framework::diagnostic::Severity;
@@ -139,7 +139,7 @@ impl<'a> DiffReport<'a> {
             it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
         });
         let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
-        let doubts = Doubts::of(doubts, stacks, &change.gaps);
+        let doubts = closing::doubts(doubts, stacks, &change.gaps);
         let shown = shown_problems(others, change, options);
 
         let mut findings = counted_findings(&shown, policy);

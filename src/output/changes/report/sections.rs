@@ -170,7 +170,7 @@ fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStac
     let qualifier = qualifier.trim_matches([' ', '(', ')']);
     if twins == 1 || qualifier.is_empty() {
         files
-    } else if qualifier.parse::<u32>().is_ok() {
+    } else if stack.about.from.ends_with(qualifier.rsplit(' ').next().unwrap_or_default()) {
         // No environment tells the twins apart, but their commands do.
         let are_all_alike = alike.iter().filter(|it| is_twin(it)).count() == twins;
         if are_all_alike { files } else { format!("{files}, {}", stack.about.from) }

@@ -19,18 +19,11 @@ use crate::output::changes::report::problems::{self, Problem};
 use crate::output::changes::report::rows::{self, Row, SERVICE};
 use crate::output::changes::report::{ReportOptions, verdict};
 use crate::output::changes::{RejectedComparison, ReviewedComparison, View, left, words};
+use crate::output::needs;
 use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::views::order::CaptionedLines;
 use crate::output::{About, PlanFormat, few};
 use crate::rules::framework::change::ChangeDoubt;
-
-/// The kinds of inputs that have to exist before the deploy.
-const REQUIRED: [GapKind; 4] = [
-    GapKind::ExternalSecrets,
-    GapKind::ExternalConfigs,
-    GapKind::ExternalNetworks,
-    GapKind::Variables,
-];
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
 const HIDING: [GapKind; 5] = [
@@ -307,7 +300,7 @@ impl ComparedStack {
 fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
     let review = reviewed.review;
     let mut needs = NotChecked::default();
-    for (kind, gap) in review.not_checked.each().filter(|(kind, _)| REQUIRED.contains(kind)) {
+    for (kind, gap) in review.not_checked.each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
         let is_new = review.old_gaps.as_ref().is_some_and(|old| !old.has(kind, gap));
         // A rotated secret keeps its key, and gets another name.
         match review.external_objects.get(&(kind, gap.name.clone())) {

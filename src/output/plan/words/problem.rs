@@ -13,7 +13,7 @@ use crate::analysis::outcome;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::words::tried_orders;
 use crate::output::ReportedFinding;
-use crate::output::finding::{FindingBlock, HelpLine, fold};
+use crate::output::finding::{FindingBlock, HelpLine, group_by_remedy};
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::{FixAdvice, advice, breaches, example, lacks, order};
 use crate::output::text::few;
@@ -92,7 +92,7 @@ pub(in crate::output::plan) fn problems(
     let findings = concerns.into_iter().zip(&mut blocks).collect();
     let others = add_simulation(findings, simulated_problems(plan, swarm, extras));
 
-    let folded = fold(blocks.into_iter().map(|it| ((), it))).into_iter().map(|((), it)| it);
+    let folded = group_by_remedy(blocks.into_iter(), false).into_iter();
     let mut all: Vec<_> = folded.chain(others).collect();
     all.sort_by_key(|it| Reverse(it.severity));
     all

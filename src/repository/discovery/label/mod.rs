@@ -1,5 +1,6 @@
 //! The identity of each deploy, and the label that tells it from others of the same name.
 
+mod qualifier;
 mod swarm_choice;
 
 use std::collections::BTreeMap;
@@ -24,7 +25,7 @@ pub(crate) struct DeployId {
 /// A property in which deploys can differ. It returns the words or names that describe a deploy.
 type Property = fn(&Deployment, &DeployFacts) -> Vec<String>;
 
-/// The properties, in the order in which a label uses them.
+/// The properties, in the order in which the keywords use them.
 const PROPERTIES: [Property; 8] = [
     |stack, _| telling_words(&stack.files),
     |stack, facts| telling_words(facts.sourced.iter().chain(&stack.env_files)),
@@ -78,13 +79,15 @@ pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFa
     }
 
     for namesakes in by_name.values().filter(|it| it.len() > 1) {
-        qualify(namesakes, stacks, facts);
+        add_keywords(namesakes, stacks, facts);
+        qualifier::add_to(namesakes, stacks, facts);
     }
     swarm_choice::mark_ambiguous(stacks, facts);
 }
 
-/// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
-fn qualify(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
+/// Gives different keywords to each of the deploys with the indexes `namesakes`. Scripts select deploys by them, so
+/// they must stay the same.
+fn add_keywords(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
     let mut parts = BTreeMap::new();
     let describe = |property: Property, index: usize| property(&stacks[index], &facts[index]);
     tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);
@@ -98,7 +101,7 @@ fn qualify(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]
         if *count > 1 || parts.is_empty() {
             parts.push(count.to_string());
         }
-        facts[*index].qualifier = Some(parts.join(", "));
+        facts[*index].keywords = Some(parts.join(", "));
     }
 }
 

@@ -78,7 +78,7 @@ impl<'a> DeployVariant<'a> {
         let entry = facts.entry.as_ref().filter(|_| facts.routes.is_empty());
         Self {
             stack,
-            environments: EnvironmentSet::named_in(&facts.qualifier),
+            environments: EnvironmentSet::named_in(&facts.keywords),
             listed_variables: entry.map(|it| it.deploy.variables.clone()),
             selects_swarm: selects_swarm(facts),
         }

@@ -24,7 +24,10 @@ pub(crate) struct Traits {
     pub(crate) is_of_pending: bool,
     /// Whether findings with the same message have one cause, such as a missing file, and are merged.
     pub(crate) has_one_cause: bool,
-    /// Whether the findings can suggest a spelling, so that they must not be shown as one group.
+    /// Whether the help of one finding shows how to fix the others, although it has other names or values. Reports
+    /// then make one block of them all. Otherwise only findings with the same help share a block.
+    pub(crate) has_one_remedy: bool,
+    /// Whether the findings can suggest a spelling.
     pub(crate) suggests_spelling: bool,
     /// Whether the rule reports a lack that another file of the stack could make up for. This is
     /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
@@ -58,6 +61,7 @@ impl Traits {
         loses_variable: false,
         is_of_pending: false,
         has_one_cause: false,
+        has_one_remedy: false,
         suggests_spelling: false,
         needs_all_files: false,
         needs_visitors: false,

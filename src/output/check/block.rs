@@ -1,0 +1,86 @@
+//! Converts a finding of `check` to the layout that all commands share.
+
+use swarm_plan_core::source::Span;
+
+use crate::analysis::verdict::Reason;
+use crate::output::check::{CheckReport, ListedFinding};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
+use crate::output::outline::Outlines;
+use crate::rules::framework::acceptance;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, NoteRole};
+use crate::rules::framework::rule::Stops;
+
+impl ListedFinding<'_> {
+    /// Returns the finding with the notes that the report shows.
+    pub(super) fn block(self, report: &CheckReport) -> FindingBlock {
+        let facts = &self.mark.facts;
+        let finding = self.masked();
+        let mut block = self.mention_at(finding.span);
+        block.help = finding.help_lines().map(HelpLine::new).collect();
+
+        for (index, note) in finding.notes.iter().enumerate() {
+            // The name in the mark is not masked, so use it only if masking has left its note unchanged.
+            if let Some(name) =
+                facts.intentional_name().filter(|it| acceptance::advice(it) == *note)
+            {
+                if self.needs_ignore_comment(report) {
+                    let location = block.locations[0].clone();
+                    block.ignore_comments.push(IgnoreHint { location, name });
+                }
+                continue;
+            }
+            match facts.note_role(index) {
+                NoteRole::Background => block.notes.push(note.clone()),
+                NoteRole::DockerError if !report.options.shows_all => {}
+                NoteRole::Essential | NoteRole::DockerError => {
+                    block.pinned_notes.push(note.clone())
+                }
+            }
+        }
+        block.pinned_notes.extend(note_about_diff(facts).map(str::to_owned));
+        block
+    }
+
+    /// Returns what `also:` needs to name the finding, or its repetition at another `span`.
+    pub(super) fn mention_at(self, span: Span) -> FindingBlock {
+        let stack = self.stack.masked();
+        let finding = self.masked();
+        let facts = &self.mark.facts;
+        FindingBlock {
+            rule: Some(finding.rule),
+            locations: vec![FindingLocation::of(stack.sources, span)],
+            subject: finding.service.clone().or_else(|| facts.removed_service.clone()),
+            keys: Outlines::of(&stack).keys(span),
+            services: Vec::from_iter(finding.service.clone()),
+            named_services: facts.named_services.clone(),
+            ..FindingBlock::new(finding.severity, &finding.message)
+        }
+    }
+
+    /// Whether the finding fails this command, or will fail a CI job.
+    fn needs_ignore_comment(self, report: &CheckReport) -> bool {
+        let fail_on = match report.verdict.reason() {
+            Some(Reason::Threshold(level)) => *level,
+            _ => Severity::Error,
+        };
+        self.severity >= fail_on || self.mark.facts.is_error_in_diff || report.options.shows_all
+    }
+
+    /// Whether the finding points at the top-level `services:` only because its service was removed.
+    pub(super) fn is_line_deleted(self) -> bool {
+        let sources = self.stack.unmasked().sources;
+        self.mark.facts.removed_service.is_some()
+            && FindingLocation::of(sources, self.unmasked().span).column == 1
+    }
+}
+
+/// Warns that a commit which passes the hook will not pass the later checks.
+fn note_about_diff(finding: &Finding) -> Option<&'static str> {
+    finding.is_error_in_diff.then_some(match finding.stops {
+        Stops::Nothing => "`swarm-plan diff` will report this as an error, and CI will fail.",
+        Stops::Deploy | Stops::Tasks => {
+            "`swarm-plan diff` and CI will report this as an error and fail."
+        }
+    })
+}

@@ -1,0 +1,153 @@
+//! Selects the findings that a report for people prints, and groups those with the same remedy.
+
+use std::io;
+use std::iter::once;
+
+use indexmap::IndexSet;
+use rustc_hash::FxHashMap;
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::Span;
+use termcolor::WriteColor;
+
+use crate::output::check::{CheckReport, ListedFinding};
+use crate::output::finding::{FindingBlock, Remedy, Snippet, drop_repeated_notes, group};
+use crate::output::summary::finding_counts;
+use crate::output::text::few;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
+use crate::rules::framework::rule::Stops;
+use crate::rules::inventory::invalid_inventory;
+
+/// The most blocks for the errors of one rule, and for its milder findings of one severity.
+const MAX_ERROR_BLOCKS: usize = 5;
+const MAX_OTHER_BLOCKS: usize = 3;
+
+/// The findings of a report, ready to be printed.
+pub(super) struct Listing<'a> {
+    /// Each block with the finding that it shows in full, the most serious first.
+    pub blocks: Vec<(FindingBlock, ListedFinding<'a>)>,
+    /// The findings for which their rule has no block left.
+    omitted: Vec<ListedFinding<'a>>,
+}
+
+impl<'a> Listing<'a> {
+    /// Lists the findings of at least the severity that the options name.
+    pub(super) fn of(report: &'a CheckReport) -> Self {
+        Self::of_severities(report, |it| it >= report.options.least)
+    }
+
+    /// Lists the findings whose severity `is_wanted`.
+    pub(super) fn of_severities(
+        report: &'a CheckReport,
+        is_wanted: impl Fn(Severity) -> bool,
+    ) -> Self {
+        let options = report.options;
+        let wanted = report.ranked().into_iter().filter(|it| is_wanted(it.severity)).enumerate();
+        let groups =
+            group(wanted.map(|(index, it)| ((options.shows_all.then_some(index), key(it)), it)));
+
+        // A report leaves findings out only if it can say how to see them.
+        let is_limited = options.again.is_some() && !options.shows_all;
+        let mut block_counts: FxHashMap<_, usize> = FxHashMap::default();
+        let (shown, omitted): (Vec<_>, Vec<_>) = groups.into_iter().partition(|(first, _)| {
+            let count = block_counts.entry((first.rule, first.severity)).or_default();
+            *count += 1;
+            let is_error = first.severity == Severity::Error;
+            !is_limited || *count <= if is_error { MAX_ERROR_BLOCKS } else { MAX_OTHER_BLOCKS }
+        });
+
+        let mut blocks = in_parallel(shown, |(first, rest): (ListedFinding<'a>, Vec<_>)| {
+            (block_of_group(first, &rest, report), first)
+        });
+        if !options.shows_all {
+            drop_notes_of_earlier_blocks(&mut blocks);
+        }
+        state_base_assumption_once(blocks.iter_mut().map(|(block, _)| block));
+
+        let omitted = omitted.into_iter().flat_map(|(first, rest)| once(first).chain(rest));
+        Self { blocks, omitted: omitted.collect() }
+    }
+
+    /// Returns the sentence that counts the findings without a block.
+    pub(super) fn omissions(&self) -> Option<String> {
+        let rules: IndexSet<_> = self.omitted.iter().map(|it| it.rule).collect();
+        let counts = finding_counts(self.omitted.iter().map(|it| it.severity));
+        (!rules.is_empty())
+            .then(|| format!("Not shown: {counts} from {} (use -v).", few(&Vec::from_iter(rules))))
+    }
+
+    /// Writes each block with its excerpt, followed by an empty line.
+    pub(super) fn write(
+        &self,
+        report: &CheckReport,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        for (block, finding) in &self.blocks {
+            if finding.is_line_deleted() {
+                block.write(width, out)?;
+            } else {
+                let stack = finding.stack.masked();
+                let snippet = Snippet::new(&stack, finding.masked(), report.options.folder, width);
+                block.write_with(&snippet, out)?;
+            }
+            writeln!(out)?;
+        }
+
+        let invalid = (invalid_inventory::RULE.id, invalid_inventory::RULE.severity);
+        if self.blocks.iter().any(|(_, it)| (it.rule, it.severity) == invalid) {
+            let example = invalid_inventory::EXAMPLE.join("\n  ");
+            writeln!(out, "An inventory looks like this:\n  {example}\n")?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns what the findings in one block have in common. Only the first shows its notes and its ignore comment, so
+/// these must fit the others too.
+fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
+    let (mark, facts) = (finding.mark, &finding.mark.facts);
+    let help = finding.unmasked().help.clone().unwrap_or_default();
+    let remedy = Remedy::new(Some(finding.rule), finding.severity, help);
+    let context = (mark.listing.is_new, facts.is_error_in_diff, &mark.only_in);
+    (remedy, context, facts.essential_notes().len(), facts.intentional_name())
+}
+
+/// Returns the block that shows the `first` finding, and names the other places of all.
+fn block_of_group<'a>(
+    first: ListedFinding<'a>,
+    rest: &[ListedFinding<'a>],
+    report: &CheckReport,
+) -> FindingBlock {
+    let places = once(first).chain(rest.iter().copied()).flat_map(places_of);
+    let others: Vec<_> = places.skip(1).collect();
+
+    let mut block = first.block(report);
+    let mentions = others.into_iter().map(|(finding, span)| finding.mention_at(span));
+    block.name_others(mentions, report.options.shows_all);
+    block
+}
+
+/// Returns the place of a finding, and those of its repetitions with the same cause.
+fn places_of(finding: ListedFinding<'_>) -> impl Iterator<Item = (ListedFinding<'_>, Span)> {
+    let diagnostic = finding.unmasked();
+    let repetitions = diagnostic.related.iter().filter(|it| it.text() == ALSO_HERE);
+    once(diagnostic.span).chain(repetitions.map(|it| it.span)).map(move |span| (finding, span))
+}
+
+fn drop_notes_of_earlier_blocks(blocks: &mut [(FindingBlock, ListedFinding)]) {
+    // Under a finding of another rule, the same note explains something else.
+    let mut by_rule: FxHashMap<_, Vec<&mut FindingBlock>> = FxHashMap::default();
+    for (block, _) in blocks {
+        by_rule.entry(block.rule).or_default().push(block);
+    }
+    by_rule.into_values().for_each(drop_repeated_notes);
+}
+
+/// Keeps only the first note that the previous version is assumed to be deployed. It applies to the whole change.
+fn state_base_assumption_once<'a>(blocks: impl Iterator<Item = &'a mut FindingBlock>) {
+    let Some(assumption) = Assumption::BaseRuns.note(Stops::Nothing) else { return };
+    for block in blocks.filter(|it| it.pinned_notes.contains(&assumption)).skip(1) {
+        block.pinned_notes.retain(|it| *it != assumption);
+    }
+}

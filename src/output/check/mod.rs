@@ -1,0 +1,69 @@
+//! The formats of `swarm-plan check`. Each takes one [`CheckReport`].
+
+mod block;
+mod listing;
+pub(super) mod markdown;
+mod report;
+mod terminal;
+
+pub(super) use report::ListedFinding;
+pub use report::{About, Again};
+pub(crate) use report::{
+    CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
+};
+
+use std::io;
+
+use termcolor::WriteColor;
+
+use crate::output::{checkstyle, github, gitlab, json, junit, sarif, short};
+
+/// The output format of `check`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckFormat {
+    Human,
+    Short,
+    Json,
+    Sarif,
+    Github,
+    Gitlab,
+    Junit,
+    Checkstyle,
+    /// A comment for a pull request.
+    Markdown,
+}
+
+impl CheckFormat {
+    /// Every format.
+    pub const ALL: &[Self] = &[
+        Self::Human,
+        Self::Short,
+        Self::Json,
+        Self::Sarif,
+        Self::Github,
+        Self::Gitlab,
+        Self::Junit,
+        Self::Checkstyle,
+        Self::Markdown,
+    ];
+
+    /// Returns whether the format writes a document even if there are no findings.
+    pub fn is_document(self) -> bool {
+        !matches!(self, Self::Human | Self::Short | Self::Github)
+    }
+
+    /// Writes a report in this format.
+    pub(crate) fn print(self, report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
+        match self {
+            Self::Human => terminal::write(report, out),
+            Self::Short => short::write(report, out),
+            Self::Json => json::write(report, out),
+            Self::Sarif => sarif::write(report, out),
+            Self::Github => github::write(report, out),
+            Self::Gitlab => gitlab::write(report, out),
+            Self::Junit => junit::write(report, out),
+            Self::Checkstyle => checkstyle::write(report, out),
+            Self::Markdown => markdown::write(report, out),
+        }
+    }
+}

@@ -1,0 +1,303 @@
+//! The results of `check`, which every format prints.
+
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::path::Path;
+use std::sync::OnceLock;
+
+use serde::Serialize;
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::{SourceId, Span, clean};
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
+use crate::deploy_tools::Tool;
+use crate::output::mask::{self, MaskedFindings};
+use crate::output::{ChangeOmissions, Checked, Corrections, FindingMetadata, WIDTH, from_folder};
+use crate::repository::discovery::DeployEvidence;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+
+/// Everything that a format of `check` needs.
+pub(crate) struct CheckReport<'a> {
+    pub stacks: Vec<ReportedStack<'a>>,
+    pub verdict: Verdict,
+    pub scope: CheckScope<'a>,
+    /// `None` if the findings do not come from the analysis of a deploy.
+    pub not_checked: Option<NotChecked>,
+    pub corrections: Corrections,
+    pub options: CheckOptions<'a>,
+}
+
+/// Which findings a report has.
+#[derive(Clone, Copy)]
+pub(crate) enum CheckScope<'a> {
+    /// All findings of the selected stacks.
+    All,
+    /// All findings of the stacks that a change touches.
+    ChangedStacks,
+    /// Only the findings that a change adds.
+    Change(&'a ChangeOmissions),
+}
+
+/// How a report is displayed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CheckOptions<'a> {
+    /// The absolute current directory, or an empty path if it is unknown.
+    pub folder: &'a Path,
+    /// The current directory relative to the root of its repository, such as `infra/`.
+    pub below: &'a str,
+    /// The maximum width of text in columns, or `usize::MAX` for no limit.
+    pub width: usize,
+    /// The lowest severity that reports for people print. Milder findings are only counted.
+    pub least: Severity,
+    /// Whether nothing is grouped or left out, as with `-v`.
+    pub shows_all: bool,
+    /// Whether the findings of each stack are counted.
+    pub shows_stacks: bool,
+    /// The arguments of the running command. `None` if the report suggests no command.
+    pub again: Option<&'a Again>,
+}
+
+/// The secrets of a stack. Locating them is expensive, so a report asks only for those of the stacks that it quotes.
+pub(crate) trait Secrets: Sync {
+    /// Returns the places and values to mask.
+    fn locate(&self) -> &Hidden;
+}
+
+/// A stack in a report. The texts of its findings are available from [`Self::masked`].
+pub(crate) struct ReportedStack<'a> {
+    pub about: Option<&'a About>,
+    /// `None` if the findings do not come from the analysis of a deploy.
+    pub deploy: Option<ReportedDeploy<'a>>,
+    /// The facts about each finding, in their order.
+    pub marks: Cow<'a, [FindingMetadata]>,
+    unmasked: Checked<'a>,
+    secrets: &'a dyn Secrets,
+    masked: OnceLock<Option<MaskedFindings>>,
+}
+
+/// What is known about the deploy of a stack.
+#[derive(Clone, Copy)]
+pub(crate) struct ReportedDeploy<'a> {
+    pub label: &'a str,
+    pub tool: Tool,
+    pub evidence: DeployEvidence,
+}
+
+/// One finding of a report.
+#[derive(Clone, Copy)]
+pub(in crate::output) struct ListedFinding<'a> {
+    pub stack: &'a ReportedStack<'a>,
+    pub rule: &'static str,
+    pub severity: Severity,
+    pub mark: &'a FindingMetadata,
+    /// Its index among the findings of its stack.
+    index: usize,
+}
+
+/// The command-line arguments of `swarm-plan check`, as the user typed them.
+#[derive(Clone, Debug, Default)]
+pub struct Again {
+    pub options: Vec<String>,
+    pub paths: Vec<String>,
+}
+
+/// The name and the inputs of a stack. Paths are in the form that the user sees.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub struct About {
+    pub name: String,
+    /// The stack files, in the order in which Docker merges them.
+    pub files: Vec<String>,
+    /// Files with `NAME=value` lines for its variables.
+    pub env_files: Vec<String>,
+    /// Variables that get their values during the deploy.
+    pub given: Vec<String>,
+    /// The location of its deploy command, such as `deployed by Makefile:12`.
+    pub from: String,
+}
+
+impl Secrets for Hidden {
+    fn locate(&self) -> &Hidden {
+        self
+    }
+}
+
+impl Default for CheckOptions<'_> {
+    fn default() -> Self {
+        Self {
+            folder: Path::new(""),
+            below: "",
+            width: WIDTH,
+            least: Severity::Hint,
+            shows_all: false,
+            shows_stacks: false,
+            again: None,
+        }
+    }
+}
+
+impl<'a> CheckReport<'a> {
+    /// Creates a report of findings that are not those of a deploy, such as the mistakes in an inventory.
+    pub(crate) fn of_findings(stacks: Vec<ReportedStack<'a>>, options: CheckOptions<'a>) -> Self {
+        let findings = stacks.iter().flat_map(|it| it.unmasked.diagnostics);
+        let entries = findings.map(|it| Entry {
+            stack: String::new(),
+            rule: Some(it.rule),
+            weight: Weight::of_supplied(it),
+        });
+        let verdict = Verdict::of(&entries.collect::<Vec<_>>(), Policy::of_check(Severity::Error));
+        Self::new(stacks, verdict, options)
+    }
+
+    /// Creates a report that has only findings and a verdict.
+    pub(crate) fn new(
+        stacks: Vec<ReportedStack<'a>>,
+        verdict: Verdict,
+        options: CheckOptions<'a>,
+    ) -> Self {
+        let corrections = Corrections::default();
+        Self { stacks, verdict, scope: CheckScope::All, not_checked: None, corrections, options }
+    }
+
+    /// Returns all stacks with their secrets masked.
+    pub(in crate::output) fn masked_stacks(&self) -> Vec<Checked<'_>> {
+        in_parallel(self.stacks.iter().collect(), ReportedStack::masked)
+    }
+
+    /// Returns the findings in the order of the stacks.
+    pub(in crate::output) fn findings(&self) -> impl Iterator<Item = ListedFinding<'_>> + Clone {
+        self.stacks.iter().flat_map(ReportedStack::findings)
+    }
+
+    /// Returns the findings, the worst first: errors and warnings before the others, those that a change adds
+    /// before older ones, and then by severity and by impact.
+    pub(in crate::output) fn ranked(&self) -> Vec<ListedFinding<'_>> {
+        let mut all: Vec<_> = self.findings().collect();
+        all.sort_by_key(|ListedFinding { severity, mark, .. }| {
+            let tier = (*severity).min(Severity::Warning);
+            Reverse((tier, mark.listing.is_new, *severity, mark.facts.harm()))
+        });
+        all
+    }
+
+    /// Returns the path of the file that contains a span, for machine-readable formats.
+    pub(in crate::output) fn path<'s>(&self, stack: &Checked<'s>, span: Span) -> Cow<'s, str> {
+        self.name(stack, span.source)
+    }
+
+    /// Like `path`, but relative to the root of the repository, unless the path is absolute.
+    pub(in crate::output) fn path_in_repository<'s>(
+        &self,
+        stack: &Checked<'s>,
+        span: Span,
+    ) -> Cow<'s, str> {
+        self.options.path_in_repository(&stack.sources.get(span.source).name)
+    }
+
+    /// Returns the path of a file with `/` as the separator, relative to the current directory if
+    /// the file is under it.
+    pub(in crate::output) fn name<'s>(
+        &self,
+        stack: &Checked<'s>,
+        source: SourceId,
+    ) -> Cow<'s, str> {
+        from_folder(self.options.folder, &stack.sources.get(source).name)
+    }
+}
+
+impl CheckOptions<'_> {
+    /// Makes the name of a file relative to the root of the repository, unless it is absolute.
+    pub(in crate::output) fn path_in_repository<'s>(&self, name: &'s str) -> Cow<'s, str> {
+        let path = from_folder(self.folder, name);
+        if self.below.is_empty() || path.starts_with('/') {
+            return path;
+        }
+        let joined = clean(Path::new(&format!("{}{path}", self.below)));
+        Cow::Owned(joined.to_string_lossy().replace('\\', "/"))
+    }
+}
+
+impl<'a> ReportedStack<'a> {
+    /// Creates the stack of a deploy. The `secrets` replace those of `unmasked`.
+    pub(crate) fn of_deploy(
+        unmasked: Checked<'a>,
+        secrets: &'a dyn Secrets,
+        marks: &'a [FindingMetadata],
+        about: &'a About,
+        deploy: ReportedDeploy<'a>,
+    ) -> Self {
+        Self {
+            about: Some(about),
+            deploy: Some(deploy),
+            marks: marks.into(),
+            unmasked,
+            secrets,
+            masked: OnceLock::new(),
+        }
+    }
+
+    /// Creates a stack of which only the diagnostics are known.
+    pub(crate) fn of_findings(stack: Checked<'a>, about: Option<&'a About>) -> Self {
+        Self {
+            about,
+            deploy: None,
+            marks: stack.diagnostics.iter().map(FindingMetadata::of_diagnostic).collect(),
+            unmasked: stack,
+            secrets: stack.hidden,
+            masked: OnceLock::new(),
+        }
+    }
+
+    /// Returns the files and the findings, with the secrets masked.
+    pub(in crate::output) fn masked(&self) -> Checked<'_> {
+        let stack = Checked { hidden: self.secrets.locate(), ..self.unmasked };
+        stack.with_findings(self.masked.get_or_init(|| mask::findings(&stack)).as_ref())
+    }
+
+    /// Returns the files and the findings for counting and comparing. Their texts must not be printed.
+    pub(in crate::output) fn unmasked(&self) -> Checked<'a> {
+        self.unmasked
+    }
+
+    pub(in crate::output) fn findings(&self) -> impl Iterator<Item = ListedFinding<'_>> + Clone {
+        let findings = self.unmasked.diagnostics.iter().zip(self.marks.iter()).enumerate();
+        findings.map(move |(index, (it, mark))| ListedFinding {
+            stack: self,
+            rule: it.rule,
+            severity: it.severity,
+            mark,
+            index,
+        })
+    }
+
+    /// Returns the names of the stack files, as the user sees them.
+    pub(in crate::output) fn files(&self) -> Vec<String> {
+        let first = || self.unmasked.sources.all().take(1).map(|(_, it)| it.name.clone()).collect();
+        self.about.map_or_else(first, |it| it.files.clone())
+    }
+
+    /// Returns the label of the deploy, or else the first file.
+    pub(in crate::output) fn label(&self) -> String {
+        let first_file = || self.files().into_iter().next().unwrap_or_default();
+        self.deploy.map_or_else(first_file, |it| it.label.to_owned())
+    }
+}
+
+impl<'a> ListedFinding<'a> {
+    /// Returns the finding with its secrets masked.
+    pub(in crate::output) fn masked(self) -> &'a Diagnostic {
+        &self.stack.masked().diagnostics[self.index]
+    }
+
+    /// Returns the finding for counting and comparing. Its texts must not be printed.
+    pub(in crate::output) fn unmasked(self) -> &'a Diagnostic {
+        &self.stack.unmasked.diagnostics[self.index]
+    }
+
+    /// Returns the name of the file that it points at.
+    pub(in crate::output) fn file(self) -> &'a str {
+        &self.stack.unmasked.sources.get(self.unmasked().span.source).name
+    }
+}

@@ -1,0 +1,124 @@
+//! The sentences of `diff` and the hook about changes whose effect is not known.
+
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::plural::count;
+
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::output::plan::capitalized;
+use crate::output::text::{few, listed, shortened};
+use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::id;
+
+/// The most reasons for which files were not checked, and the most other doubts.
+const MAX_DOUBTS: usize = 4;
+
+/// The changes whose effect is not known.
+#[derive(Default)]
+pub(super) struct Doubts {
+    /// The changed files, each with the reason.
+    files: IndexMap<String, String>,
+    /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
+    skipped: IndexMap<String, String>,
+    /// The sentences about data that a service might leave behind.
+    data_risks: IndexSet<String>,
+    /// The sentences about other inputs.
+    others: IndexSet<String>,
+}
+
+impl Doubts {
+    /// Adds a finding. Its texts must be masked.
+    pub(super) fn add(
+        &mut self,
+        cause: &ChangeDoubt,
+        rule: Option<&str>,
+        message: &str,
+        help: Option<&str>,
+    ) {
+        if let ChangeDoubt::UncheckedFiles(files) = cause {
+            for file in files {
+                self.files.entry(file.path.clone()).or_insert_with(|| file.reason.clone());
+            }
+        } else if rule == Some(id::DATA_LEFT_BEHIND) {
+            let sentences: Vec<_> = [message].into_iter().chain(help).map(sentence).collect();
+            self.data_risks.insert(sentences.join(" "));
+        } else {
+            self.others.insert(sentence(message));
+        }
+    }
+
+    /// Adds the skipped files among the `gaps` of a change, unless a finding has named them.
+    pub(super) fn add_skipped_files(&mut self, gaps: &NotChecked) {
+        for (kind, gap) in gaps.each() {
+            if kind == GapKind::SkippedFiles
+                && !self.files.contains_key(&gap.name)
+                && let Some(cause) = &gap.cause
+            {
+                self.skipped.insert(gap.name.clone(), cause.clone());
+            }
+        }
+    }
+
+    /// Forgets the files whose effect the report shows in another way.
+    pub(super) fn remove_files(&mut self, is_shown: impl Fn(&String) -> bool) {
+        self.files.retain(|path, _| !is_shown(path));
+        self.skipped.retain(|path, _| !is_shown(path));
+    }
+
+    /// Returns the sentence about the files, followed by those about other changes.
+    pub(super) fn sentences(&self, shows_all: bool) -> Vec<String> {
+        let most = if shows_all { usize::MAX } else { MAX_DOUBTS };
+        let mut by_reason: IndexMap<&str, Vec<&str>> = IndexMap::new();
+        for (path, reason) in &self.files {
+            by_reason.entry(reason).or_default().push(path);
+        }
+
+        let mut files: Vec<_> = by_reason
+            .iter()
+            .take(most)
+            .map(|(reason, paths)| {
+                format!("{}, {reason}", if shows_all { listed(paths) } else { few(paths) })
+            })
+            .collect();
+        let omitted: usize = by_reason.values().skip(most).map(Vec::len).sum();
+        files.extend(
+            (omitted > 0).then(|| format!("and {} (-v lists them)", count(omitted, "more file"))),
+        );
+
+        let skipped: Vec<_> =
+            self.skipped.iter().map(|(path, cause)| format!("{path} ({cause})")).collect();
+        files.extend((!skipped.is_empty()).then(|| shortened(&skipped, most, "and")));
+
+        let files =
+            (!files.is_empty()).then(|| format!("Changed, but not checked: {}.", files.join("; ")));
+        let others = self.data_risks.iter().take(most).chain(self.others.iter().take(most));
+        files.into_iter().chain(others.cloned()).collect()
+    }
+
+    /// Returns the part of the verdict that counts them.
+    pub(super) fn count(&self) -> Option<String> {
+        let verb = |number| if number == 1 { "was" } else { "were" };
+        let unknown = match (self.files.len(), self.others.len()) {
+            (0, 0) => None,
+            (files, 0) => {
+                Some(format!("{} {} not checked", count(files, "changed file"), verb(files)))
+            }
+            (files, others) => {
+                Some(format!("the effect of {} is not known", count(files + others, "change")))
+            }
+        };
+
+        let data = match self.data_risks.len() {
+            0 => None,
+            1 => Some("the data of 1 service needs attention".to_owned()),
+            many => Some(format!("the data of {many} services needs attention")),
+        };
+        data.into_iter().chain(unknown).reduce(|all, it| format!("{all}; {it}"))
+    }
+}
+
+/// Turns the message of a finding into a sentence. One that starts with a name keeps its spelling.
+pub(super) fn sentence(message: &str) -> String {
+    let first = message.split(' ').next().unwrap_or_default();
+    let is_word = first.chars().all(|it| it.is_ascii_lowercase());
+    format!("{}.", if is_word { capitalized(message) } else { message.to_owned() })
+}

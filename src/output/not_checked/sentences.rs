@@ -1,0 +1,107 @@
+//! The two sentences of a closing paragraph: what could not be read, and the limits of running offline.
+
+use swarm_plan_core::plural::count;
+
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
+use crate::output::text::listed;
+
+/// The most reasons that "Could not read" gives.
+const MAX_REASONS: usize = 2;
+
+/// Where a gap belongs in the closing paragraph.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Place {
+    /// It is in the repository, and could hide a problem.
+    Unread,
+    /// Only the running swarm could settle it.
+    Swarm,
+    /// It has a phrase of its own among the limits.
+    Limit,
+}
+
+fn place(kind: GapKind) -> Place {
+    match kind {
+        GapKind::UnreadParts
+        | GapKind::SkippedFiles
+        | GapKind::PartialStack
+        | GapKind::ConfigCalls
+        | GapKind::Files
+        | GapKind::ChangedFiles
+        | GapKind::LostInputs
+        | GapKind::RemovedFiles
+        | GapKind::UntrackedFiles => Place::Unread,
+        GapKind::ExternalNetworks
+        | GapKind::ExternalSecrets
+        | GapKind::ExternalConfigs
+        | GapKind::Placement
+        | GapKind::AssumedNodes
+        | GapKind::RunningState
+        | GapKind::EarlierValues => Place::Swarm,
+        GapKind::Images
+        | GapKind::ImageLookups
+        | GapKind::Variables
+        | GapKind::Ports
+        | GapKind::RequiredPorts
+        | GapKind::RefusedStacks
+        | GapKind::StackName
+        | GapKind::NewerEngine
+        | GapKind::HiddenObjects
+        | GapKind::PruneSwitch
+        | GapKind::PullSwitch => Place::Limit,
+    }
+}
+
+/// Returns the sentence about the inputs in the repository that could hide a problem.
+pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
+    let mut serious = NotChecked::default();
+    for (kind, gap) in
+        gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor)
+    {
+        serious.add(kind, [gap.clone()]);
+    }
+
+    let mut topics = topics(&serious, Coverage::Usual);
+    // A file that is known to be deployed matters more than one that only might be.
+    topics.sort_by_key(|it| match it.kind {
+        GapKind::SkippedFiles => 1,
+        GapKind::Files => 2,
+        _ => 0,
+    });
+
+    let phrases = topics.iter().take(MAX_REASONS).map(UncheckedTopic::with_cause);
+    let mut phrases: Vec<_> = phrases.collect();
+    let omitted: usize = topics.iter().skip(MAX_REASONS).map(UncheckedTopic::len).sum();
+    if omitted > 0 {
+        phrases.push(format!("{} (use -v)", count(omitted, "more input")));
+    }
+    (!phrases.is_empty()).then(|| format!("Could not read: {}.", listed(&phrases)))
+}
+
+/// Returns the sentence about what an option or a setting would check.
+pub(in crate::output) fn offline_limits(gaps: &NotChecked) -> Option<String> {
+    let mut topics = topics(gaps, Coverage::Usual);
+    topics.sort_by_key(|it| it.kind);
+    let needs_swarm = topics.iter().any(|it| place(it.kind) == Place::Swarm);
+    let swarm = needs_swarm.then(|| ("your swarm".to_owned(), "--live"));
+
+    let mut with_options = Vec::from_iter(swarm);
+    let mut others = Vec::new();
+    for topic in topics.iter().filter(|it| place(it.kind) == Place::Limit) {
+        match topic.kind {
+            GapKind::Images => with_options.push(("images".to_owned(), "--images")),
+            GapKind::Variables if topic.len() == 1 => {
+                with_options.push((format!("the {}", topic.subject(1)), "--env-file"));
+            }
+            GapKind::Variables => with_options.push((count(topic.len(), "variable"), "--env-file")),
+            _ => others.push(topic.with_explanation()),
+        }
+    }
+
+    // The first phrase shows that the options are something to use.
+    let phrases = with_options.iter().enumerate().map(|(index, (subject, option))| {
+        format!("{subject} ({}{option})", if index == 0 { "use " } else { "" })
+    });
+    let phrases: Vec<_> = phrases.chain(others).collect();
+    (!phrases.is_empty()).then(|| format!("Not checked: {}.", listed(&phrases)))
+}

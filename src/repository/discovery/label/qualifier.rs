@@ -1,0 +1,81 @@
+//! Chooses what a label adds to the name of a stack: its environment, its file, or else its deploy command.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashMap;
+
+use crate::repository::discovery::label::{run_words, telling_words};
+use crate::repository::discovery::words::{environment, spelled_out};
+use crate::repository::discovery::{DeployFacts, DeployRoute, Deployment, Origin, path};
+
+/// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
+pub(super) fn add_to(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
+    let candidates: Vec<_> =
+        namesakes.iter().map(|it| candidates(&stacks[*it], &facts[*it])).collect();
+    let mut users: FxHashMap<&str, usize> = FxHashMap::default();
+    for texts in &candidates {
+        let distinct: BTreeSet<_> = texts.iter().map(|it| spelled_out(it)).collect();
+        for text in distinct {
+            *users.entry(text).or_default() += 1;
+        }
+    }
+
+    let mut repetitions: FxHashMap<&String, usize> = FxHashMap::default();
+    for (index, texts) in namesakes.iter().zip(&candidates) {
+        let unique = texts.iter().find(|it| users[spelled_out(it)] == 1).cloned();
+        facts[*index].qualifier = unique.or_else(|| {
+            // One command deploys the same files several times, with values that we don't know.
+            let command = texts.last()?;
+            let count = repetitions.entry(command).or_default();
+            *count += 1;
+            Some(format!("run {count} of {command}"))
+        });
+    }
+}
+
+/// Returns the descriptions of a deploy, the most helpful first.
+fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
+    let files = telling_words(&stack.files);
+    let settings = settings(stack, facts);
+
+    let mut all = Vec::from_iter(environment_name([&files].into_iter().chain(&settings)));
+    // A base file is the last file of only one deploy, even if others add to it.
+    all.extend(stack.files.last().into_iter().flat_map(|it| path_endings(it)));
+
+    // What all deploys of these files have in common, such as the directory of their env files, tells nothing.
+    let names = settings.iter().flatten();
+    all.extend(names.clone().cloned());
+    if let Some(last) = stack.files.last() {
+        all.extend(names.map(|it| format!("{it}, {}", path::name(last))));
+    }
+    all.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
+    all.extend(stack.env_files.last().cloned());
+
+    if let Origin::Deployed { path, line } | Origin::Settings { path, line } = &stack.from {
+        all.extend(path_endings(path).map(|it| format!("deployed by {it}:{line}")));
+    }
+    all
+}
+
+/// Returns the names by which deploys of the same files differ, by their origin: env files, destination, inventory,
+/// script, and arguments.
+fn settings(stack: &Deployment, facts: &DeployFacts) -> [Vec<String>; 5] {
+    [
+        telling_words(facts.sourced.iter().chain(&stack.env_files)),
+        facts.routes.iter().find_map(DeployRoute::destination).into_iter().collect(),
+        telling_words(facts.entry.iter().flat_map(|it| &it.deploy.nodes)),
+        run_words(stack, facts),
+        facts.routes.first().map(DeployRoute::choices).unwrap_or_default(),
+    ]
+}
+
+/// Returns the first environment, such as `staging`, in the first list of words that has one.
+fn environment_name<'a>(lists: impl Iterator<Item = &'a Vec<String>>) -> Option<String> {
+    lists.flatten().find(|it| environment(it).is_some()).cloned()
+}
+
+/// Returns the name of a file, and then its path with more and more directories.
+fn path_endings(path: &str) -> impl Iterator<Item = String> {
+    let starts = path.rmatch_indices('/').map(|(at, _)| at + 1).chain([0]);
+    starts.map(|at| path[at..].to_owned())
+}
