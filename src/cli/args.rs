@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Release;
 
 use crate::deploy_tools::{DeployFlags, ResolveImage};
-use crate::output::{self, CheckFormat};
+use crate::output::{self, ReportFormat};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule;
 
@@ -139,7 +139,7 @@ pub(super) enum FindingsFormat {
     Markdown,
 }
 
-impl From<FindingsFormat> for CheckFormat {
+impl From<FindingsFormat> for ReportFormat {
     fn from(it: FindingsFormat) -> Self {
         match it {
             FindingsFormat::Human => Self::Human,

@@ -20,7 +20,7 @@ use crate::cli::write;
 use crate::deploy::{self, LiveSwarm, StackDeploy};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::masking::mask::stream;
-use crate::output::{self, CheckFormat, CheckOptions, CheckReport, Checked, ReportedStack};
+use crate::output::{self, CheckOptions, CheckReport, Checked, ReportFormat, ReportedStack};
 use crate::repository::discovery::SkippedInventory;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -181,7 +181,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     }
 
     let verdict = Verdict::of_command(&entries(&all), Policy::of_check(fail_on));
-    let format = CheckFormat::from(args.format);
+    let format = ReportFormat::from(args.format);
     if !global.quiet || verdict.fails() || format.is_document() {
         write_all(&all, format, &folder, fail_on, global, terminal)?;
     }
@@ -225,7 +225,7 @@ impl CheckedInventory {
 /// Writes one report for each inventory, or a combined report if the format is machine-readable.
 fn write_all(
     all: &[CheckedInventory],
-    format: CheckFormat,
+    format: ReportFormat,
     folder: &Path,
     fail_on: Severity,
     global: &Global,
@@ -233,7 +233,7 @@ fn write_all(
 ) -> Result<(), Error> {
     let options = CheckOptions { folder, width: terminal.width(), ..CheckOptions::default() };
     let report_of = |inventories| report(inventories, fail_on, options);
-    if format != CheckFormat::Human {
+    if format != ReportFormat::Human {
         return Ok(format.print(&report_of(all), terminal.out())?);
     }
 
@@ -282,7 +282,7 @@ fn write_text(
         let line = format!("Nodes: {}", output::shortened(&names, MAX_NAMED, "and"));
         writeln!(terminal.text(), "{}\n", output::wrap_to(&line, 0, 2, report.options.width))?;
     }
-    Ok(CheckFormat::Human.print(report, terminal.text())?)
+    Ok(ReportFormat::Human.print(report, terminal.text())?)
 }
 
 /// Returns whether a rule checks the inventory.

@@ -16,7 +16,7 @@ use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
-use crate::output::{CheckFormat, CheckOptions, CheckReport, Checked, ReportedStack};
+use crate::output::{CheckOptions, CheckReport, Checked, ReportFormat, ReportedStack};
 use crate::repository::discovery::{
     self, DeployId, Deployment, Failure, Inventories, Origin, Project, ProjectSettings,
     SettingsCache, SettingsFile, SkippedFile, SkippedInventory, Tree, is_repository,
@@ -408,7 +408,7 @@ fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> 
         CheckOptions::default(),
     );
     let mut out = terminal::errors(global.color);
-    CheckFormat::Human.print(&report, &mut *out)?;
+    ReportFormat::Human.print(&report, &mut *out)?;
     Ok(())
 }
 

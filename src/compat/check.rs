@@ -1,4 +1,4 @@
-//! The released way to write the report of `check`. It converts its view to the value that the formats take.
+//! The released way to write the report of `check`. It converts its view and its format to the private ones.
 
 use std::io;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use termcolor::WriteColor;
 
 use crate::output::{
-    About, Again, CheckFormat, CheckOptions, CheckReport, Checked, Prints, ReportedStack, WIDTH,
+    About, Again, CheckOptions, CheckReport, Checked, Prints, ReportFormat, ReportedStack, WIDTH,
 };
 use crate::rules::framework::diagnostic::Severity;
 
@@ -79,10 +79,59 @@ impl<'a> From<CheckView<'a>> for CheckReport<'a> {
     }
 }
 
+/// The output format of `check`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckFormat {
+    Human,
+    Short,
+    Json,
+    Sarif,
+    Github,
+    Gitlab,
+    Junit,
+    Checkstyle,
+    /// A comment for a pull request.
+    Markdown,
+}
+
 impl CheckFormat {
+    /// Every format.
+    pub const ALL: &[Self] = &[
+        Self::Human,
+        Self::Short,
+        Self::Json,
+        Self::Sarif,
+        Self::Github,
+        Self::Gitlab,
+        Self::Junit,
+        Self::Checkstyle,
+        Self::Markdown,
+    ];
+
+    /// Returns whether the format writes a document even if there are no findings.
+    pub fn is_document(self) -> bool {
+        ReportFormat::from(self).is_document()
+    }
+
     /// Writes a report.
     pub fn write(self, report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.print(&report.into(), out)
+        ReportFormat::from(self).print(&report.into(), out)
+    }
+}
+
+impl From<CheckFormat> for ReportFormat {
+    fn from(format: CheckFormat) -> Self {
+        match format {
+            CheckFormat::Human => Self::Human,
+            CheckFormat::Short => Self::Short,
+            CheckFormat::Json => Self::Json,
+            CheckFormat::Sarif => Self::Sarif,
+            CheckFormat::Github => Self::Github,
+            CheckFormat::Gitlab => Self::Gitlab,
+            CheckFormat::Junit => Self::Junit,
+            CheckFormat::Checkstyle => Self::Checkstyle,
+            CheckFormat::Markdown => Self::Markdown,
+        }
     }
 }
 

@@ -61,7 +61,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
 pub use crate::change::history::Origin;
-pub use crate::compat::check::{CheckView, Show, fingerprints};
+pub use crate::compat::check::{CheckFormat, CheckView, Show, fingerprints};
 pub use crate::compat::diff::{Overview, StackChange};
 pub use crate::compat::drift::{Drift, Drifted, ServiceDrift, StackDrift};
 #[expect(deprecated, reason = "part of the released API")]
@@ -74,9 +74,9 @@ pub(crate) use changes::{
     WrittenVersions,
 };
 pub use changes::{Comparison, View, service_lines};
-pub use check::{About, Again, CheckFormat};
+pub use check::{About, Again};
 pub(crate) use check::{
-    CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
+    CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
 };
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;

@@ -60,18 +60,6 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
     lines
 }
 
-/// Shortens a name to `most` characters by replacing its middle with `…`.
-pub(super) fn cut(name: &str, most: usize) -> String {
-    let length = name.chars().count();
-    if length <= most {
-        return name.to_owned();
-    }
-    let before = most / 2;
-    let after = length - (most - before - 1);
-    let start: String = name.chars().take(before).collect();
-    start + "…" + &name.chars().skip(after).collect::<String>()
-}
-
 /// Escapes `text` and wraps it to `most` columns. `lead` begins the first line and sets the
 /// indentation of the others.
 pub(super) fn wrapped(lead: &str, text: &str, most: usize) -> String {
@@ -102,13 +90,7 @@ pub(super) fn column(names: &[impl AsRef<str>]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{column, cut, either, few, listed, wrap_to, wrapped};
-
-    #[test]
-    fn long_name_is_shortened_in_the_middle() {
-        assert_eq!(cut("monitoring", 10), "monitoring");
-        assert_eq!(cut("monitoring", 7), "mon…ing");
-    }
+    use super::{column, either, few, listed, wrap_to, wrapped};
 
     #[test]
     fn continuation_lines_align_with_the_text() {

@@ -16,7 +16,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::read_text;
 use crate::masking::mask::stream;
-use crate::output::{CheckFormat, CheckOptions, CheckReport, GateReport};
+use crate::output::{CheckOptions, CheckReport, GateReport, ReportFormat};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -93,9 +93,9 @@ impl<'a> CiGate<'a> {
     /// Saves the findings in each format that a CI system reads.
     fn save_annotations(&self, checked: &CheckReport) -> Result<(), Error> {
         for (name, format) in [
-            ("annotations.txt", CheckFormat::Github),
-            ("gl-code-quality-report.json", CheckFormat::Gitlab),
-            ("swarm-plan.xml", CheckFormat::Junit),
+            ("annotations.txt", ReportFormat::Github),
+            ("gl-code-quality-report.json", ReportFormat::Gitlab),
+            ("swarm-plan.xml", ReportFormat::Junit),
         ] {
             let mut text = NoColor::new(Vec::new());
             format.print(checked, &mut text)?;

@@ -12,7 +12,7 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{DeployInputs, is_stdin};
-use crate::output::{CheckFormat, CheckOptions};
+use crate::output::{CheckOptions, ReportFormat};
 use crate::repository::phase::Phase;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety};
@@ -33,7 +33,7 @@ pub(super) fn keep_sound(
     options: CheckOptions,
 ) {
     let _phase = Phase::start("trying the fixes");
-    let format = CheckFormat::from(args.format);
+    let format = ReportFormat::from(args.format);
 
     let is_printed = |it: &Diagnostic| it.severity >= options.least;
     let with_findings = checked.iter().filter(|it| it.diagnostics.iter().any(is_printed));
@@ -53,15 +53,15 @@ pub(super) fn keep_sound(
 /// Whether a report in this format offers the fix of a finding.
 fn is_offered(
     finding: &Diagnostic,
-    format: CheckFormat,
+    format: ReportFormat,
     options: CheckOptions,
     offers_unsafe: bool,
 ) -> bool {
     let Some(fix) = &finding.fix else { return false };
 
     match format {
-        CheckFormat::Json | CheckFormat::Sarif => true,
-        CheckFormat::Human => {
+        ReportFormat::Json | ReportFormat::Sarif => true,
+        ReportFormat::Human => {
             options.again.is_some()
                 && finding.severity >= options.least
                 && (fix.safety == Safety::Safe || offers_unsafe)

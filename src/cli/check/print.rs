@@ -18,7 +18,7 @@ use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
-use crate::output::{Again, CheckFormat, CheckOptions, CheckReport, CheckScope};
+use crate::output::{Again, CheckOptions, CheckReport, CheckScope, ReportFormat};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::phase::Phase;
@@ -28,7 +28,7 @@ use crate::rules::framework::diagnostic::Severity;
 pub(super) struct CheckPrinter<'a> {
     args: &'a Arguments,
     global: &'a Global,
-    format: CheckFormat,
+    format: ReportFormat,
     levels: SeverityThresholds,
     /// The absolute current directory.
     directory: PathBuf,
@@ -145,7 +145,7 @@ impl<'a> CheckPrinter<'a> {
     }
 
     fn is_for_people(&self) -> bool {
-        self.format == CheckFormat::Human
+        self.format == ReportFormat::Human
     }
 
     /// Returns the value that the formats print.

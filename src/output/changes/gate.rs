@@ -15,7 +15,7 @@ use crate::output::changes::terminal::Printer;
 use crate::output::links::WebLinks;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckFormat, CheckOptions, CheckReport, Checked, FindingMetadata, ReportedFinding,
+    CheckOptions, CheckReport, Checked, FindingMetadata, ReportFormat, ReportedFinding,
     ReportedStack, check, fingerprint, place,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -216,7 +216,7 @@ impl GateReport {
             let title = format!("Other findings: {}", finding_counts(levels));
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
-            CheckFormat::Short.print(&others, out)?;
+            ReportFormat::Short.print(&others, out)?;
             let is_folded = change.listed_elsewhere.is_empty();
             check::markdown::add_findings(&others, &title, is_folded, links.top, &mut comment);
         }

@@ -18,9 +18,9 @@ use termcolor::WriteColor;
 
 use crate::output::{checkstyle, github, gitlab, json, junit, sarif, short};
 
-/// The output format of `check`.
+/// A format for findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CheckFormat {
+pub(crate) enum ReportFormat {
     Human,
     Short,
     Json,
@@ -29,26 +29,12 @@ pub enum CheckFormat {
     Gitlab,
     Junit,
     Checkstyle,
-    /// A comment for a pull request.
     Markdown,
 }
 
-impl CheckFormat {
-    /// Every format.
-    pub const ALL: &[Self] = &[
-        Self::Human,
-        Self::Short,
-        Self::Json,
-        Self::Sarif,
-        Self::Github,
-        Self::Gitlab,
-        Self::Junit,
-        Self::Checkstyle,
-        Self::Markdown,
-    ];
-
+impl ReportFormat {
     /// Returns whether the format writes a document even if there are no findings.
-    pub fn is_document(self) -> bool {
+    pub(crate) fn is_document(self) -> bool {
         !matches!(self, Self::Human | Self::Short | Self::Github)
     }
 

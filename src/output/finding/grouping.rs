@@ -119,11 +119,16 @@ impl FindingBlock {
         let differing = other.keys.iter().rev().zip(self.keys.iter().rev());
         let differing = differing.enumerate().find(|(_, (theirs, own))| theirs != own);
         let parent = |block: &Self| block.keys.iter().rev().nth(1).cloned();
+        let file = |block: &Self| block.locations.first().map(|it| it.path.clone());
         let line = |block: &Self| block.locations.first().map(|it| (it.path.clone(), it.line));
 
         match differing {
             Some((0, (key, _))) if parent(self) == parent(other) => Some(key.clone()),
-            _ if other.subject.is_some() && other.subject != self.subject => other.subject.clone(),
+            _ if other.subject.is_some()
+                && (other.subject != self.subject || file(other) != file(self)) =>
+            {
+                other.subject.clone()
+            }
             _ if line(self) == line(other) && self.message != other.message => {
                 Some(other.message.clone())
             }

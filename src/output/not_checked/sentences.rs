@@ -73,9 +73,9 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
     let mut phrases: Vec<_> = phrases.collect();
     let omitted: usize = topics.iter().skip(MAX_REASONS).map(UncheckedTopic::len).sum();
     if omitted > 0 {
-        phrases.push(format!("{} (use -v)", count(omitted, "more input")));
+        phrases.push(format!("and {} (use -v)", count(omitted, "more input")));
     }
-    (!phrases.is_empty()).then(|| format!("Could not read: {}.", listed(&phrases)))
+    (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
 /// Returns the sentence about what an option or a setting would check.

@@ -127,7 +127,9 @@ impl UncheckedTopic<'_> {
     pub(super) fn with_cause(&self) -> String {
         let names: Vec<_> = self.gaps.iter().map(|it| escaped(&it.name)).collect();
         let names = shortened(&names, 1, "and");
+        let reason = escaped(self.reason.as_deref().unwrap_or(self.kind.remedy()));
         match self.kind {
+            GapKind::SkippedFiles => format!("the {} ({reason})", self.subject(1)),
             GapKind::PartialStack => {
                 format!("the files that the deploy might add to {names} (not found)")
             }
@@ -135,10 +137,7 @@ impl UncheckedTopic<'_> {
                 format!("{names} (its hostnames or its syntax are not understood)")
             }
             GapKind::Files => format!("{names} (not found, and assumed to exist at deploy time)"),
-            _ => format!(
-                "{names} ({})",
-                escaped(self.reason.as_deref().unwrap_or(self.kind.remedy()))
-            ),
+            _ => format!("{names} ({reason})"),
         }
     }
 

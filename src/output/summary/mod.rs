@@ -160,12 +160,8 @@ fn suppressed(report: &CheckReport) -> Option<String> {
 /// Names the files if there is one stack. Otherwise counts the stacks, as in `2 of 5 stacks`.
 fn extent(report: &CheckReport) -> String {
     let [stack] = &report.stacks[..] else {
-        // A finding in a shared file is listed once, but all stacks with its labels have it.
-        let labels: IndexSet<_> = printed(report).flat_map(|it| &it.mark.listing.labels).collect();
-        let has_findings = |stack: &&ReportedStack| {
-            stack.findings().any(|it| it.severity >= report.options.least)
-                || labels.contains(&stack.label())
-        };
+        let has_findings =
+            |stack: &&ReportedStack| stack.findings().any(|it| it.severity >= report.options.least);
         let affected = report.stacks.iter().filter(has_findings).count();
         let all = count(report.stacks.len(), "stack");
         let is_partial = affected > 0 && affected < report.stacks.len();

@@ -87,9 +87,6 @@ pub(crate) const TRAITS: Traits =
 
 const BY_HAND: &str = "check by hand which services need it";
 
-/// The most reasons that the line of a `?` names, besides the changed files.
-const MAX_NAMED: usize = 3;
-
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     let stack = deployment.stack;
