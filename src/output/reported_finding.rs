@@ -6,7 +6,7 @@ use swarm_plan_core::plan::{Cause, Plan, Problem};
 
 use crate::analysis::outcome;
 use crate::analysis::verdict::{Entry, Weight};
-use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint, OwnNames};
 use crate::output::status_symbols::Sign;
 use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
@@ -25,8 +25,7 @@ pub(crate) struct ReportedFinding {
     pub line: usize,
     /// Starts at 1, in characters.
     pub column: usize,
-    /// The keys that lead to its location.
-    pub keys: Vec<String>,
+    pub names: OwnNames,
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
     pub breaks: bool,
     pub weight: Weight,
@@ -118,8 +117,7 @@ impl ReportedFinding {
         FindingBlock {
             rule: Some(self.rule),
             locations: vec![location],
-            subject: self.service.clone().or_else(|| self.removed_service.clone()),
-            keys: self.keys.clone(),
+            names: self.names.clone(),
             services: Vec::from_iter(self.service.clone()),
             named_services: self.named_services.clone(),
             conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),

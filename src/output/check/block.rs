@@ -4,7 +4,7 @@ use swarm_plan_core::source::Span;
 
 use crate::analysis::verdict::Reason;
 use crate::output::check::{CheckReport, ListedFinding};
-use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint, OwnNames};
 use crate::output::outline::Outlines;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::Severity;
@@ -50,12 +50,16 @@ impl ListedFinding<'_> {
         FindingBlock {
             rule: Some(finding.rule),
             locations: vec![FindingLocation::of(stack.sources, span)],
-            subject: finding.service.clone().or_else(|| facts.removed_service.clone()),
-            keys: Outlines::of(&stack).keys(span),
+            names: OwnNames::of(finding, facts, span, stack.sources),
             services: Vec::from_iter(finding.service.clone()),
             named_services: facts.named_services.clone(),
             ..FindingBlock::new(finding.severity, &finding.message)
         }
+    }
+
+    /// Returns the keys that lead to a `span` of the finding. This reads the whole file.
+    pub(in crate::output) fn keys_at(self, span: Span) -> Vec<String> {
+        Outlines::of(&self.stack.masked()).keys(span)
     }
 
     /// Whether the finding fails this command, or will fail a CI job.

@@ -10,7 +10,7 @@ use swarm_plan_core::source::Span;
 use termcolor::WriteColor;
 
 use crate::output::check::{CheckReport, ListedFinding};
-use crate::output::finding::{FindingBlock, Remedy, Snippet, drop_repeated_notes, group};
+use crate::output::finding::{FindingBlock, OwnNames, Remedy, Snippet, drop_repeated_notes, group};
 use crate::output::summary::finding_counts;
 use crate::output::text::few;
 use crate::rules::framework::assumption::Assumption;
@@ -107,8 +107,10 @@ impl<'a> Listing<'a> {
 /// these must fit the others too.
 fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
     let (mark, facts) = (finding.mark, &finding.mark.facts);
-    let help = finding.unmasked().help.clone().unwrap_or_default();
-    let remedy = Remedy::new(Some(finding.rule), finding.severity, help);
+    let diagnostic = finding.unmasked();
+    let names = OwnNames::of(diagnostic, facts, diagnostic.span, finding.stack.unmasked().sources);
+    let help = diagnostic.help.as_deref().unwrap_or_default();
+    let remedy = Remedy::new(Some(finding.rule), finding.severity, help, &names);
     let context = (mark.listing.is_new, facts.is_error_in_diff, &mark.only_in);
     (remedy, context, facts.essential_notes().len(), facts.intentional_name())
 }
@@ -122,9 +124,19 @@ fn block_of_group<'a>(
     let places = once(first).chain(rest.iter().copied()).flat_map(places_of);
     let others: Vec<_> = places.skip(1).collect();
 
-    let mut block = first.block(report);
-    let mentions = others.into_iter().map(|(finding, span)| finding.mention_at(span));
-    block.name_others(mentions, report.options.shows_all);
+    // With `-v`, the others only repeat the finding, and can be too many to look up their keys.
+    let shows_all = report.options.shows_all;
+    let needs_keys = !shows_all && !others.is_empty();
+    let with_keys = |mut block: FindingBlock, finding: ListedFinding, span| {
+        if needs_keys {
+            block.names.keys = finding.keys_at(span);
+        }
+        block
+    };
+
+    let mut block = with_keys(first.block(report), first, first.unmasked().span);
+    let mentions = others.into_iter().map(|(it, span)| with_keys(it.mention_at(span), it, span));
+    block.name_others(mentions, shows_all);
     block
 }
 

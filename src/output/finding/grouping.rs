@@ -5,7 +5,7 @@ use std::hash::Hash;
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::output::finding::{FindingBlock, OtherPlace};
+use crate::output::finding::{FindingBlock, OtherPlace, OwnNames};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -17,25 +17,29 @@ const MAX_OTHERS: usize = 4;
 pub(in crate::output) struct Remedy {
     rule: Option<&'static str>,
     severity: Severity,
-    /// `None` if the rule states that all its findings have one remedy.
+    /// The help without the names of its finding. `None` if the rule states that all its findings have one remedy.
     help: Option<String>,
 }
 
 impl Remedy {
-    /// Returns the remedy of a finding with this `help`.
+    /// Returns the remedy of a finding with this `help` and these `names`.
     pub(in crate::output) fn new(
         rule: Option<&'static str>,
         severity: Severity,
-        help: String,
+        help: &str,
+        names: &OwnNames,
     ) -> Self {
-        let has_one_remedy = rule.is_some_and(|it| rules::traits(it).has_one_remedy);
-        Self { rule, severity, help: (!has_one_remedy).then_some(help) }
+        Self { rule, severity, help: (!has_one_remedy(rule)).then(|| names.removed_from(help)) }
     }
 
     fn of_block(block: &FindingBlock) -> Self {
         let help = block.help.iter().map(|it| it.text.clone() + &it.commands.concat());
-        Self::new(block.rule, block.severity, help.collect())
+        Self::new(block.rule, block.severity, &help.collect::<String>(), &block.names)
     }
+}
+
+fn has_one_remedy(rule: Option<&str>) -> bool {
+    rule.is_some_and(|it| rules::traits(it).has_one_remedy)
 }
 
 /// Groups items by their keys, in order of first appearance. Each group is its first item and the rest.
@@ -113,27 +117,14 @@ impl FindingBlock {
         self.omitted_others = all - named;
     }
 
-    /// Returns what tells an `other` finding from this one: its key if that has the same role, as two variables do,
-    /// or else its service, or the key that it is under.
+    /// Returns what tells an `other` finding from this one. That is its whole message if a name is not enough.
     fn subject_of(&self, other: &Self) -> Option<String> {
-        let differing = other.keys.iter().rev().zip(self.keys.iter().rev());
-        let differing = differing.enumerate().find(|(_, (theirs, own))| theirs != own);
-        let parent = |block: &Self| block.keys.iter().rev().nth(1).cloned();
-        let file = |block: &Self| block.locations.first().map(|it| it.path.clone());
-        let line = |block: &Self| block.locations.first().map(|it| (it.path.clone(), it.line));
-
-        match differing {
-            Some((0, (key, _))) if parent(self) == parent(other) => Some(key.clone()),
-            _ if other.subject.is_some()
-                && (other.subject != self.subject || file(other) != file(self)) =>
-            {
-                other.subject.clone()
-            }
-            _ if line(self) == line(other) && self.message != other.message => {
-                Some(other.message.clone())
-            }
-            Some((_, (key, _))) if other.subject.is_none() => Some(key.clone()),
-            _ => None,
+        let statement = |block: &Self| block.names.removed_from(&block.message);
+        let is_other_side = other.conflict.is_some() && other.conflict == self.conflict;
+        if has_one_remedy(self.rule) || is_other_side || statement(self) == statement(other) {
+            other.names.difference_from(&self.names, &other.message)
+        } else {
+            Some(other.message.clone())
         }
     }
 }

@@ -5,11 +5,13 @@
 
 mod grouping;
 mod markdown;
+mod names;
 mod snippet;
 mod terminal;
 
 pub(super) use grouping::{Remedy, group};
 pub(crate) use grouping::{drop_repeated_notes, group_by_remedy};
+pub(crate) use names::OwnNames;
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
@@ -38,10 +40,7 @@ pub(crate) struct FindingBlock {
     pub message: String,
     pub rule: Option<&'static str>,
     pub locations: Vec<FindingLocation>,
-    /// What the finding is about, usually its service.
-    pub subject: Option<String>,
-    /// The keys that lead to its location, such as `services`, `db`, `environment` and `PASSWORD`.
-    pub keys: Vec<String>,
+    pub names: OwnNames,
     /// The services that have the problem.
     pub services: Vec<String>,
     /// The services that the message already names.
@@ -164,8 +163,7 @@ impl FindingBlock {
             message: message.into(),
             rule: None,
             locations: Vec::new(),
-            subject: None,
-            keys: Vec::new(),
+            names: OwnNames::default(),
             services: Vec::new(),
             named_services: Vec::new(),
             stacks: Vec::new(),

@@ -82,10 +82,7 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
 pub(in crate::output) fn offline_limits(gaps: &NotChecked) -> Option<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
-    let needs_swarm = topics.iter().any(|it| place(it.kind) == Place::Swarm);
-    let swarm = needs_swarm.then(|| ("your swarm".to_owned(), "--live"));
-
-    let mut with_options = Vec::from_iter(swarm);
+    let mut with_options = Vec::from_iter(swarm_subject(&topics).map(|it| (it, "--live")));
     let mut others = Vec::new();
     for topic in topics.iter().filter(|it| place(it.kind) == Place::Limit) {
         match topic.kind {
@@ -104,4 +101,20 @@ pub(in crate::output) fn offline_limits(gaps: &NotChecked) -> Option<String> {
     });
     let phrases: Vec<_> = phrases.chain(others).collect();
     (!phrases.is_empty()).then(|| format!("Not checked: {}.", listed(&phrases)))
+}
+
+/// Says what only the running swarm knows. Objects are named by their kinds if nothing else about it is open.
+fn swarm_subject(topics: &[UncheckedTopic]) -> Option<String> {
+    let of_swarm = topics.iter().filter(|it| place(it.kind) == Place::Swarm);
+    let nouns = of_swarm.map(|topic| match topic.kind {
+        GapKind::ExternalNetworks => Some("networks"),
+        GapKind::ExternalSecrets => Some("secrets"),
+        GapKind::ExternalConfigs => Some("configs"),
+        _ => None,
+    });
+    match nouns.collect::<Option<Vec<_>>>() {
+        None => Some("your swarm".to_owned()),
+        Some(nouns) if nouns.is_empty() => None,
+        Some(nouns) => Some(format!("your swarm's external {}", listed(&nouns))),
+    }
 }

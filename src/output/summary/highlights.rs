@@ -5,7 +5,6 @@ use swarm_plan_core::plural::count;
 
 use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
-use crate::output::outline::Outlines;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::id;
 
@@ -29,8 +28,7 @@ pub(super) fn sentence(report: &CheckReport) -> Option<String> {
 /// Names the first secret that is passed through a variable, and counts the others.
 fn secrets(findings: &[ListedFinding]) -> Option<String> {
     let first = findings.first()?;
-    let stack = first.stack.masked();
-    let name = Outlines::of(&stack).keys(first.masked().span).pop()?;
+    let name = first.keys_at(first.unmasked().span).pop()?;
 
     // Several services can get the same secret.
     let messages: IndexSet<_> = findings.iter().map(|it| &it.unmasked().message).collect();

@@ -10,7 +10,7 @@ use crate::change::LooseFinding;
 use crate::change::weigh::weigh_alone;
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
-use crate::output::finding::FindingLocation;
+use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::outline::Outlines;
 use crate::output::{self, Checked, ReportedFinding, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
@@ -125,12 +125,14 @@ fn describe_one(
     finding.diagnostic = masked;
 
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
+    let mut names = OwnNames::of(&finding, original, finding.span, sources);
+    names.keys = keys;
     ReportedFinding {
         finding,
         path,
         line,
         column,
-        keys,
+        names,
         breaks: weight.effect().is_certain_failure(),
         weight,
         copies: original.copies(sources),

@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
+    Traits { has_one_remedy: true, can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
 
 /// The number of attempts that a service rarely uses up between two deploys.
 const MANY_ATTEMPTS: u64 = 10;

@@ -68,7 +68,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { has_one_remedy: true, can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let nodes = &stack.surroundings.nodes;

@@ -31,8 +31,6 @@ impl Problem {
             let verb = if finding.breaks { "will" } else { "might" };
             let routes = few(&finding.outages);
             block.message = format!("{routes} {verb} go down: {}", block.message);
-            block.subject = Some(routes);
-            block.keys.clear();
         }
         Self { weight: finding.weight, finding: Some(finding), block }
     }

@@ -24,8 +24,8 @@ pub(crate) struct Traits {
     pub(crate) is_of_pending: bool,
     /// Whether findings with the same message have one cause, such as a missing file, and are merged.
     pub(crate) has_one_cause: bool,
-    /// Whether the help of one finding shows how to fix the others, although it has other names or values. Reports
-    /// then make one block of them all. Otherwise only findings with the same help share a block.
+    /// Whether the help of one finding shows how to fix the others, although they have other values. Reports then
+    /// make one block of them all. Otherwise the helps must be equal, apart from the service and the reported text.
     pub(crate) has_one_remedy: bool,
     /// Whether the findings can suggest a spelling.
     pub(crate) suggests_spelling: bool,

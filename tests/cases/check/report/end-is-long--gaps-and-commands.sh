@@ -1,4 +1,4 @@
-# Below the verdict, each kind of unchecked input has one entry that fits the terminal, and one line has a command. `-v` has the rest.
+# Above the verdict, the unchecked inputs share one sentence that fits the terminal, and one line has a command. `-v` has the rest.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -14,7 +14,8 @@ END
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 export COLUMNS=80
 run check; says '✗ 1 error'; once 'swarm-plan '; lacks THE_VERY_LAST
-gaps=$(sed '1,/^Not checked:/d' <<< "$out")
-[ "$(grep -c '^  [^ ]' <<< "$gaps")" = 4 ] || fail 'four kinds of unchecked input do not have four entries'
+says 'Not checked: your swarm \(use --live\), images \(--images\) and 4 variables \(--env-file\)'
+gaps=$(sed -n '/^Not checked:/,$p' <<< "$out")
+[ "$(wc -l <<< "$gaps")" = 4 ] || fail 'the closing paragraph does not have four lines'
 ! grep -E '.{81}' <<< "$gaps" || fail 'a line is too long'
-run check -v; says 'check --fix.*swarm-plan rules.*THE_VERY_LAST.*given'
+run check -v; says 'THE_VERY_LAST.*given.*check --fix.*swarm-plan rules'

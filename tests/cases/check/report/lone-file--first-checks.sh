@@ -32,4 +32,4 @@ services:
     deploy: {replicas: 1}
 volumes: {data: {}}
 END
-run check; says 'if you add a node, `db` might start there with an empty volume'
+run check -v; says 'if you add a node, `db` might start there with an empty volume'

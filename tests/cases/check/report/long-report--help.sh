@@ -1,4 +1,4 @@
-# A long report shows the help once for each rule with errors, including the rules whose findings it only counts.
+# A long report shows the help once for each rule with errors.
 . "$LIB/lib.sh"
 for name in a b c d e f g h i j k; do
 put $name/stack.yml <<END
@@ -11,4 +11,4 @@ END
 done
 run check; exits 1
 says 'help: did you mean `replicas`'; lacks 'did you mean.*did you mean'
-says 'SECURITY.*\(11 findings\).*secret-in-environment = help:'; lacks Kx9
+says 'rule: secret-in-environment .* = help: .* and 6 more'; lacks Kx9

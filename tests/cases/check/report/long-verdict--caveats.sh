@@ -1,4 +1,4 @@
-# Secrets and assumed nodes have their own lines below the verdict.
+# Secrets and the limits have their own lines above the verdict. `-v` says what was assumed.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
@@ -10,5 +10,6 @@ services:
 volumes: {data: {}}
 END
 commit
-run check; says 'value of .POSTGRES_PASSWORD'; says 'images use --images'; says 'assumed one node'
+run check -v; says 'assumed one node'
+run check; says 'POSTGRES_PASSWORD is passed through a variable'; says 'images \(--images\)'
 out=$(grep 'no errors or warnings' <<< "$out"); lacks 'POSTGRES_PASSWORD|assumed|images'

@@ -28,7 +28,7 @@ secrets: {password: {external: true}}
 volumes: {data: {}}
 YAML
 commit
-run check; exits 0; says 'no problems'
+run check; exits 0; says 'no errors or warnings'
 
 # mistake EDIT FILE: makes this the only change.
 mistake() { git checkout -q .; sed -i "$1" "$2"; }
@@ -36,7 +36,7 @@ mistake() { git checkout -q .; sed -i "$1" "$2"; }
 mistake /node.hostname/d stack.yml
 run check; says 'warning: if `db` starts on another node, its volume `data` will be empty'
 rm nodes.yml
-run check; says 'if you add a node, `db` might start there with an empty volume'
+run check -v; says 'if you add a node, `db` might start there with an empty volume'
 
 mistake s/x86_64/amd64/ stack.yml
 run check; exits 1; says 'report the architecture `x86_64`'

@@ -14,8 +14,8 @@ run check
 plain=$out
 run check --show stacks
 [ "$out" != "$plain" ] || fail "--show stacks adds nothing"
-says 'STACK ERRORS WARNINGS INFO shop 1 0 [0-9]+ wiki 1 0'
+says 'shop: 1 error.* wiki: 1 error'
 
-# A stack without findings has a row too.
+# A stack without findings has a line too.
 sed -i /portz/d wiki.yml
-run check --show stacks; says 'wiki 0 0'
+run check --show stacks; says 'wiki: no findings'

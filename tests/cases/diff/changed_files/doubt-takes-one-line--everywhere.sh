@@ -12,7 +12,7 @@ END
 echo '{"web": "1.4"}' > releases.json
 commit
 echo '{"web": "2.0"}' > releases.json
-run check --new --fail-on warning; exits 0; says '^\? shop: .releases.json., which deploy.sh uses when it sets .TAG., has changed, but was not checked $'
+run check --new --fail-on warning; exits 0; says '^Changed, but not checked: releases.json, which deploy.sh uses when it sets .TAG.\. \? no new problems in shop; 1 changed file was not checked $'
 run check --new --format github; silent
 run diff HEAD --fail-on warning; exits 0; verdict '?'; says '^Changed, but not checked: releases'; lacks help
 run diff HEAD --format markdown; says '^### ❔ 1 changed file'

@@ -11,4 +11,4 @@ END
 commit
 git mv mail post
 sed -i /privileged/d post/stack.yml; git add -A
-hook post/stack.yml; exits 0; says 'no new problems.*fixes 1 problem.*1 existing error'
+hook post/stack.yml; exits 0; says 'no new problems.*1 existing error.*fixes 1 problem'

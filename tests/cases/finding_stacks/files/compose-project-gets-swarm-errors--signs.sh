@@ -1,7 +1,7 @@
 # Each sign for Compose outweighs `replicas`. An argument, a key for Swarm or a deploy by hand outweighs the sign.
 . "$LIB/lib.sh"
 app() { printf '%b\n' "${1:-#}" 'services:\n  web:\n    image: example/web:1.4\n    pull_policy: always\n    deploy:\n      replicas: 2' "      ${2:-}" | put app/compose.yml; }
-skipped() { run check; exits 0; says 'app/compose.yml written for Docker Compose'; }
+skipped() { run check -v; exits 0; says 'app/compose.yml: written for Docker Compose'; }
 echo 'services: {db: {image: "example/db:1.0"}}' | put stack.yml
 app; run check; exits 1
 app '# docker compose up -d'; skipped

@@ -6,6 +6,6 @@ printf 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    - name: a\n      im
 printf 'grafana:\n  enabled: true\n  image: example/grafana:1\n' | put helm/metrics-stack.yaml
 printf 'provider:\n  name: openfaas\nfunctions:\n  resize:\n    image: example/resize:1\n' | put faas/stack.yml
 printf 'name: logs\nservices:\n  logs:\n    image: example/logs:1\n' | put logs-stack.yml
-run check; exits 0; says 'logs-stack\.yml written for Docker Compose'
+run check -v; exits 0; says 'logs-stack\.yml: written for Docker Compose'
 echo '    enviroment: {A: b}' >> logs-stack.yml
 run check; exits 1; says enviroment

@@ -13,7 +13,7 @@ check_with() { printf '%b\n' "$2" | put "$1"; run check; rm "$1"; }
 
 check_with deploy.sh "docker config inspect site_v2 || $create\n$deploy"; exits 0
 check_with deploy.sh "docker config create site_\$VERSION site.conf\n$deploy"; exits 0
-check_with deploy.sh "docker config create \$NAME site.conf\n$deploy"; exits 0; says 'Not checked.*site'
+check_with deploy.sh "docker config create \$NAME site.conf\n$deploy"; exits 0; says 'Not checked.*external configs'
 check_with Makefile "deploy: configs\n\t$deploy\nconfigs:\n\t$create"; exits 0
 check_with .github/workflows/deploy.yml "jobs:\n  one:\n    steps: [run: $create]\n  two:\n    needs: one\n    steps: [run: $deploy]"; exits 0
 check_with site.yml "- hosts: managers\n  tasks:\n    - docker_config: {name: site_v2, data: x}\n    - command: $deploy"; exits 0

@@ -1,4 +1,4 @@
-# The hook prints a comment for each intentional change, warns that CI will fail, and wraps under pre-commit.
+# The hook prints the comment for an intentional change that CI will fail, warns about that, and wraps under pre-commit.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -17,10 +17,11 @@ sed -i 's/:16/:17/; /mailer/d; /worker/d' stack.yml; git add -A
 COLUMNS='' PRE_COMMIT=1 hook stack.yml; exits 0
 ! grep -E '.{81}' <<< "$out" || fail 'a line is wider than 80 columns'
 says 'report this as an error'; lacks 'as an error.*as an error'
-says 'service rm shop_mailer'; says 'service rm shop_worker'
+says 'service rm shop_mailer'; says 'shop_worker'; once 'swarm-plan: ignore'
 lacks '\| services:|swarm-plan rules|info-level'
 
-# Paste each comment above the line that the report names.
+# A finding that fails the hook has its comment too. Paste each above the line that the report names.
+hook --fail-on warning stack.yml; exits 1
 awk 'NR == FNR { if (/above line/) line = $NF + 0; if (/# swarm-plan/) above[line] = above[line] $0 "\n"; next }
      { print above[FNR] $0 }' - stack.yml <<< "$out" > "$HOME/stack.yml"
 cp "$HOME/stack.yml" stack.yml; git add -A

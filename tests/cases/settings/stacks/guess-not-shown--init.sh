@@ -4,7 +4,8 @@ for it in ledger wiki; do printf 'services:\n  web:\n    image: example/web:1.4\
 printf 'services:\n  web:\n    image: example/web:1.4\n' | tee gate.yml > live.yml.in
 echo 'docker stack deploy --prune -c gate.yml edge' > deploy.sh
 commit
-run check; exits 1; says 'stack names `ledger` and `wiki` were inferred from.*no deploy script.*run `swarm-plan init`'; says 'live\.yml\.in'
+run check -v; says 'stack names `ledger` and `wiki` were inferred from.*no deploy script.*run `swarm-plan init`'
+run check; exits 1; says 'live\.yml\.in'
 says 'placeholders.*rewritten-by'; lacks 'rewritten-by.*rewritten-by'; says '\.gitignore'
 
 run init; exits 0
@@ -15,4 +16,4 @@ run init; says 'kept .*discover = false'
 
 sed -i -e '/^# discover/,/^# ]/s/^# //' -e '1i placeholders = ["COPIES"]' swarm-plan.toml
 echo live.env > .gitignore
-run check; exits 0; says '3 stacks'; lacks 'inferred from|rewritten-by|gitignore'
+run check -v; exits 0; says '3 stacks'; lacks 'inferred from|rewritten-by|gitignore'

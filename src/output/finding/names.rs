@@ -1,0 +1,62 @@
+//! The names that tell a finding from others of its rule.
+
+use swarm_plan_core::source::{Sources, Span};
+
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
+
+/// No message quotes a longer part of a file in full.
+const MAX_QUOTED: usize = 200;
+
+/// What a rule states about a finding besides its texts: the service, and the place.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct OwnNames {
+    /// What the finding is about, usually its service.
+    pub subject: Option<String>,
+    /// The keys that lead to its place, such as `services`, `db`, `environment` and `PASSWORD`. Can be empty.
+    pub keys: Vec<String>,
+    /// The text at its place. It can be a secret, so it is printed only if the masked message has it.
+    text: Option<String>,
+}
+
+impl OwnNames {
+    /// Returns the names of a finding at a `span`, without the keys.
+    pub(in crate::output) fn of(
+        finding: &Diagnostic,
+        facts: &Finding,
+        span: Span,
+        sources: &Sources,
+    ) -> Self {
+        let text = sources.get(span.source).text.get(span.range());
+        let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
+        Self {
+            subject: finding.service.clone().or_else(|| facts.removed_service.clone()),
+            keys: Vec::new(),
+            text: text.map(str::to_owned),
+        }
+    }
+
+    /// Takes the names out of a message or a help, so that it can be compared with that of another finding.
+    pub(super) fn removed_from(&self, sentence: &str) -> String {
+        let names = self.text.iter().chain(&self.subject).filter(|it| !it.is_empty());
+        // A full name, such as `shop_db`, ends with the key of the service.
+        names.fold(sentence.to_owned(), |rest, name| {
+            rest.replace(&format!("`{name}`"), "``").replace(&format!("_{name}`"), "_`")
+        })
+    }
+
+    /// Returns what tells the finding with these names and this `message` from the `first` of its group: the text that
+    /// it quotes, its key if that has the same role, as two variables do, its service, or the key that it is under.
+    pub(super) fn difference_from(&self, first: &Self, message: &str) -> Option<String> {
+        let is_quoted = |text: &&String| message.contains(&format!("`{text}`"));
+        let quoted = self.text.as_ref().filter(is_quoted).filter(|_| self.text != first.text);
+
+        let mut keys = self.keys.iter().rev().zip(first.keys.iter().rev());
+        let key = keys.clone().next().filter(|(own, other)| own != other);
+        let has_same_parent = self.keys.iter().rev().nth(1) == first.keys.iter().rev().nth(1);
+        let sibling = if has_same_parent { key.map(|(own, _)| own) } else { None };
+        let enclosing = keys.find(|(own, other)| own != other).map(|(own, _)| own);
+
+        quoted.or(sibling).or(self.subject.as_ref()).or(enclosing).cloned()
+    }
+}
