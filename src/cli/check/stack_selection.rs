@@ -338,7 +338,9 @@ impl StackSelection {
 
     /// Adds the stacks named `word`. Returns `false` if it is the path of a file, and fails if it is neither.
     fn add_named(&mut self, word: &Path, projects: &mut OpenProjects) -> Result<bool, Error> {
-        if word.extension().is_some() || choose::is_file(word) {
+        // A label can name a file, as in `shop (stack.eu.yml)`.
+        let is_label = word.to_string_lossy().ends_with(')');
+        if word.extension().is_some() && !is_label || choose::is_file(word) {
             return Ok(false);
         }
 
