@@ -250,7 +250,7 @@ fn quotes_dockers_open_error_only_if_docker_would_print_it() {
             format!("{GOOD}configs: {{a: {{file: {file}}}}}\n"),
         ] {
             fs::write(folder.join("stack.yml"), text).unwrap();
-            let done = finish(command(&folder, &["check", "stack.yml"]));
+            let done = finish(command(&folder, &["check", "stack.yml", "--show", "all"]));
             let words: Vec<_> = done.out.split_whitespace().collect();
             let quotes_docker = words.join(" ").contains("Docker's error: open /");
             assert_eq!((done.code, quotes_docker), (1, quoted), "{file}: {}", done.out);

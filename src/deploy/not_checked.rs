@@ -34,7 +34,6 @@ impl DeployInputs {
         let mut gaps = NotChecked::default();
         self.add_external_objects(stack, &mut gaps);
         self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
-        self.add_unknown_firewalls(&mut gaps);
         self.add_unread_images(stack, sources, &mut gaps);
         self.add_unread_files(stack, sources, &mut gaps);
         self.add_unread_routing(stack, &mut gaps);
@@ -72,7 +71,7 @@ impl DeployInputs {
     }
 
     /// Adds the required ports if no firewall is described, although there is an inventory or the user asks for them.
-    fn add_unknown_firewalls(&self, gaps: &mut NotChecked) {
+    pub(super) fn add_unknown_firewalls(&self, gaps: &mut NotChecked) {
         let rule = &required_port_closed::RULE;
         let levels = &self.deploy.levels;
         let mut nodes = self.cluster.iter().flat_map(|it| &it.nodes);

@@ -16,9 +16,8 @@ fn a_baseline_accepts_only_existing_findings() {
     fs::write(path.join("base.json"), &saved.stdout).unwrap();
     let check = ["check", "--baseline", "base.json", "--format", "human"];
     let output = run(path, &check);
-    let expected = "✓ no problems found in 2 stacks\n  2 findings are already in the baseline.\n";
-    let (verdict, _) = out(&output).split_once("  The stack names").unwrap();
-    assert_eq!((code(&output), verdict), (0, expected), "{}", err(&output));
+    let expected = "2 findings are already in the baseline.\nNot checked: images (use --images).\n✓ no problems found in 2 stacks\n";
+    assert_eq!((code(&output), out(&output)), (0, expected), "{}", err(&output));
 
     let more = format!("# moved\n{latest}    imaeeg: y\n");
     fs::write(path.join("stack.yml"), more).unwrap();
@@ -248,7 +247,7 @@ fn a_repeated_finding_lists_only_its_first_locations() {
     let dir = folder(&[("stack.yml", &format!("services:\n{services}"))]);
     let output = run(dir.path(), &["check"]);
     let text = out(&output).split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(text.contains("7 (`s5`) and 34 more"), "{text}");
+    assert!(text.contains("stack.yml:6 (s4) and 35 more"), "{text}");
     let lines = run(dir.path(), &["check", "--format", "short"]);
     assert!(out(&lines).lines().count() >= 40);
 }

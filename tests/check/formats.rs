@@ -161,9 +161,7 @@ fn sarif_counts_utf_16_and_escapes_paths() {
 fn suppressed_findings_appear_only_in_formats_that_support_them() {
     assert!(typical().report(CheckFormat::Junit).contains("the old cluster reads it"));
     assert!(
-        typical()
-            .report(CheckFormat::Human)
-            .ends_with(" in stack.yml\n  2 findings are ignored by comments.\n")
+        typical().report(CheckFormat::Human).contains("\n2 findings are ignored by comments.\n✗ ")
     );
     for format in [
         CheckFormat::Gitlab,

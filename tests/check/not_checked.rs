@@ -1,4 +1,4 @@
-//! Tests the section "Not checked".
+//! Tests the sentences about what was not checked, and the table that `--show all` has instead.
 
 use crate::support::{Repository, repository};
 
@@ -8,7 +8,8 @@ const SCRIPT: (&str, &str) = ("deploy.sh", "docker stack deploy -c stack.yml sho
 const WITH_SECRET: &str = "    secrets: [key]\nsecrets: {key: {external: true}}\n";
 
 fn section(report: &str) -> Vec<&str> {
-    report.split_once("\nNot checked:\n").map_or(Vec::new(), |it| it.1.lines().collect())
+    let rest = report.split_once("Not checked:\n").map_or("", |it| it.1);
+    rest.lines().take_while(|it| !it.is_empty()).collect()
 }
 
 /// Returns the first line of each topic in the section.
@@ -19,7 +20,7 @@ fn topics(report: &str) -> Vec<&str> {
 #[test]
 fn usual_gaps_take_one_line() {
     let folder = repository(&[("stack.yml", PLAIN)]);
-    let verdict = "✓ no problems found in stack.yml\n\nNot checked: images (use --images to query their registries)\n";
+    let verdict = "Not checked: images (use --images).\n✓ no problems found in stack.yml\n";
     assert_eq!(folder.run("check").out, verdict);
     let gaps = folder.json("check")["not_checked"].clone();
     assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));
@@ -30,13 +31,12 @@ fn the_hook_says_nothing_about_usual_gaps() {
     let folder = repository(&[("stack.yml", PLAIN)]);
     assert_eq!(folder.run("check --changed stack.yml").out, "✓ no problems found in stack.yml\n");
     folder.write("stack.yml", format!("{PLAIN}{WITH_SECRET}"));
-    let report = folder.run("check --changed stack.yml").out;
-    let line = "\nNot checked: external secret key (use --live to check that it exists, or list it under `secrets` in\n  nodes.yml)\n";
-    assert!(report.ends_with(line), "{report}");
+    assert_eq!(folder.run("check --changed stack.yml").out, "✓ no problems found in stack.yml\n");
+    assert_eq!(folder.json("check --changed stack.yml")["not_checked"][0]["names"][0], "key");
 }
 
 #[test]
-fn each_topic_has_a_short_line_with_its_own_remedy() {
+fn unread_files_are_kept_apart_from_the_limits() {
     let variables: String =
         (0..50).map(|it| format!("      V{it}: ${{A_VARIABLE_WITH_A_LONG_NAME_{it}}}\n")).collect();
     let stack = format!("{PLAIN}    environment:\n{variables}{WITH_SECRET}");
@@ -48,35 +48,38 @@ fn each_topic_has_a_short_line_with_its_own_remedy() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "  skipped file live.yml                                an override file, but no deploy command shows",
-        "                                                       its base file; to check it, pass it as an",
-        "                                                       argument",
-        "  external secret key                                  use --live to check that it exists, or list",
-        "                                                       it under `secrets` in nodes.yml",
-        "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file to supply values",
-        "  images                                               use --images to query their registries",
-        "  skipped file examples/compose.yml                    the path suggests a sample, a test or a copy",
+        "Could not read: the skipped file live.yml (an override file, but no deploy command shows its base file).",
+        "Not checked: your swarm's external secrets (use --live), images (--images) and 50 variables (--env-file).",
+        "✓ no problems found in stack.yml",
     ];
-    assert_eq!(section(&report), expected);
+    assert_eq!(report.lines().collect::<Vec<_>>(), expected);
+
+    let report = folder.run("check --show all").out;
+    for name in ["live.yml", "secret key", "A_VARIABLE_WITH_A_LONG_NAME_49", "examples/compose.yml"]
+    {
+        assert!(section(&report).concat().contains(name), "{report}");
+    }
 }
 
 #[test]
 fn samples_come_after_the_gaps_that_can_hide_a_failure() {
     let stack = format!("{PLAIN}{WITH_SECRET}");
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("examples/compose.yml", PLAIN)]);
-    let report = folder.run("check").out;
+    let report = folder.run("check --show all").out;
     let lines = topics(&report);
     assert!(lines[0].contains("secret key") && lines[2].contains("examples/"), "{report}");
 }
 
 #[test]
-fn a_long_name_does_not_widen_the_section() {
+fn a_long_name_does_not_widen_the_table() {
     for length in [40, 70, 95, 200] {
         let path = format!("examples/{}/compose.yml", "a".repeat(length));
-        let report = repository(&[SCRIPT, ("stack.yml", PLAIN), (&path, PLAIN)]).run("check").out;
-        let lines = section(&report);
-        assert!(lines.iter().all(|it| it.chars().count() <= 100), "{report}");
-        assert!(report.contains("a/compose.yml") && lines.len() <= 3, "{report}");
+        let folder = repository(&[SCRIPT, ("stack.yml", PLAIN), (&path, PLAIN)]);
+        let report = folder.run("check --show all").out;
+        let (long, others): (Vec<_>, Vec<_>) =
+            section(&report).into_iter().partition(|it| it.contains(&path));
+        assert_eq!(long.len(), 1, "{report}");
+        assert!(others.iter().all(|it| it.chars().count() <= 100), "{report}");
     }
 }
 
@@ -86,10 +89,9 @@ fn ports_names_what_can_hide_a_port() {
     let overlay = ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n");
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("nodes.yml", NODES), overlay]);
     let report = folder.run("ports").out;
-    let lines = topics(&report);
-    assert!(lines.len() == 2 && lines[0].contains("skipped file live.yml"), "{report}");
-    assert!(lines[1].contains("ports that depend on PORT"), "{report}");
-    assert!(folder.run("ports --format markdown").out.contains("- ports that depend on PORT ("));
+    assert!(report.contains("Could not read: the skipped file live.yml"), "{report}");
+    assert!(report.contains("Not checked: ports that depend on PORT ("), "{report}");
+    assert!(folder.run("ports --format markdown").out.contains("ports that depend on PORT ("));
     assert_eq!(folder.json("ports shop")["not_checked"][0]["names"][0], "PORT");
 }
 
@@ -118,5 +120,8 @@ fn a_green_verdict_counts_all_stacks() {
         ("b.yml", &format!("{PLAIN}    container_name: web\n")),
     ]);
     let report = folder.run("check").out;
-    assert!(report.starts_with("✓ no problems found in 2 stacks\n  1 info-level"), "{report}");
+    assert!(
+        report.ends_with("✓ no errors or warnings in 2 stacks (1 suggestion: --show info)\n"),
+        "{report}"
+    );
 }

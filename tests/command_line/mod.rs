@@ -259,8 +259,8 @@ fn settings_group_files_into_one_stack() {
     for args in [&[][..], &["base.yml"], &["stack.prod.yml"], &["stack.prod.yml", "base.yml"]] {
         let all: Vec<_> = ["check"].iter().chain(args).copied().collect();
         let output = run(dir.path(), &all);
-        let expected = "✓ no problems found in base.yml and stack.prod.yml\n\nNot checked: images (use --images to query their registries)\n";
-        assert_eq!(crate::support::answer(out(&output)), expected, "{args:?} {}", err(&output));
+        let expected = "✓ no problems found in base.yml and stack.prod.yml";
+        assert_eq!(crate::support::verdict(out(&output)), expected, "{args:?} {}", err(&output));
     }
     let alone = findings(dir.path(), &["-c", "base.yml"]);
     assert_eq!(alone, [pair("base.yml", "required-variable-missing")]);
@@ -284,11 +284,8 @@ fn shell_variables_take_precedence_over_env_files() {
     let mut command = command(dir.path(), &["check", "stack.yml", "--env-file", "a.env"]);
     let output = command.env("TAG", "1.27").output().unwrap();
     assert_eq!(
-        (code(&output), crate::support::answer(out(&output))),
-        (
-            0,
-            "✓ no problems found in stack.yml\n\nNot checked: images (use --images to query their registries)\n"
-        )
+        (code(&output), crate::support::verdict(out(&output))),
+        (0, "✓ no problems found in stack.yml")
     );
     fs::write(dir.path().join("a.env"), "A=1\nno equals sign\n").unwrap();
     let output = run(dir.path(), &["check", "stack.yml", "--env-file", "a.env"]);
@@ -446,7 +443,8 @@ fn each_rule_is_listed_and_has_its_page() {
         let rule = rules::find(id).unwrap();
         let output = run(dir.path(), &["rules", id]);
         let page = rule.documentation();
-        assert!(out(&output).contains(page.lines().next().unwrap()), "{}", out(&output));
+        let unwrapped = out(&output).replace('\n', " ");
+        assert!(unwrapped.contains(page.lines().next().unwrap()), "{}", out(&output));
         let mentions_preset = out(&output).contains("with the preset pedantic");
         assert_eq!(mentions_preset, rule.rule.preset == Preset::Pedantic, "{}", out(&output));
     }

@@ -129,5 +129,9 @@ fn reads_a_file_from_process_substitution() {
         std::process::Command::new("bash").args(["-c", &script]).current_dir(dir.path()).output();
     let output = output.unwrap();
     assert_eq!(code(&output), 0, "{}", err(&output));
-    assert!(out(&output).starts_with("✓ no problems found in "), "{}", out(&output));
+    assert!(
+        crate::support::verdict(out(&output)).starts_with("✓ no problems found in "),
+        "{}",
+        out(&output)
+    );
 }

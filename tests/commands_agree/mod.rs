@@ -144,10 +144,12 @@ fn check_names_what_it_could_not_check() {
     let report = folder.json("check stack.yml");
     assert_eq!(kinds(&report), ["external-secrets", "images"]);
     assert_eq!(report["not_checked"][0]["names"], json!(["key"]));
-    assert!(folder.run("check stack.yml").out.contains("Not checked:\n  external secret key"));
+    assert!(
+        folder.run("check stack.yml").out.contains("Not checked: your swarm's external secrets")
+    );
     assert_eq!(folder.run("check -q stack.yml").out, "");
     folder.write("nodes.yml", format!("{NODES}secrets: [key]\n"));
-    assert_eq!(kinds(&folder.json("check stack.yml")), ["images"]);
+    assert_eq!(kinds(&folder.json("check stack.yml")), ["images", "required-ports"]);
 }
 
 #[test]

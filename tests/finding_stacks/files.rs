@@ -52,7 +52,9 @@ fn a_skipped_file_is_named_with_its_reason() {
         assert_eq!(gap["kind"], "skipped-files");
         let name = gap["names"][0].as_str().unwrap();
         assert!(name.starts_with(path) && name.contains(reason), "{name}");
-        assert!(folder.run("check").out.split_once("Not checked:").unwrap().1.contains(path));
+        assert!(
+            folder.run("check --show all").out.split_once("Not checked:").unwrap().1.contains(path)
+        );
     }
 }
 

@@ -85,7 +85,7 @@ fn every_command_accepts_a_stack_from_the_settings() {
     assert!(out(&output).contains("image: nginx:1.27"), "{}", err(&output));
     let output = run(dir.path(), &["check", "-s", "shop"]);
     let expected = "✓ no problems found in base.yml and above.yml";
-    assert_eq!(out(&output).lines().next(), Some(expected), "{}", err(&output));
+    assert_eq!(out(&output).lines().next_back(), Some(expected), "{}", err(&output));
     assert_eq!(code(&run(dir.path(), &["specs", "-s", "other"])), 2);
 }
 
@@ -105,7 +105,7 @@ fn an_unreadable_directory_is_an_error() {
     assert_eq!(code(&output), 2, "{}", err(&output));
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
     let verdict = "✗ some inputs could not be read or fixed; no problems found in stack.yml";
-    assert_eq!(out(&output).lines().next(), Some(verdict));
+    assert_eq!(out(&output).lines().next_back(), Some(verdict));
 }
 
 #[test]

@@ -207,7 +207,7 @@ fn assert_unchecked(answer: fn(&Request) -> Response, reason: &str) {
             scope.spawn(move || {
                 let run = project.run(&format!("{command} -s shop -n nodes.yml --images"));
                 let run = run.exits(0).says("Not checked").says(reason);
-                run.lacks("image-not-found").lacks("error").lacks("✗");
+                run.lacks("image-not-found").lacks("error:").lacks("✗");
             });
         }
     });

@@ -63,5 +63,5 @@ fn a_real_variable_in_a_password_is_still_named() {
     }
     repository.write("stack.yml", format!("{STACK}    environment: [DB_PASSWORD=shop1$stage]\n"));
     let said = repository.shell("stage=Kx9vTq27 swarm-plan check stack.yml");
-    assert!(said.code == 0 && said.out.starts_with("✓ no errors or warnings"), "{said:?}");
+    assert!(said.code == 0 && said.out.contains("\n✓ no errors or warnings"), "{said:?}");
 }

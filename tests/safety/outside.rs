@@ -75,7 +75,9 @@ fn outside_content_is_never_printed() {
             );
             all += &text;
         }
-        assert!(all.contains("***"), "nothing was hidden: {change}");
+        // The finding about an invalid line gives only its number, so it has nothing to mask.
+        let proof = if change.contains("broken.env") { "line 1 of `../broken.env`" } else { "***" };
+        assert!(all.contains(proof), "the file was not read: {change}");
     }
 }
 

@@ -68,6 +68,7 @@ impl StackReport {
     ) -> Self {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|cluster| !cluster.nodes.is_empty());
         let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
+        inputs.add_unknown_firewalls(&mut not_checked);
         make_names_relative(&mut sources);
 
         let mut findings = std::mem::take(&mut analysis.report.findings);
