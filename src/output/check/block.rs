@@ -19,6 +19,14 @@ impl ListedFinding<'_> {
         let mut block = self.mention_at(finding.span);
         block.help = finding.help_lines().map(HelpLine::new).collect();
 
+        // The usual note says what Docker will do, which is no longer certain once the error is lowered.
+        let is_doubted_rejection = self.severity < Severity::Error
+            && !facts.docker_notes.is_empty()
+            && !facts.assumptions.is_empty();
+        if is_doubted_rejection {
+            block.notes.push("Docker would reject the stack as it is written.".to_owned());
+        }
+
         for (index, note) in finding.notes.iter().enumerate() {
             // The name in the mark is not masked, so use it only if masking has left its note unchanged.
             if let Some(name) =
@@ -31,6 +39,7 @@ impl ListedFinding<'_> {
                 continue;
             }
             match facts.note_role(index) {
+                NoteRole::Background if is_doubted_rejection => {}
                 NoteRole::Background => block.notes.push(note.clone()),
                 NoteRole::DockerError if !report.options.shows_all => {}
                 NoteRole::Essential | NoteRole::DockerError => {

@@ -1,5 +1,6 @@
 //! Selects the findings that a report for people prints, and groups those with the same remedy.
 
+use std::cmp::Reverse;
 use std::io;
 use std::iter::once;
 
@@ -9,7 +10,7 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::Span;
 use termcolor::WriteColor;
 
-use crate::output::check::{CheckReport, ListedFinding};
+use crate::output::check::{CheckReport, CheckScope, ListedFinding};
 use crate::output::finding::{FindingBlock, OwnNames, Remedy, Snippet, drop_repeated_notes, group};
 use crate::output::summary::finding_counts;
 use crate::output::text::few;
@@ -18,15 +19,20 @@ use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::rule::Stops;
 use crate::rules::inventory::invalid_inventory;
 
-/// The most blocks for the errors of one rule, and for its milder findings of one severity.
-const MAX_ERROR_BLOCKS: usize = 5;
-const MAX_OTHER_BLOCKS: usize = 3;
+/// A longer report takes too long to read, so it counts the other findings. Each rule with errors still has a block.
+const MAX_BLOCKS: usize = 6;
+
+/// The most blocks for one rule if the reader has asked for the findings, as with `--show info`.
+const MAX_BLOCKS_OF_RULE: usize = 5;
+
+/// Findings with the same remedy: the most serious one, and the others.
+type FindingGroup<'a> = (ListedFinding<'a>, Vec<ListedFinding<'a>>);
 
 /// The findings of a report, ready to be printed.
 pub(super) struct Listing<'a> {
     /// Each block with the finding that it shows in full, the most serious first.
     pub blocks: Vec<(FindingBlock, ListedFinding<'a>)>,
-    /// The findings for which their rule has no block left.
+    /// The findings for which there is no room.
     omitted: Vec<ListedFinding<'a>>,
 }
 
@@ -46,17 +52,9 @@ impl<'a> Listing<'a> {
         let groups =
             group(wanted.map(|(index, it)| ((options.shows_all.then_some(index), key(it)), it)));
 
-        // A report leaves findings out only if it can say how to see them.
-        let is_limited = options.again.is_some() && !options.shows_all;
-        let mut block_counts: FxHashMap<_, usize> = FxHashMap::default();
-        let (shown, omitted): (Vec<_>, Vec<_>) = groups.into_iter().partition(|(first, _)| {
-            let count = block_counts.entry((first.rule, first.severity)).or_default();
-            *count += 1;
-            let is_error = first.severity == Severity::Error;
-            !is_limited || *count <= if is_error { MAX_ERROR_BLOCKS } else { MAX_OTHER_BLOCKS }
-        });
+        let (shown, omitted) = select(groups, report);
 
-        let mut blocks = in_parallel(shown, |(first, rest): (ListedFinding<'a>, Vec<_>)| {
+        let mut blocks = in_parallel(shown, |(first, rest): FindingGroup<'a>| {
             (block_of_group(first, &rest, report), first)
         });
         if !options.shows_all {
@@ -101,6 +99,40 @@ impl<'a> Listing<'a> {
         }
         Ok(())
     }
+}
+
+/// Divides the groups into those that get a block, and those that are only counted. Both keep their order.
+fn select<'a>(
+    groups: Vec<FindingGroup<'a>>,
+    report: &CheckReport,
+) -> (Vec<FindingGroup<'a>>, Vec<FindingGroup<'a>>) {
+    // A report leaves findings out only if it can say how to see them.
+    let options = report.options;
+    if options.again.is_none() || options.shows_all {
+        return (groups, Vec::new());
+    }
+
+    // Among the groups of one severity, each rule gets a block before any gets its second.
+    let mut counts: FxHashMap<_, usize> = FxHashMap::default();
+    let mut priorities = Vec::new();
+    for (index, (first, _)) in groups.iter().enumerate() {
+        let count = counts.entry((first.rule, first.severity)).or_default();
+        priorities.push((Reverse(first.severity), *count, index));
+        *count += 1;
+    }
+    priorities.sort_unstable();
+
+    let is_overview = matches!(report.scope, CheckScope::All) && options.least >= Severity::Warning;
+    let mut is_shown = vec![false; groups.len()];
+    for (rank, (Reverse(severity), earlier, index)) in priorities.into_iter().enumerate() {
+        is_shown[index] = if is_overview {
+            rank < MAX_BLOCKS || severity == Severity::Error && earlier == 0
+        } else {
+            earlier < MAX_BLOCKS_OF_RULE
+        };
+    }
+    let mut is_shown = is_shown.into_iter();
+    groups.into_iter().partition(|_| is_shown.next() == Some(true))
 }
 
 /// Returns what the findings in one block have in common. Only the first shows its notes and its ignore comment, so

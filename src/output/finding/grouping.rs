@@ -121,10 +121,15 @@ impl FindingBlock {
     fn subject_of(&self, other: &Self) -> Option<String> {
         let statement = |block: &Self| block.names.removed_from(&block.message);
         let is_other_side = other.conflict.is_some() && other.conflict == self.conflict;
-        if has_one_remedy(self.rule) || is_other_side || statement(self) == statement(other) {
-            other.names.difference_from(&self.names, &other.message)
-        } else {
-            Some(other.message.clone())
-        }
+        let name = other.names.difference_from(&self.names, &other.message);
+
+        // On the same line, the name of the same service would only repeat this finding.
+        let line = |block: &Self| block.locations.first().map(|it| (it.path.clone(), it.line));
+        let is_lookalike = line(self) == line(other)
+            && name == self.names.subject
+            && self.message != other.message;
+        let says_same =
+            has_one_remedy(self.rule) || is_other_side || statement(self) == statement(other);
+        if says_same && !is_lookalike { name } else { Some(other.message.clone()) }
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::output::finding::{FindingBlock, FindingLocation, RemarkLine, Snippet};
+use crate::output::finding::{ALSO, FindingBlock, FindingLocation, RemarkLine, Snippet};
 use crate::output::style::Style;
 use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
 use crate::output::uri::encoded;
@@ -162,7 +162,11 @@ impl FindingFrame {
         self.bullet(&prefix, &remark.text, out)?;
 
         let indent = self.bullet_indent(&prefix);
-        remark.commands.iter().try_for_each(|it| writeln!(out, "{:indent$}{}", "", escaped(it)))
+        // A command must stay on one line, so that it can be copied.
+        let width = if remark.label == ALSO { prose_width(self.width) } else { usize::MAX };
+        remark.commands.iter().try_for_each(|it| {
+            writeln!(out, "{:indent$}{}", "", wrap_to(&escaped(it), indent, indent, width))
+        })
     }
 
     /// Writes a line that starts with `=`. The `prefix` is `note: `, `help: ` or empty.

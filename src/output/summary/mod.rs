@@ -160,8 +160,13 @@ fn suppressed(report: &CheckReport) -> Option<String> {
 /// Names the files if there is one stack. Otherwise counts the stacks, as in `2 of 5 stacks`.
 fn extent(report: &CheckReport) -> String {
     let [stack] = &report.stacks[..] else {
-        let has_findings =
-            |stack: &&ReportedStack| stack.findings().any(|it| it.severity >= report.options.least);
+        // An error in a shared file is listed once, but it breaks all stacks with its labels.
+        let errors = report.findings().filter(|it| it.severity == Severity::Error);
+        let broken: IndexSet<_> = errors.flat_map(|it| &it.mark.listing.labels).collect();
+        let has_findings = |stack: &&ReportedStack| {
+            stack.findings().any(|it| it.severity >= report.options.least)
+                || broken.contains(&stack.label())
+        };
         let affected = report.stacks.iter().filter(has_findings).count();
         let all = count(report.stacks.len(), "stack");
         let is_partial = affected > 0 && affected < report.stacks.len();

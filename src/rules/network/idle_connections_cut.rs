@@ -1,4 +1,4 @@
-//! Detects a service whose idle connections will be dropped after 15 minutes.
+//! Detects a database or message queue whose idle connections will be dropped after 15 minutes.
 //!
 //! ## Why
 //!
@@ -20,7 +20,7 @@
 //!
 //! Set `endpoint_mode: dnsrr` on the database, so that clients bypass the virtual IP address and connect directly to
 //! its task. Alternatively, keep the connections alive by setting `net.ipv4.tcp_keepalive_time` to less than 900 under
-//! `sysctls`.
+//! the `sysctls` of the database.
 //!
 //! ```yaml good
 //! services:
