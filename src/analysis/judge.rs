@@ -13,6 +13,7 @@ use crate::analysis::filters::{
     explain_invisible, explain_merges, fold_covered, limit_syntax_errors,
 };
 use crate::analysis::identify::{identify, identify_covered};
+use crate::analysis::indentation::explain_indentation;
 use crate::analysis::outcome::{DeployFindings, Judgment};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
@@ -347,6 +348,7 @@ fn explain_and_decide(
     }
 
     decide_all(findings, sources, levels);
+    explain_indentation(findings, stack, sources);
     explain_invisible(findings, sources);
 }
 

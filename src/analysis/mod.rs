@@ -15,6 +15,7 @@ mod engine;
 mod filters;
 pub mod fix;
 mod identify;
+mod indentation;
 pub(crate) mod inventory;
 pub(crate) mod judge;
 pub(crate) mod manual_changes;

@@ -79,6 +79,7 @@ pub(crate) use references::deploy_input_missing::of_command as missing_stack_fil
 pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
+pub(crate) use refusals::is_misspelled_key;
 pub use refusals::is_refusal;
 pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, join_doubts, of_file as unknown_effect,
@@ -92,7 +93,7 @@ pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};
 pub(crate) mod id {
     use crate::rules::{
         compose, inventory, network, placement, refusals, rollout, secrets, security, storage,
-        suppressions, swarm, variables,
+        suppressions, swarm, variables, yaml,
     };
 
     pub(crate) const MISSING_EXTERNAL_OBJECTS: [&str; 3] = [
@@ -100,6 +101,25 @@ pub(crate) mod id {
         refusals::MISSING_EXTERNAL_NETWORK.rule.id,
         refusals::MISSING_EXTERNAL_SECRET.rule.id,
     ];
+    /// The rules whose errors wrong indentation can cause, in groups. An earlier group says more about the mistake.
+    pub(crate) const SYMPTOMS_OF_INDENTATION: [&[&str]; 4] = [
+        &[YAML_SYNTAX, yaml::multi_document::RULE.id],
+        &[refusals::UNKNOWN_KEY.rule.id, refusals::WRONG_TYPE.rule.id],
+        &[
+            refusals::DUPLICATE_KEY.rule.id,
+            COMPOSE_ONLY_KEY,
+            refusals::MISSING_KEY.rule.id,
+            IMAGE_MISSING,
+        ],
+        &[
+            refusals::UNDEFINED_CONFIG.rule.id,
+            refusals::UNDEFINED_NETWORK.rule.id,
+            refusals::UNDEFINED_SECRET.rule.id,
+            refusals::UNDEFINED_VOLUME.rule.id,
+        ],
+    ];
+    pub(crate) const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.rule.id;
+    pub(crate) const EMPTY_STACK: &str = compose::empty_stack::RULE.id;
     pub(crate) const REQUIRED_PORT_CLOSED: &str = inventory::required_port_closed::RULE.id;
     pub(crate) const PLACEMENT_ORDER_DEPENDENT: &str =
         placement::placement_order_dependent::RULE.id;

@@ -7,6 +7,8 @@ mod guard;
 mod select;
 mod tree;
 
+pub(super) use tree::changes_between;
+
 use std::collections::BTreeSet;
 
 use swarm_plan_core::sentence::Sentence;

@@ -4,6 +4,8 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
+use crate::rules::framework::diagnostic::Change;
+
 /// One difference between two trees.
 #[derive(Debug)]
 pub(super) struct TreeDifference<'a> {
@@ -34,6 +36,17 @@ pub(super) fn differences<'a>(old: &'a Node, new: &'a Node) -> Vec<TreeDifferenc
     let mut walk = Walk { path: Vec::new(), found: Vec::new() };
     walk.node(old, new);
     walk.found
+}
+
+/// Returns what a fix must declare to turn one tree into the other.
+pub(in crate::analysis) fn changes_between(old: &Node, new: &Node) -> Vec<Change> {
+    let changes = differences(old, new).into_iter().map(|it| match it.kind {
+        TreeDifferenceKind::Removed(span) | TreeDifferenceKind::Changed(span) => {
+            Change { span, adds: None }
+        }
+        TreeDifferenceKind::Added(span, key) => Change { span, adds: Some(key.to_owned()) },
+    });
+    changes.collect()
 }
 
 struct Walk<'a> {

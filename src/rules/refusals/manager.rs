@@ -40,10 +40,14 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::ServiceName(NameFault::Missing | NameFault::Characters) => {
             reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| service_name(problem));
         }
-        Refused::ObjectName(object, fault) => reporter
-            .emit_with(&table::OBJECT_NAME_INVALID, |found| {
-                object_name(found.text(problem.span), *object, *fault)
-            }),
+        Refused::ObjectName(object, fault) => {
+            reporter.emit_with(&table::OBJECT_NAME_INVALID, |found| {
+                // An undeclared network has no key to point at, and its own error covers the name.
+                let name = found.text(problem.span);
+                let is_undeclared = name.is_empty() && lacks_network(found);
+                (!is_undeclared).then(|| object_name(name, *object, *fault))
+            })
+        }
         Refused::NameTaken { .. } => reporter.emit_with(&table::NAME_CONFLICT, |_| name_taken()),
 
         Refused::Constraint(reason) => reporter.emit_with(&table::INVALID_CONSTRAINT, |found| {
@@ -189,6 +193,12 @@ fn service_name(problem: &Problem) -> FindingWording {
         format!("{} is not a valid service name", code(service))
     };
     words(message, "use letters, digits, `-` and `_`, and end with a letter or digit")
+}
+
+/// Whether a service uses a network that the stack does not declare.
+fn lacks_network(found: &Findings) -> bool {
+    let mut problems = found.stack().into_iter().flat_map(|it| &it.problems);
+    problems.any(|it| matches!(it.fact, Fact::Undefined { object: Object::Network, .. }))
 }
 
 fn object_name(written: &str, object: Object, fault: NameFault) -> FindingWording {

@@ -31,6 +31,7 @@ pub(crate) use table::*;
 
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
@@ -43,7 +44,7 @@ use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
 use crate::rules::refusals::foreign_file::ForeignFile;
-use crate::rules::refusals::indentation::{OverindentedEntries, UnindentedEntries};
+use crate::rules::refusals::indentation::OverindentedEntries;
 use crate::rules::{self, Entry};
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
@@ -58,6 +59,16 @@ pub(crate) fn is_compose_only(problem: &Problem) -> bool {
     let Fact::Shape(violation) = &problem.fact else { return false };
     matches!(&violation.kind, ViolationKind::UnknownKey { key, needs: None, .. }
         if specification::advice(&violation.path, key).is_some())
+}
+
+/// Whether the key at `span` is unknown, but resembles a key of its mapping or is one of Compose. It is then where the
+/// user meant it to be.
+pub(crate) fn is_misspelled_key(span: Span, stack: &Stack) -> bool {
+    stack.problems.iter().filter(|it| it.span == span).any(|problem| {
+        let Fact::Shape(violation) = &problem.fact else { return false };
+        let ViolationKind::UnknownKey { key, record, .. } = &violation.kind else { return false };
+        is_compose_only(problem) || meant_key::similar(key, record).is_some()
+    })
 }
 
 /// Returns the Markdown file that documents the refusals of a group.
@@ -102,8 +113,6 @@ impl ProblemReporter<'_, '_, '_> {
 
         // A mistake that causes several problems is reported once, with one of them.
         if let Some(cause) = ForeignFile::causing(self.problem, self.found) {
-            cause.report(self.problem, self.found);
-        } else if let Some(cause) = UnindentedEntries::causing(self.problem, self.found) {
             cause.report(self.problem, self.found);
         } else if let Some(cause) = OverindentedEntries::causing(self.problem, self.found) {
             cause.report(self.problem, self.found);

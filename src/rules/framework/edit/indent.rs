@@ -1,44 +1,10 @@
-//! Moves entries of a mapping into the entry above them, or out of the entry that contains them.
+//! Moves entries of a mapping out of the entry that contains them.
 
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::rules::framework::edit::site::own_entries;
 use crate::rules::framework::edit::{Patch, Site, layout};
 
-/// The spaces of one level of indentation, if the file does not show its own.
-const USUAL_STEP: usize = 2;
-
 impl Site<'_> {
-    /// Indents the `entries` that directly follow this one, so that they become its children. Returns `None` unless all
-    /// are in block style.
-    pub(crate) fn adopt(&self, entries: &[Entry]) -> Option<Patch> {
-        let parent = self.node();
-        let is_block_map =
-            || parent.as_map().is_some() && parent.place.via.is_none() && !self.is_flow(parent);
-        let can_take_children = self.as_written().is_empty() || is_block_map();
-        if self.is_in_flow() || !can_take_children {
-            return None;
-        }
-
-        // An existing child shows how far the file indents.
-        let first = entries.first()?;
-        let column = layout::before(self.text, first.key.span.start()).len();
-        let child = own_entries(parent).iter().chain(own_entries(&first.node)).next();
-        let step = child.and_then(|it| self.indent_beyond(column, it)).unwrap_or(USUAL_STEP);
-
-        let mut patch = Patch::default().changing(parent.span());
-        for entry in entries {
-            patch = patch.changing(entry.key.span).adding(parent.span(), &entry.key.text);
-        }
-
-        let last_key = entries.last()?.key.span.start();
-        let first_line = layout::line_start(self.text, first.key.span.start());
-        for start in self.lines_of_entries(first_line, last_key, column) {
-            patch.edits.extend(Patch::edit(self.span(start, start), " ".repeat(step)).edits);
-        }
-        Some(patch)
-    }
-
     /// Moves the `entries` of `container`, a mapping at or below this entry, so that they follow this entry at its level.
     /// Returns `None` unless all are in block style.
     pub(crate) fn release(&self, entries: &[Entry], container: &Node) -> Option<Patch> {
@@ -97,13 +63,6 @@ impl Site<'_> {
             start = layout::next_line(self.text, start);
         }
         lines
-    }
-
-    /// Returns by how many spaces the line of an entry is indented beyond `column`, if by any.
-    fn indent_beyond(&self, column: usize, entry: &Entry) -> Option<usize> {
-        let start = layout::line_start(self.text, entry.key.span.start());
-        let (indent, _) = layout::line(self.text, start);
-        (indent > column).then(|| indent - column)
     }
 }
 

@@ -1,25 +1,31 @@
 //! Keys that Docker refuses because they are under the key that they belong next to.
+//!
+//! Such keys can be anywhere in their block, so the fix might reorder them. `analysis::indentation` handles the mistakes
+//! that a shift of lines corrects.
 
 use std::iter::successors;
 use std::ptr;
 
 use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::keys::{NEWEST, Record, SERVICE, places};
 use swarm_plan_core::stack::{Fact, Problem};
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::models::words::{code, listed};
-use crate::rules::framework::edit::Site;
+use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::expected::{Keys, has_mostly_keys_of, path_of, resembles};
-use crate::rules::refusals::indentation::{MOST_KEYS, add_remedy, is_wrong_key_or_type};
 use crate::rules::refusals::{is_compose_key, meant_key};
+
+/// The most keys in one finding. It limits the work for each problem.
+const MOST_KEYS: usize = 50;
 
 /// The most levels by which one mistake indents a key.
 const MOST_LEVELS: usize = 3;
 
 /// Consecutive entries of a mapping that belong further out.
-pub(in crate::rules::refusals) struct OverindentedEntries<'a> {
+pub(super) struct OverindentedEntries<'a> {
     /// The mapping in which they are now.
     container: Site<'a>,
     /// There is at least one.
@@ -30,10 +36,7 @@ pub(in crate::rules::refusals) struct OverindentedEntries<'a> {
 
 impl<'a> OverindentedEntries<'a> {
     /// Returns the entries whose indentation causes a problem, if that is its cause.
-    pub(in crate::rules::refusals) fn causing(
-        problem: &Problem,
-        found: &Findings<'a>,
-    ) -> Option<Self> {
+    pub(super) fn causing(problem: &Problem, found: &Findings<'a>) -> Option<Self> {
         let in_stack = || {
             let refused = refused_forms(found).take(MOST_KEYS);
             refused.filter_map(|it| Self::around(it.span, found))
@@ -55,7 +58,7 @@ impl<'a> OverindentedEntries<'a> {
     }
 
     /// Reports the entries, if `problem` is the first one in them.
-    pub(in crate::rules::refusals) fn report(self, problem: &Problem, found: &mut Findings) {
+    pub(super) fn report(self, problem: &Problem, found: &mut Findings) {
         if !self.first_problem(found).is_some_and(|it| ptr::eq(it, problem)) {
             return;
         }
@@ -84,7 +87,12 @@ impl<'a> OverindentedEntries<'a> {
             // Docker took the name of a section for that of a service.
             finding.service = None;
         }
-        add_remedy(finding, help, patch);
+        finding.help(help.clone()).fix(Patch::risky(patch, help));
+
+        // Docker can have read each of the keys as a service.
+        if let Some(fix) = &mut finding.fix {
+            fix.services.clear();
+        }
     }
 
     /// Returns the outermost entries that contain `span` and are indented too far.
@@ -152,6 +160,14 @@ impl<'a> OverindentedEntries<'a> {
         let ends = self.entries.iter().map(|it| value_end(&it.node).max(it.key.span.end()));
         ends.max().unwrap_or_default()
     }
+}
+
+fn is_wrong_key_or_type(problem: &Problem) -> bool {
+    let Fact::Shape(violation) = &problem.fact else { return false };
+    matches!(
+        violation.kind,
+        ViolationKind::UnknownKey { needs: None, .. } | ViolationKind::WrongType { .. }
+    )
 }
 
 /// Returns the problems of the stack that are about an unknown key or a wrong type.

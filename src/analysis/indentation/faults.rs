@@ -1,0 +1,91 @@
+//! Finds the faults that wrong indentation can cause in a file, to tell whether a shift corrects it.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::{self, Formats, Violation, ViolationKind};
+use swarm_plan_core::stack::keys::{NEWEST, Type};
+use swarm_plan_core::stack::{Fact, Stack};
+use swarm_plan_core::yaml::{Document, Node};
+
+/// Indentation has no effect on the format of a value.
+const ANY_FORMAT: Formats = Formats { duration: |_| true, port: |_| true };
+
+/// The use of a network, a volume, a secret or a config that the stack does not declare.
+pub(super) struct UndeclaredName<'a> {
+    pub span: Span,
+    /// The top-level key that should declare it.
+    pub section: String,
+    pub name: &'a str,
+}
+
+impl<'a> UndeclaredName<'a> {
+    pub(super) fn all(stack: &'a Stack) -> Vec<Self> {
+        let names = stack.problems.iter().filter_map(|problem| match &problem.fact {
+            Fact::Undefined { object, name, .. } => {
+                Some(Self { span: problem.span, section: format!("{}s", object.word()), name })
+            }
+            _ => None,
+        });
+        names.collect()
+    }
+
+    pub(super) fn is_declared_in(&self, root: &Node) -> bool {
+        root.get(&self.section).is_some_and(|it| it.get(self.name).is_some())
+    }
+}
+
+/// The faults in the structure of a file. A shift keeps each key on its line, so lines identify them.
+#[derive(Clone)]
+pub(super) struct StructureFaults {
+    /// The lines with a repeated or unknown key, a value of the wrong form, or a service without an image.
+    pub lines: BTreeSet<usize>,
+    /// The indexes of the names that are still not declared.
+    names: BTreeSet<usize>,
+}
+
+impl StructureFaults {
+    pub(super) fn of(document: &Document, text: &str, names: &[UndeclaredName]) -> Self {
+        let root = &document.root;
+        let violations = check::check(root, NEWEST, &ANY_FORMAT);
+        let services = root.get("services").and_then(Node::as_map);
+        let services = services.into_iter().flat_map(|it| &it.entries);
+
+        let spans = (violations.iter().filter(|it| is_of_structure(it)).map(|it| it.span))
+            .chain(document.duplicates.iter().map(|it| it.again))
+            .chain(document.second_document)
+            .chain(services.filter(|it| it.node.get("image").is_none()).map(|it| it.key.span));
+        Self {
+            lines: spans.map(|it| line_at(text, it.start())).collect(),
+            names: (0..names.len()).filter(|it| !names[*it].is_declared_in(root)).collect(),
+        }
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.lines.len() + self.names.len()
+    }
+
+    /// Whether these are some of the `other` faults, but not all.
+    pub(super) fn is_part_of(&self, other: &Self) -> bool {
+        self.count() < other.count()
+            && self.lines.is_subset(&other.lines)
+            && self.names.is_subset(&other.names)
+    }
+}
+
+/// Returns the index of the line that contains a byte offset.
+pub(super) fn line_at(text: &str, offset: usize) -> usize {
+    memchr::memchr_iter(b'\n', &text.as_bytes()[..offset.min(text.len())]).count()
+}
+
+/// Whether a key or a value is in the wrong place. A scalar of the wrong type can be a variable, and is no such fault.
+fn is_of_structure(violation: &Violation) -> bool {
+    let is_collection = |it: &Type| matches!(it, Type::Mapping | Type::List | Type::Null);
+    match &violation.kind {
+        ViolationKind::UnknownKey { .. } | ViolationKind::MissingKey { .. } => true,
+        ViolationKind::WrongType { expected, found } => {
+            is_collection(found) || expected.iter().all(is_collection)
+        }
+        _ => false,
+    }
+}

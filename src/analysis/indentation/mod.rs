@@ -1,0 +1,236 @@
+//! Reports one mistake of indentation as one error with a fix.
+//!
+//! Such a mistake can turn a key into a service, repeat keys or hide declarations, and the parser cannot tell which
+//! repair suits a stack file. This module shifts the lines near the first problem, and keeps the shift that fits the
+//! schema best. The findings that the shift would remove are then replaced with one.
+
+mod faults;
+mod outline;
+mod search;
+mod shift;
+
+use std::ops::RangeInclusive;
+
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::keys::{NEWEST, places};
+
+use crate::analysis::fix::changes_between;
+use crate::analysis::indentation::faults::{UndeclaredName, line_at};
+use crate::analysis::indentation::outline::{indent_of, lines_of_objects};
+use crate::analysis::indentation::search::{Reindentation, SuspectFile};
+use crate::rules::framework::diagnostic::{Edit, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Group;
+use crate::rules::{self, id};
+
+/// The most problems of one file for which a shift is searched.
+const MAX_SEARCHES: usize = 3;
+
+/// Replaces the findings that follow from wrong indentation with one error for each mistake.
+pub(super) fn explain_indentation(findings: &mut Vec<Finding>, stack: &Stack, sources: &Sources) {
+    if !findings.iter().any(|it| symptom_rank(it).is_some()) {
+        return;
+    }
+
+    let names = UndeclaredName::all(stack);
+    for file in &stack.files {
+        let text = sources.get(file.source).text.as_str();
+        let Some(file) = SuspectFile::new(file.source, text, &file.document, &names) else {
+            continue;
+        };
+
+        let mut corrected: Vec<RangeInclusive<usize>> = Vec::new();
+        let mut searches = 0..MAX_SEARCHES;
+        for at in suspect_rows(&file, findings, stack) {
+            if corrected.iter().any(|it| it.contains(&file.rows[at].line)) {
+                continue;
+            }
+            if searches.next().is_none() {
+                break;
+            }
+            if let Some(mistake) = file.correct(at).map(|it| Mistake::new(&file, it)) {
+                mistake.report(findings);
+                corrected.push(mistake.affected);
+            }
+        }
+    }
+}
+
+/// Returns how well an error stands for a mistake of indentation, where 0 is best, or `None` if it cannot follow from one.
+fn symptom_rank(finding: &Finding) -> Option<usize> {
+    let rank = id::SYMPTOMS_OF_INDENTATION.iter().position(|it| it.contains(&finding.rule));
+    rank.filter(|_| finding.severity == Severity::Error)
+}
+
+/// Returns the rows near which the indentation might be wrong, from top to bottom.
+fn suspect_rows(file: &SuspectFile, findings: &[Finding], stack: &Stack) -> Vec<usize> {
+    if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {
+        return file.alignment.first_misfit.into_iter().collect();
+    }
+
+    let symptoms =
+        findings.iter().filter(|it| it.span.source == file.source && symptom_rank(it).is_some());
+    let rows = symptoms.filter_map(|finding| {
+        if let Some(name) = file.names.iter().find(|it| it.span == finding.span) {
+            return indented_section(file, name);
+        }
+
+        let line = line_at(file.text, finding.span.start());
+        let at = file.row_at(line)?;
+        let can_be_misplaced = if finding.rule == id::IMAGE_MISSING {
+            // The service is really a key such as `deploy` or `networks`.
+            file.rows[at].key.is_some_and(|it| !places(it, NEWEST).is_empty())
+        } else {
+            !rules::is_misspelled_key(finding.span, stack)
+        };
+        (can_be_misplaced && file.faults.lines.range(line..=line + 1).next().is_some())
+            .then_some(at)
+    });
+
+    let mut rows: Vec<_> = rows.collect();
+    rows.sort_unstable();
+    rows.dedup();
+    rows
+}
+
+/// Returns the row of a section such as `volumes` that is not at the top level, but is followed by an undeclared name.
+fn indented_section(file: &SuspectFile, name: &UndeclaredName) -> Option<usize> {
+    let is_use = |line: usize| {
+        let mut uses = file.names.iter().filter(|it| it.span.source == file.source);
+        uses.any(|it| line_at(file.text, it.span.start()) == line)
+    };
+    let rows = &file.rows;
+    let declaration = rows.iter().rposition(|it| it.key == Some(name.name) && !is_use(it.line))?;
+    let at = rows[..declaration].iter().rposition(|it| it.key == Some(name.section.as_str()))?;
+    (rows[at].indent > 0 && rows[at].is_open && !rows[at + 1].is_item()).then_some(at)
+}
+
+/// A mistake of indentation in a file.
+struct Mistake<'a> {
+    file: &'a SuspectFile<'a>,
+    correction: Reindentation,
+    /// The lines of the services and other objects that the correction changes.
+    affected: RangeInclusive<usize>,
+}
+
+impl<'a> Mistake<'a> {
+    fn new(file: &'a SuspectFile<'a>, correction: Reindentation) -> Self {
+        let shift = correction.shift;
+        let step = file.alignment.step;
+        let [before, after] = [file.rows.clone(), shift.moved_rows(&file.rows)]
+            .map(|rows| lines_of_objects(&rows, shift.first, shift.last, step));
+        let affected = *before.start().min(after.start())..=*before.end().max(after.end());
+        Self { file, correction, affected }
+    }
+
+    /// Rewords the error that stands best for the mistake, and removes the other findings that follow from it.
+    fn report(&self, findings: &mut Vec<Finding>) {
+        let symptoms: Vec<_> = (findings.iter().enumerate())
+            .filter(|(_, it)| it.unlisted.is_none() && self.causes(it))
+            .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
+            .collect();
+        let Some(&(_, _, at)) = symptoms.iter().min() else { return };
+        if symptoms.len() == 1 && self.is_explained_by(&findings[at]) {
+            return;
+        }
+
+        let mut finding = findings.remove(at);
+        findings.retain(|it| !self.causes(it));
+        self.reword(&mut finding);
+        findings.push(finding);
+    }
+
+    /// Whether a finding might disappear with the correction.
+    fn causes(&self, finding: &Finding) -> bool {
+        let Self { file, correction, affected } = self;
+        let group = rules::find(finding.rule).map(|it| it.rule.group);
+        if finding.span.source != file.source || group == Some(Group::Secrets) {
+            return false;
+        }
+
+        let line = line_at(file.text, finding.span.start());
+        if let Some(name) = file.names.iter().find(|it| it.span == finding.span) {
+            // An item that does not line up continues the name above it.
+            let spans_lines = line_at(file.text, finding.span.end()) > line;
+            name.is_declared_in(&correction.document.root)
+                || (spans_lines && affected.contains(&line))
+        } else if symptom_rank(finding).is_some() {
+            // The fault can be in the value, which starts on the line after the key.
+            match file.faults.lines.range(line..=line + 1).next() {
+                _ if finding.rule == id::YAML_SYNTAX => true,
+                Some(fault) => !correction.faults.lines.contains(fault),
+                None => false,
+            }
+        } else {
+            // The lines can contain the only use of an object, or all services.
+            let is_about_use =
+                group == Some(Group::References) && finding.severity < Severity::Error;
+            affected.contains(&line) || is_about_use || finding.rule == id::EMPTY_STACK
+        }
+    }
+
+    /// Whether the only error about the mistake has a fix that is at least as good as the correction.
+    fn is_explained_by(&self, finding: &Finding) -> bool {
+        let Some(fix) = &finding.fix else { return false };
+        let (rows, shift) = (&self.file.rows, self.correction.shift);
+        if self.file.alignment.first_misfit.is_some() {
+            return fix.edits == self.edits();
+        }
+
+        // A rule can also reorder keys. A shift is better if it keeps keys with the children or the parent next to them.
+        let next = rows.get(shift.last + 1);
+        let regains_children = shift.first == shift.last
+            && rows[shift.first].is_open
+            && next.is_some_and(|it| it.indent > shift.width);
+        !regains_children && !shift.is_one_level_deeper(rows)
+    }
+
+    fn reword(&self, finding: &mut Finding) {
+        let Self { file, correction, .. } = self;
+        let shift = correction.shift;
+        let is_aligned = file.alignment.first_misfit.is_none();
+        let in_keys = shift.in_keys(&file.rows).filter(|_| is_aligned);
+        let (message, help) = in_keys.unwrap_or_else(|| shift.in_spaces(&file.rows));
+
+        let row = &file.rows[shift.first];
+        let start = self.line_start(row.line) + row.indent;
+        let word = file.lines[row.line].split_whitespace().next().unwrap_or_default();
+        let length = row.key.filter(|_| !row.is_item()).unwrap_or(word).len();
+        let changes = changes_between(&file.document.root, &correction.document.root);
+
+        finding.message = message;
+        finding.span = Span::new(file.source, start, start + length);
+        finding.service = None;
+        finding.related.clear();
+        finding.fix = Patch::risky(Some(Patch { edits: self.edits(), changes }), &help);
+        finding.help = Some(help);
+    }
+
+    /// Returns the edits that replace the indentation of each line that moves.
+    fn edits(&self) -> Vec<Edit> {
+        let (file, shift) = (self.file, self.correction.shift);
+        let moved = shift.lines(&file.rows);
+        let mut start = self.line_start(*moved.start());
+
+        let mut edits = Vec::new();
+        for line in &file.lines[moved] {
+            if !line.trim().is_empty() {
+                let indent = indent_of(line);
+                let replacement = " ".repeat(shift.new_indent(indent, &file.rows));
+                edits.push(Edit {
+                    span: Span::new(file.source, start, start + indent),
+                    replacement,
+                });
+            }
+            start += line.len();
+        }
+        edits
+    }
+
+    /// Returns the byte offset at which a line starts.
+    fn line_start(&self, line: usize) -> usize {
+        self.file.text.len() - self.file.lines[line..].iter().map(|it| it.len()).sum::<usize>()
+    }
+}

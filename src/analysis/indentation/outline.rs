@@ -1,0 +1,179 @@
+//! The keys and list items of a file by their indentation alone, which also works for invalid YAML.
+
+use std::ops::RangeInclusive;
+
+/// The number of spaces for each level, if the file does not show it.
+const USUAL_STEP: usize = 2;
+
+/// A key or a list item, with the further lines of its scalar value.
+#[derive(Clone, Copy)]
+pub(super) struct Row<'t> {
+    /// The index of its first line.
+    pub line: usize,
+    pub last_line: usize,
+    pub indent: usize,
+    /// The width of the `- ` of a list item, and otherwise 0.
+    dash: usize,
+    pub key: Option<&'t str>,
+    /// Whether it has no value on its line, so that a mapping or a list can follow.
+    pub is_open: bool,
+}
+
+impl<'t> Row<'t> {
+    /// Reads a line without its indentation. Also returns whether it starts a block scalar.
+    fn parse(line: usize, indent: usize, content: &'t str) -> Option<(Self, bool)> {
+        let text = content.split(" #").next().unwrap_or(content).trim_end();
+        let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
+        let rest = item.unwrap_or(text);
+        let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
+        let entry = entry.filter(|(key, _)| !key.contains(' ') && !key.starts_with(['[', '{']));
+        if item.is_none() && entry.is_none() {
+            return None;
+        }
+
+        let mut words = entry.map_or(rest, |(_, value)| value).split_whitespace();
+        let value = words.find(|it| !it.starts_with(['&', '!']));
+        let row = Self {
+            line,
+            last_line: line,
+            indent,
+            dash: item.map_or(0, |it| (text.len() - it.len()).max("- ".len())),
+            key: entry.map(|(key, _)| key),
+            is_open: value.is_none(),
+        };
+        Some((row, value.is_some_and(|it| it.starts_with(['|', '>']))))
+    }
+
+    pub(super) fn is_item(&self) -> bool {
+        self.dash > 0
+    }
+
+    /// Returns the column after the dash.
+    pub(super) fn column(&self) -> usize {
+        self.indent + self.dash
+    }
+
+    /// Whether `other` can be inside this row's block. A list can have the indentation of its key.
+    pub(super) fn contains(&self, other: &Self) -> bool {
+        let takes_list = self.is_open && !self.is_item();
+        other.indent > self.indent || (other.indent == self.indent && other.is_item() && takes_list)
+    }
+
+    /// Returns the row as one level of nesting, or as two if it is a list item with a key.
+    fn levels(self) -> impl Iterator<Item = Self> {
+        let has_both = self.is_item() && self.key.is_some();
+        let key = has_both.then(|| Self { indent: self.column(), dash: 0, ..self });
+        std::iter::once(Self { is_open: self.is_open || has_both, ..self }).chain(key)
+    }
+}
+
+/// Returns the rows of a file, or `None` if it is indented with tabs.
+pub(super) fn rows<'t>(lines: &[&'t str]) -> Option<Vec<Row<'t>>> {
+    let mut rows: Vec<Row> = Vec::new();
+    // The lines of a block scalar are indented by more than this.
+    let mut scalar_parent = None;
+
+    for (line, text) in lines.iter().enumerate() {
+        let indent = indent_of(text);
+        let content = text[indent..].trim_end();
+        let is_in_scalar = scalar_parent.is_some_and(|it| indent > it);
+        if content.is_empty() || (!is_in_scalar && (content.starts_with('#') || content == "---")) {
+            continue;
+        }
+        if !is_in_scalar && content.starts_with('\t') {
+            return None;
+        }
+
+        if let Some((row, starts_scalar)) =
+            Row::parse(line, indent, content).filter(|_| !is_in_scalar)
+        {
+            let column = if row.key.is_some() { row.column() } else { row.indent };
+            scalar_parent = starts_scalar.then_some(column);
+            rows.push(row);
+        } else if let Some(last) = rows.last_mut() {
+            last.last_line = line;
+            last.is_open = false;
+        }
+    }
+    Some(rows)
+}
+
+/// Returns the number of spaces at the start of a line.
+pub(super) fn indent_of(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
+}
+
+/// Returns the index of the row whose block contains the row `at`.
+pub(super) fn parent(rows: &[Row], at: usize) -> Option<usize> {
+    let row = &rows[at];
+    let nearest = rows[..at].iter().rposition(|it| {
+        it.indent < row.indent || (it.indent == row.indent && row.is_item() && !it.is_item())
+    })?;
+    rows[nearest].contains(row).then_some(nearest)
+}
+
+/// How well the rows of a file line up.
+pub(super) struct Alignment {
+    /// The index of the first row that does not line up with those above it.
+    pub first_misfit: Option<usize>,
+    /// The number of blocks that are not indented like most others.
+    pub irregular_blocks: usize,
+    /// The number of spaces by which most mappings are indented below their key.
+    pub step: usize,
+}
+
+impl Alignment {
+    pub(super) fn of(rows: &[Row]) -> Self {
+        let margin = rows.iter().map(|it| it.indent).min();
+        // The rows whose blocks are open, each with its first child.
+        let mut open: Vec<(Row, Option<Row>)> = Vec::new();
+        let (mut mapping_steps, mut list_steps) = (Vec::new(), Vec::new());
+        let mut first_misfit = None;
+
+        for (at, row) in rows.iter().enumerate() {
+            for level in row.levels() {
+                while open.pop_if(|(parent, _)| !parent.contains(&level)).is_some() {}
+                let fits = match open.last_mut() {
+                    None => Some(level.indent) == margin && !level.is_item(),
+                    Some((_, Some(first))) => {
+                        first.indent == level.indent && first.is_item() == level.is_item()
+                    }
+                    Some((parent, first)) => {
+                        *first = Some(level);
+                        let steps =
+                            if level.is_item() { &mut list_steps } else { &mut mapping_steps };
+                        steps.extend((!parent.is_item()).then_some(level.indent - parent.indent));
+                        parent.is_open
+                    }
+                };
+                first_misfit = first_misfit.or((!fits).then_some(at));
+                open.push((level, None));
+            }
+        }
+
+        let (step, odd_mappings) = most_frequent(mapping_steps);
+        let (_, odd_lists) = most_frequent(list_steps);
+        Self { first_misfit, irregular_blocks: odd_mappings + odd_lists, step }
+    }
+}
+
+/// Returns the most frequent step, and the number of steps that differ from it.
+fn most_frequent(mut steps: Vec<usize>) -> (usize, usize) {
+    steps.sort_unstable();
+    let usual = steps.chunk_by(PartialEq::eq).max_by_key(|it| (it.len(), it[0] == USUAL_STEP));
+    usual.map_or((USUAL_STEP, 0), |it| (it[0], steps.len() - it.len()))
+}
+
+/// Returns the lines of the services or other objects that have the rows `first` to `last`. Objects are indented by
+/// `step` spaces.
+pub(super) fn lines_of_objects(
+    rows: &[Row],
+    first: usize,
+    last: usize,
+    step: usize,
+) -> RangeInclusive<usize> {
+    let starts_object = |it: &Row| it.indent <= step && !it.is_item();
+    let start = rows[..=first].iter().rfind(|it| starts_object(it)).map_or(0, |it| it.line);
+    let next = rows[last + 1..].iter().find(|it| starts_object(it));
+    start..=next.map_or(usize::MAX, |it| it.line - 1)
+}

@@ -1,0 +1,141 @@
+//! Searches for the shift of lines that corrects the structure of a stack file.
+
+use std::iter::successors;
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::keys::{NEWEST, known};
+use swarm_plan_core::yaml::{self, Document};
+
+use crate::analysis::indentation::faults::{StructureFaults, UndeclaredName};
+use crate::analysis::indentation::outline::{self, Alignment, Row, parent};
+use crate::analysis::indentation::shift::Shift;
+
+/// The size in bytes above which a file is not searched.
+const MAX_SIZE: usize = 128 << 10;
+
+/// The most shifts that are tried for one problem. Each needs the file to be parsed again.
+const MAX_TRIALS: usize = 60;
+
+/// A stack file that might have wrong indentation.
+pub(super) struct SuspectFile<'a> {
+    pub source: SourceId,
+    pub text: &'a str,
+    pub document: &'a Document,
+    /// The lines with their breaks, and without a byte order mark.
+    pub lines: Vec<&'a str>,
+    pub rows: Vec<Row<'a>>,
+    pub alignment: Alignment,
+    pub names: &'a [UndeclaredName<'a>],
+    pub faults: StructureFaults,
+}
+
+/// A shift that corrects a file, and the file after it.
+pub(super) struct Reindentation {
+    pub shift: Shift,
+    pub document: Document,
+    pub faults: StructureFaults,
+}
+
+impl<'a> SuspectFile<'a> {
+    pub(super) fn new(
+        source: SourceId,
+        text: &'a str,
+        document: &'a Document,
+        names: &'a [UndeclaredName<'a>],
+    ) -> Option<Self> {
+        if text.len() > MAX_SIZE {
+            return None;
+        }
+        let lines: Vec<_> = text.trim_start_matches('\u{feff}').split_inclusive('\n').collect();
+        let rows = outline::rows(&lines)?;
+        let alignment = Alignment::of(&rows);
+        let faults = StructureFaults::of(document, text, names);
+        Some(Self { source, text, document, lines, rows, alignment, names, faults })
+    }
+
+    /// Returns the index of the row that has this line.
+    pub(super) fn row_at(&self, line: usize) -> Option<usize> {
+        self.rows.iter().position(|it| (it.line..=it.last_line).contains(&line))
+    }
+
+    /// Returns the shift near the row `at` that leaves the fewest faults, if there is one that helps.
+    pub(super) fn correct(&self, at: usize) -> Option<Reindentation> {
+        let shifts = Shift::near(&self.rows, at, &self.alignment);
+        let mut best: Option<Reindentation> = None;
+
+        for shift in shifts.into_iter().filter(|it| self.is_plausible(*it)).take(MAX_TRIALS) {
+            let text = shift.moved_text(&self.lines, &self.rows);
+            let document = yaml::parse(self.source, &text);
+            if !document.errors.is_empty() {
+                // The rows line up, so the file probably has a mistake of another kind.
+                break;
+            }
+
+            let faults = StructureFaults::of(&document, &text, self.names);
+            let count = faults.count();
+            let is_best = best.as_ref().is_none_or(|it| count < it.faults.count());
+            if is_best && self.is_improved(&faults, at) {
+                best = Some(Reindentation { shift, document, faults });
+                if count == 0 {
+                    break;
+                }
+            }
+        }
+        best
+    }
+
+    /// Whether the file is better with these faults, given that its problem is at the row `at`.
+    fn is_improved(&self, faults: &StructureFaults, at: usize) -> bool {
+        if !self.document.errors.is_empty() {
+            // The faults before the shift are those of the parser's guess.
+            faults.count() <= self.faults.count()
+        } else if self.alignment.first_misfit.is_some() {
+            faults.count() <= self.faults.count() && faults.lines.is_subset(&self.faults.lines)
+        } else {
+            faults.is_part_of(&self.faults) && !faults.lines.contains(&self.rows[at].line)
+        }
+    }
+
+    /// Whether the user can have meant a shift, or it only hides an error.
+    fn is_plausible(&self, shift: Shift) -> bool {
+        if self.alignment.first_misfit.is_some() {
+            return true;
+        }
+
+        let moved = shift.moved_rows(&self.rows);
+        let row = &moved[shift.first];
+        let keys_here = known(&path_to(&self.rows, shift.first), NEWEST);
+        let is_valid_here = keys_here.iter().any(|it| row.key == Some(it.name));
+        if !shift.is_to_the_right(&self.rows) {
+            // Any empty key would be a valid name for a network or a volume.
+            let has_children = moved.get(shift.first + 1).is_some_and(|it| row.contains(it));
+            return !is_valid_here || !row.is_open || has_children;
+        }
+        if is_valid_here || self.faults.lines.range(shift.lines(&self.rows)).next().is_none() {
+            return false;
+        }
+
+        // Keys such as `environment` accept any children, so moving an unknown key there would always remove its error.
+        let path = path_to(&moved, shift.first);
+        let is_section = matches!(path[..], [section] if !section.starts_with("x-"));
+        let has_free_keys = !is_section && known(&path, NEWEST).is_empty();
+        let is_first_child = parent(&moved, shift.first).is_some_and(|it| it + 1 == shift.first);
+        let looks_like_setting =
+            row.key.is_some_and(|key| key.chars().all(|it| it.is_ascii_lowercase() || it == '_'));
+        !has_free_keys || is_first_child || !looks_like_setting
+    }
+}
+
+/// Returns the path of the mapping or list that contains the row `at`.
+fn path_to<'t>(rows: &[Row<'t>], at: usize) -> Vec<&'t str> {
+    let parents = successors(parent(rows, at), |it| parent(rows, *it));
+    let mut path: Vec<_> = parents.flat_map(|it| steps_upward(&rows[it])).collect();
+    path.reverse();
+    path
+}
+
+/// Returns the steps that a row adds to the path of its children, innermost first.
+fn steps_upward<'t>(row: &Row<'t>) -> impl Iterator<Item = &'t str> + use<'t> {
+    let key = row.key.filter(|_| row.is_open || !row.is_item());
+    key.into_iter().chain(row.is_item().then_some("*"))
+}
