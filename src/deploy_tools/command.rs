@@ -12,6 +12,9 @@ use swarm_plan_core::value::shell;
 
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 
+/// Stands for an inferred stack name, which another stack might have. A shell stops if the variable is unset.
+pub(crate) const SOME_STACK: &str = "\"${STACK:?}\"";
+
 /// The options with which the user, or a deploy script, has selected a swarm.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SwarmSelection {
@@ -153,7 +156,7 @@ impl SuggestedCommand {
             .words(INVOCATION.get().iter().flat_map(|it| &it.global))
     }
 
-    /// Returns `docker service rm` for a service. If `guessed_stack` is the name of its stack, a placeholder
+    /// Returns `docker service rm` for a service. If `guessed_stack` is the name of its stack, a variable
     /// stands for that: another stack may have the name.
     pub(crate) fn remove_service(
         swarm: &SwarmSelection,
@@ -166,7 +169,7 @@ impl SuggestedCommand {
     /// Adds the name of a service that loses something, as in [`Self::remove_service`].
     pub(crate) fn service(self, name: &str, guessed_stack: Option<&str>) -> Self {
         match guessed_stack.and_then(|it| name.strip_prefix(it)) {
-            Some(rest) => self.argument(&format!("STACK{rest}")),
+            Some(rest) => self.text(SOME_STACK).suffix(rest),
             None => self.argument(name),
         }
     }
@@ -318,6 +321,6 @@ mod tests {
             SuggestedCommand::remove_service(SwarmSelection::DEFAULT, "shop_web", guess).to_string()
         };
         assert_eq!(removal(None), "docker service rm shop_web");
-        assert_eq!(removal(Some("shop")), "docker service rm STACK_web");
+        assert_eq!(removal(Some("shop")), r#"docker service rm "${STACK:?}"_web"#);
     }
 }

@@ -11,7 +11,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
 use crate::models::services::{has_unknown_network, image, networks, program};
 use crate::models::traefik::{TraefikLabels, is_traefik, table};
-use crate::models::words::advice;
+use crate::models::words::{advice, code};
 
 /// Returns the name of the stack, unless it is a guess.
 pub(crate) fn known_name(stack: &Stack) -> Option<&str> {
@@ -31,12 +31,23 @@ pub(crate) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
     }
 }
 
-/// Returns the name in the swarm of the network with this key, for a help.
-pub(crate) fn full_name(key: &str, stack: &Stack) -> String {
+/// Returns the name in the swarm of the network with this key, if it is known.
+fn full_name(key: &str, stack: &Stack) -> Option<String> {
     match swarm_name(key, stack) {
-        SwarmName::Exact(name) => name.to_owned(),
-        SwarmName::Prefixed(key) => Namespace(known_name(stack).unwrap_or("STACK")).name_of(key),
-        SwarmName::Unknown => "NETWORK".to_owned(),
+        SwarmName::Exact(name) => Some(name.to_owned()),
+        SwarmName::Prefixed(key) => Some(Namespace(known_name(stack)?).name_of(key)),
+        SwarmName::Unknown => None,
+    }
+}
+
+/// Returns the name in the swarm of the network with this key for a help, or describes it if it is not known.
+pub(crate) fn described_name(key: &str, stack: &Stack) -> String {
+    match (full_name(key, stack), swarm_name(key, stack)) {
+        (Some(name), _) => code(&name),
+        (None, SwarmName::Prefixed(key)) => {
+            format!("the stack name followed by {}", code(&format!("_{key}")))
+        }
+        (None, _) => format!("the `name` of the network {}", code(key)),
     }
 }
 
@@ -49,9 +60,15 @@ pub(crate) fn add_network_label(
     let proxies = PeerService::find(stack, ProxyKind::Traefik);
     let is_shared =
         |key: &&str| !proxies.is_empty() && proxies.iter().all(|it| it.may_be_on(key, stack));
-    let (name, which) = match networks(service).into_iter().find(is_shared) {
-        Some(key) => (full_name(key, stack), ""),
-        None => ("NETWORK".to_owned(), " with the full name of Traefik's network"),
+    let shared = networks(service).into_iter().find(is_shared);
+    let (name, which) = match (shared.and_then(|key| full_name(key, stack)), shared) {
+        (Some(name), _) => (name, String::new()),
+        (None, Some(key)) => {
+            ("NETWORK".to_owned(), format!(", where NETWORK is {}", described_name(key, stack)))
+        }
+        (None, None) => {
+            ("NETWORK".to_owned(), " with the full name of Traefik's network".to_owned())
+        }
     };
 
     let label = |provider: &str| advice(&format!("traefik.{provider}.network={name}"));

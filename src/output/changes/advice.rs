@@ -10,7 +10,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::changes::ReviewedComparison;
 use crate::output::finding::HelpLine;
-use crate::rules::advice::{SuggestedAction, new_name};
+use crate::rules::advice::{SuggestedAction, new_name, stack_placeholder_hint};
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -55,8 +55,7 @@ pub(super) fn advice(
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
 
     let guessed_stack = reviewed.review.is_name_guessed.then_some(diff.name);
-    let placeholder =
-        if guessed_stack.is_some() { " (replace STACK with the stack name)" } else { "" };
+    let placeholder = stack_placeholder_hint(guessed_stack);
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
         return Some(RejectionAdvice {
             text: SuggestedAction::FreePort.advise("free the port before the deploy") + placeholder,

@@ -9,7 +9,7 @@ use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, Tool};
 use crate::output::few;
 use crate::output::text::shortened;
@@ -19,9 +19,6 @@ use crate::repository::discovery::Origin;
 use crate::repository::disk::is_handed_over;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::shared::order::Dependencies;
-
-/// Stands for a guessed name, under which a deploy could create a second stack. A shell stops if it is unset.
-const SOME_STACK: &str = "\"${STACK:?}\"";
 
 /// Docker's default `stop_grace_period`, in seconds.
 const STOP_GRACE_PERIOD: i64 = 10;
@@ -223,10 +220,7 @@ fn remove_part(
 
     let mut command = SuggestedCommand::docker(&swarm, "service rm");
     for name in names {
-        command = match guessed_stack.and_then(|it| name.strip_prefix(it)) {
-            Some(rest) => command.text(SOME_STACK).suffix(rest),
-            None => command.argument(name),
-        };
+        command = command.service(name, guessed_stack);
     }
     command
 }

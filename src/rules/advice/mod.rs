@@ -255,9 +255,9 @@ impl SuggestedAction<'_> {
     }
 }
 
-/// Returns the words that explain the placeholder which a command has instead of an inferred stack name.
+/// Returns the words that explain the variable which a command has instead of an inferred stack name.
 pub(crate) fn stack_placeholder_hint(guessed_stack: Option<&str>) -> &'static str {
-    if guessed_stack.is_some() { " (replace STACK with the stack name)" } else { "" }
+    if guessed_stack.is_some() { " (set STACK to the stack name)" } else { "" }
 }
 
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.

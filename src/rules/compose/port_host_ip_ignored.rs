@@ -65,8 +65,8 @@ fn check(problem: &Problem, found: &mut Findings) {
     let help = port.map_or_else(
         || firewall.to_owned(),
         |port| {
-            SuggestedAction::ClosePort(port, found)
-                .in_help(format!("remove the port, or {firewall}"))
+            let removal = SuggestedAction::ClosePort(port, found).in_help("remove the port");
+            format!("{removal}\nor {firewall}")
         },
     );
 

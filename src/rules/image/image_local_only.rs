@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", code(written), named(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
-            .help("use a new tag for each build, such as the commit, or push the image to a registry");
+            .help("use a new tag for each build, such as the commit\nor push the image to a registry");
         return;
     }
 

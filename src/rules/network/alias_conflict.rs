@@ -333,10 +333,10 @@ fn report_shared_name(
     finding.help(help);
 }
 
-/// Shows what a full name is: by a service of this stack if the stack's name is known, or else by a pattern.
+/// Shows what a full name is: by a service of this stack if the stack's name is known, or else in words.
 fn example_name(service: Option<&str>, stack: &Stack) -> String {
     match known_name(stack).zip(service) {
         Some((prefix, key)) => format!("such as {}", code(&Namespace(prefix).name_of(key))),
-        None => code("STACK_SERVICE"),
+        None => "with the stack name and `_` in front".to_owned(),
     }
 }

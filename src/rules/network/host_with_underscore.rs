@@ -77,6 +77,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let host = code(&call.host);
         found
             .report(call, format!("{name} will reject the host {host}, because it has an underscore"))
-            .help("use a network alias without `_`, or the short name of the service if no other stack on the network has it");
+            .help("use a network alias without `_`\nor use the short name of the service if no other stack on the network has it");
     }
 }

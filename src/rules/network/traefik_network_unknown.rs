@@ -53,10 +53,10 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::networks::has_key;
-use crate::models::reach::{PeerService, ProxyKind, full_name, is_called};
+use crate::models::reach::{PeerService, ProxyKind, described_name, is_called};
 use crate::models::services::{network, networks};
 use crate::models::traefik::{is_traefik, labels_of, proxy_of};
-use crate::models::words::{code, listed};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -103,13 +103,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn help(service: &Service, wanted: &str, keys: &[&str], stack: &Stack) -> String {
     let meant = keys.iter().filter(|key| **key == wanted || has_key(wanted, key));
     if let Some(key) = meant.max_by_key(|key| key.len()) {
-        format!("use {}, its name in the swarm", code(&full_name(key, stack)))
+        format!("use {}, its name in the swarm", described_name(key, stack))
     } else if is_traefik(service) {
-        let names: Vec<_> = keys.iter().map(|it| full_name(it, stack)).collect();
-        format!(
-            "use the network that Traefik shares with its services: {}",
-            listed(names.iter().map(String::as_str))
-        )
+        let names: Vec<_> = keys.iter().map(|it| described_name(it, stack)).collect();
+        format!("use the network that Traefik shares with its services: {}", names.join(" or "))
     } else {
         "use the full name of a network that both Traefik and this service are on".to_owned()
     }

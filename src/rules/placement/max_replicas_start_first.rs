@@ -96,8 +96,10 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
         "the next update of {} cannot finish: no node can run 1 more replica",
         named(service)
     );
-    found.draft().assuming(assumption).report(order, message).help(
-        SuggestedAction::StopFirst(order.place, service)
-            .in_help("use `order: stop-first`, or increase `max_replicas_per_node`"),
-    );
+    let help = SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`");
+    found
+        .draft()
+        .assuming(assumption)
+        .report(order, message)
+        .help(format!("{help}\nor increase `max_replicas_per_node`"));
 }

@@ -127,6 +127,6 @@ pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Di
     let fate = new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", path(it)));
     let message = format!("{} deploys {}, which is {fate}", path(script), path(file));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
-    finding.help("change or remove the command, or restore the file");
+    finding.help("change or remove the command\nor restore the file");
     finding
 }

@@ -263,7 +263,7 @@ fn empty_file(object: Object) -> FindingWording {
     let message = format!("the {word} file is empty, and Swarm rejects an empty {word}");
     let help = match object {
         Object::Config => "add content, at least a line break",
-        _ => "write the secret into the file and keep that out of Git, or remove the secret",
+        _ => "write the secret into the file and keep that out of Git\nor remove the secret",
     };
 
     words(message, SuggestedAction::EditContent(object).in_help(help))
@@ -370,7 +370,7 @@ fn same_target(object: Object, name: &str) -> FindingWording {
     words(
         format!("a second {} has the same target as {}", object.word(), code(name)),
         SuggestedAction::EditContent(object).in_help(
-            "keep one of them, or use different targets\n\
+            "keep one of them\nor use different targets\n\
              to replace one from an earlier stack file, override its top-level `file`",
         ),
     )

@@ -160,9 +160,9 @@ pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
     let shown = |size: u64| format!("{} KB", size / 1000);
     let (limit, help) = match object {
         Object::Config => {
-            (CONFIG_LIMIT, "make the file smaller, or put the content into the image or a volume")
+            (CONFIG_LIMIT, "make the file smaller\nor put the content into the image or a volume")
         }
-        _ => (SECRET_LIMIT, "make the file smaller, or split it"),
+        _ => (SECRET_LIMIT, "make the file smaller\nor split it"),
     };
     let help = || SuggestedAction::EditContent(object).in_help(help);
 

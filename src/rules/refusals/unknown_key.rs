@@ -70,10 +70,16 @@ fn location(violation: &Violation) -> String {
 fn move_to(home: &KeyHome, key: &str, site: &Site) -> String {
     let key = code(key);
     let place = code(&home.dotted());
+    // Without a parent in the path, a new spelling would look like the only change.
+    let is_outermost = !home.dotted().contains('.');
     let form = if home.needs_list(site.node()) { ", as an item of a list" } else { "" };
 
     if home.is_taken() {
         format!("merge {key} into the existing {place}{form}")
+    } else if home.is_misspelled() && is_outermost {
+        let parent = site.up().and_then(|it| it.key()).map(|it| code(&it.text));
+        let step = parent.map(|it| format!(", and move it out of {it}")).unwrap_or_default();
+        format!("replace {key} with {place}{form}{step}")
     } else if home.is_misspelled() {
         format!("replace {key} with {place}{form}")
     } else {

@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let finding =
                 found.report(capability, format!("with {}, {service} can {what}", code(name)));
             if name == "ALL" {
-                finding.help(format!("add only the capabilities that {service} needs"));
+                finding.help(format!("replace `ALL` with the capabilities that {service} needs"));
                 finding.at_least(Severity::Warning);
             } else {
                 finding.help("remove it, unless the image's documentation requires it");

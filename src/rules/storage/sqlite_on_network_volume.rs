@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(
                     SuggestedAction::ReplaceMount.in_help(
-                        "use a local volume with a new name and a placement constraint, or a database server",
+                        "use a local volume with a new name and a placement constraint\nor use a database server",
                     ),
                 );
             return;

@@ -36,6 +36,7 @@
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::rules::compose::not_a_stack_file::program_of;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -55,6 +56,12 @@ fn check(problem: &Problem, found: &mut Findings) {
     if !matches!(problem.fact, Fact::SecondDocument) {
         return;
     }
+    // The manifests of Kubernetes have several documents, and get one error as a whole.
+    let mut files = found.stack().into_iter().flat_map(|it| &it.files);
+    if files.any(|it| it.source == problem.span.source && program_of(it).is_some()) {
+        return;
+    }
+
     found
         .report(
             problem,
