@@ -221,8 +221,6 @@ pub(crate) fn fails_only_for<'a>(plan: &Plan, doubted: impl IntoIterator<Item = 
 pub(crate) struct PlanBasis {
     /// The worst sign that a stack gets from its own findings and changes.
     pub stacks: DeployStatus,
-    /// Whether Docker refuses a stack, so that it is not in the plan.
-    pub has_refused: bool,
     /// Whether an unknown value decides how many tasks run, or where.
     pub has_unknown: bool,
     /// Whether a firewall blocks a port that the swarm or a service needs.
@@ -234,10 +232,6 @@ pub(crate) struct PlanBasis {
 
 /// Returns the sign of the plan of a swarm.
 pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
-    if basis.has_refused {
-        return DeployStatus::Fails;
-    }
-
     let most = if basis.is_certain { DeployStatus::Fails } else { DeployStatus::Risk };
     let sign = sign_of_problems(plan).min(most).max(basis.stacks);
 

@@ -1,12 +1,10 @@
 //! Simulates the maintenance of all nodes, for `plan --maintenance`.
 
-use swarm_plan_core::plan::Plan;
 use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
-use crate::deploy_tools::command::SwarmSelection;
-use crate::output::{MaintenanceReport, ManagerFacts, PlanExtras, PlanFormat};
+use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance, SwarmPlan};
 use crate::remote::engine::Session;
 
 /// Describes the maintenance of the swarm of a plan.
@@ -14,20 +12,19 @@ use crate::remote::engine::Session;
 /// # Errors
 ///
 /// If the format is HTML, the nodes are only assumed, the manager cannot be read, or the swarm is too large.
-pub(super) fn report<'a>(
-    plan: &'a Plan,
-    swarm: &SwarmSelection,
+pub(super) fn simulate<'a>(
+    planned: &SwarmPlan<'a>,
     facts: &SpecFacts,
-    extras: PlanExtras<'a>,
     live: &Live,
     format: PlanFormat,
-) -> Result<MaintenanceReport<'a>, Error> {
+) -> Result<SwarmMaintenance<'a>, Error> {
+    let plan = planned.plan;
     if format == PlanFormat::Html {
         return Err(Error::usage(
             "`--maintenance` supports only the formats human, markdown and json",
         ));
     }
-    if extras.assumed_nodes.is_some() {
+    if planned.assumed_nodes.is_some() {
         return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));
     }
 
@@ -45,11 +42,5 @@ pub(super) fn report<'a>(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )
     })?;
-    Ok(MaintenanceReport::new(
-        plan,
-        swarm,
-        &maintenance,
-        ManagerFacts { leader, has_autolock },
-        extras,
-    ))
+    Ok(SwarmMaintenance::new(planned, &maintenance, ManagerFacts { leader, has_autolock }))
 }

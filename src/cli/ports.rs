@@ -4,28 +4,29 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
-use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::verdict::{PortFacts, PortsOutcome};
+use crate::analysis::outcome::DeployStatus;
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm::{NodeSource, ReportJoining};
+use crate::cli::swarm::NodeSource;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::{check, choose, running_stacks, swarm};
+use crate::cli::{check, choose, refusal, running_stacks, swarm};
 use crate::deploy::StackDeploy;
 use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::exposed::{ExposedPort, exposed_ports};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::finding::{FindingBlock, fold};
+use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::views::planned::PlannedSwarm;
-use crate::output::{self, Clients, Peers, PortFindings, PortsExtras, PortsView};
+use crate::output::{
+    self, Clients, Peers, PortFindings, PortsNodes, PortsReport, Rejection, ReportedFinding,
+    SwarmPorts, SwarmSection, Swarms,
+};
 use crate::rules;
 
 #[derive(Debug, Args)]
@@ -135,22 +136,7 @@ pub(super) fn run(
     let succeeds = if let Some(firewall) = args.rules {
         write_rules(firewall, swarms, running, args, global, &mut projects, terminal)?
     } else {
-        let joining = match args.format {
-            PortsFormat::Human => ReportJoining::Text,
-            PortsFormat::Markdown => ReportJoining::Markdown,
-            PortsFormat::Json => ReportJoining::Json,
-        };
-        let view = PortsView {
-            // Rules are for one swarm.
-            next: (inventories(&swarms).len() <= 1).then(|| command_for_rules(args)),
-            notes: global.verbose || !args.show.is_empty(),
-            width: terminal.room(),
-            ..PortsView::default()
-        };
-        let results = swarm::report_each(swarms, joining, terminal, |deploys, out| {
-            list(deploys, &running, args, global, &mut projects, &view, out)
-        })?;
-        !results.contains(&false)
+        list(swarms, &running, args, global, &mut projects, terminal)?
     };
     Ok(Outcome::clean_if(succeeds))
 }
@@ -165,10 +151,15 @@ fn command_for_rules(args: &Arguments) -> String {
 
 /// The stacks of one swarm on their nodes.
 struct Published {
+    /// The labels of the chosen stacks, as one phrase.
+    name: String,
     planned: PlannedSwarm,
     source: NodeSource,
-    /// The names of the stacks that Docker refuses.
-    refused: Vec<String>,
+    rejections: Vec<Rejection>,
+    /// The networks and services, with all ports whose published number is known.
+    specs: Specs,
+    /// The unknown values that decide which other ports are open, or on which nodes.
+    unknown: BTreeSet<String>,
     /// Whether two services certainly publish the same port.
     has_conflict: bool,
     /// The findings about such conflicts, and about missing external objects.
@@ -177,12 +168,10 @@ struct Published {
 }
 
 impl Published {
-    /// Returns why the list of ports is wrong or incomplete.
+    /// Returns why the stacks that Docker accepts cannot get their ports.
     fn problem(&self) -> Option<&'static str> {
         if self.has_conflict {
             Some("two services publish the same port")
-        } else if !self.refused.is_empty() {
-            Some("this list omits the stacks that Docker will reject")
         } else if !self.planned.missing_objects.is_empty() {
             Some("an external object does not exist")
         } else {
@@ -201,24 +190,61 @@ impl Published {
         if labels == self.planned.names() { Vec::new() } else { labels }
     }
 
-    /// Returns what the list does not cover. Some ports depend on the `unknown` values.
-    fn gaps(&self, unknown: BTreeSet<String>) -> NotChecked {
+    /// Returns what the list does not cover.
+    fn gaps(&self) -> NotChecked {
         let mut gaps = self.planned.not_checked();
         gaps.keep(GapKind::PartialStack);
-        gaps.add(GapKind::Ports, unknown);
-        gaps.add(GapKind::RefusedStacks, &self.refused);
+        gaps.add(GapKind::Ports, &self.unknown);
+        gaps.add(GapKind::RefusedStacks, self.rejections.iter().map(|it| &it.label));
         gaps
     }
 
-    /// Completes the `common` view of all swarms for this one.
-    fn view(&self, common: &PortsView, cluster: &Cluster) -> PortsView {
-        let inventory = match &self.source {
-            NodeSource::File { path, .. } => error::shown(path),
-            _ => "the swarm".to_owned(),
+    /// Whether firewall rules can be generated. They need every port, and the address of each node.
+    fn allows_rules(&self) -> bool {
+        let cluster = self.planned.swarm.whole().cluster();
+        self.problem().is_none() && self.source.assumed().is_none() && Peers::of(cluster).is_ok()
+    }
+
+    /// Describes the swarm for a report. `running` has the ports of other stacks that `check` objects to, and `skipped`
+    /// the files that might have more stacks.
+    fn describe(
+        &self,
+        running: &[ExposedPort],
+        skipped: &NotChecked,
+    ) -> SwarmSection<SwarmPorts<'_>> {
+        let simulation = self.planned.swarm.whole();
+        let services: Vec<_> = self.specs.services.values().collect();
+        let schedules = [simulation.schedule()];
+        let mut matrix = ports::matrix_of(
+            self.only_stack(),
+            &self.specs,
+            simulation.cluster(),
+            &services,
+            &schedules,
+        );
+        let objections = PortFindings([&self.exposed[..], running].concat());
+        objections.join_ranges(&mut matrix);
+
+        let ports = SwarmPorts {
+            matrix,
+            nodes: match &self.source {
+                NodeSource::File { path, .. } => PortsNodes::Known(error::shown(path)),
+                NodeSource::Live => PortsNodes::Known("the swarm".to_owned()),
+                NodeSource::Assumed(_) => PortsNodes::Assumed,
+            },
+            services,
+            labels: self.labels(),
+            gaps: [&self.gaps(), skipped].into_iter().collect(),
+            problem: self.problem(),
+            errors: &self.errors,
+            objections,
         };
-        // Rules need the address of each node.
-        let next = if Peers::of(cluster).is_ok() { common.next.clone() } else { None };
-        PortsView { inventory, next, ..*common }
+        let is_rejected = self.planned.accepted.is_empty() && !self.rejections.is_empty();
+        SwarmSection {
+            name: self.name.clone(),
+            content: (!is_rejected).then_some(ports),
+            rejections: self.rejections.clone(),
+        }
     }
 }
 
@@ -262,6 +288,7 @@ fn published(
     global: &Global,
     projects: &mut OpenProjects,
 ) -> Result<Published, Error> {
+    let name = deploys.name();
     let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
@@ -271,7 +298,7 @@ fn published(
     deploys.needs_history = false;
     deploys.accepts_missing_objects = args.prints_report();
     let mut exposed = Vec::new();
-    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
+    let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
         exposed.extend(exposed_ports(it));
     })?;
 
@@ -283,78 +310,57 @@ fn published(
     findings.retain(|it| it.breaks && (is_conflict(it.rule) || is_missing(it.rule)));
     let has_conflict = findings.iter().any(|it| is_conflict(it.rule));
 
-    let blocks = fold(findings.iter().map(|it| ((), it.block())));
-    let errors: Vec<_> = blocks.into_iter().map(|((), block)| block).collect();
+    let errors: Vec<_> = findings.iter().map(ReportedFinding::block).collect();
     if !args.prints_report() {
-        for error in &errors {
-            let mut text = NoColor::new(Vec::new());
-            error.write(output::WIDTH, &mut text)?;
-            terminal::tell(&String::from_utf8_lossy(text.get_ref()));
-        }
-    }
-
-    Ok(Published { planned, source, refused, has_conflict, errors, exposed })
-}
-
-/// Writes the ports of one swarm, and returns whether all of them are known to be usable.
-fn list(
-    deploys: SwarmDeploys,
-    running: &[ExposedPort],
-    args: &Arguments,
-    global: &Global,
-    projects: &mut OpenProjects,
-    view: &PortsView,
-    out: &mut dyn WriteColor,
-) -> Result<bool, Error> {
-    let swarm = published(deploys, args, global, projects)?;
-    let Published { planned, source, refused, exposed, .. } = &swarm;
-    if planned.accepted.is_empty() && !refused.is_empty() {
-        return Ok(false);
+        rejections.iter().for_each(refusal::report_rejection);
+        group_by_remedy(errors.iter().cloned(), false).iter().for_each(refusal::print_block);
     }
 
     let mut specs = Specs::default();
     let unknown = planned.add_published(&mut specs);
-    let simulation = planned.swarm.whole();
-    let stack = swarm.only_stack();
-    let services: Vec<_> = specs.services.values().collect();
-    let mut matrix =
-        ports::matrix_of(stack, &specs, simulation.cluster(), &services, &[simulation.schedule()]);
-
-    let objections = PortFindings([&exposed[..], running].concat());
-    objections.join_ranges(&mut matrix);
-
-    let facts = PortFacts { has_problem: swarm.problem().is_some(), ..PortFacts::default() };
-    let succeeds = !PortsOutcome::of(&matrix, facts).fails();
-    let format = output::PortsFormat::from(args.format);
-    if global.quiet
-        && matrix.is_open()
-        && swarm.errors.is_empty()
-        && format == output::PortsFormat::Human
-    {
-        return Ok(succeeds);
-    }
-
-    let mut gaps = swarm.gaps(unknown);
-    gaps.extend(&skipped_files(args, projects)?);
-    let extras = PortsExtras {
-        gaps,
-        assumed: source.assumed(),
-        problem: swarm.problem(),
-        errors: &swarm.errors,
-        objections,
-        labels: swarm.labels(),
-        on_host_network: on_host_network(&specs).collect(),
-    };
-    format.write_with(&matrix, &swarm.view(view, matrix.cluster), &extras, out)?;
-    Ok(succeeds)
+    Ok(Published {
+        name,
+        planned,
+        source,
+        rejections,
+        specs,
+        unknown,
+        has_conflict,
+        errors,
+        exposed,
+    })
 }
 
-/// Returns the names of the services that use the network of their node.
-fn on_host_network(specs: &Specs) -> impl Iterator<Item = &str> {
-    let services = specs.services.values();
-    let on_host =
-        services.filter(|spec| spec.task_template.networks.iter().any(|it| it.target == "host"));
-    on_host.map(|it| it.name.as_str())
+/// Writes one report on the ports of all swarms, and returns whether all ports are known to be usable.
+fn list(
+    swarms: Vec<SwarmDeploys>,
+    running: &[ExposedPort],
+    args: &Arguments,
+    global: &Global,
+    projects: &mut OpenProjects,
+    terminal: &mut Terminal,
+) -> Result<bool, Error> {
+    // Rules are for one swarm.
+    let has_one_inventory = inventories(&swarms).len() <= 1;
+    let all = swarms.into_iter().map(|it| published(it, args, global, projects));
+    let all = all.collect::<Result<Vec<_>, _>>()?;
+    let skipped = skipped_files(args, projects)?;
+
+    let allows_rules = has_one_inventory && all.iter().all(Published::allows_rules);
+    let report = PortsReport {
+        swarms: Swarms(all.iter().map(|it| it.describe(running, &skipped)).collect()),
+        rules_command: allows_rules.then(|| command_for_rules(args)),
+        shows_notes: global.verbose || !args.show.is_empty(),
+        width: terminal.room(),
+    };
+
+    let succeeds = report.status() != DeployStatus::Fails;
+    match output::PortsFormat::from(args.format) {
+        output::PortsFormat::Human if global.quiet && succeeds => {}
+        format @ output::PortsFormat::Human => report.write(format, terminal.text())?,
+        format => report.write(format, terminal.out())?,
+    }
+    Ok(succeeds)
 }
 
 /// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
@@ -369,7 +375,7 @@ fn write_rules(
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
     let all = published_on_nodes(swarms, args, global, projects)?;
-    if all.iter().any(|it| it.problem().is_some()) {
+    if all.iter().any(|it| it.problem().is_some() || !it.rejections.is_empty()) {
         // A firewall without the ports of one stack would cut that stack off.
         return Ok(false);
     }

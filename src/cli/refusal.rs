@@ -1,7 +1,6 @@
 //! Messages for inputs that a command cannot work with: a stack that Docker refuses, and an
 //! inventory with mistakes.
 
-use std::io::{self, Write};
 use std::path::PathBuf;
 
 use swarm_plan_core::cluster::Problem;
@@ -16,9 +15,9 @@ use crate::deploy::DeployInputs;
 use crate::deploy::chosen::RejectedStack;
 use crate::deploy::refused::RejectedFiles;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, group_by_remedy};
 use crate::output::views::status_findings;
-use crate::output::{self, Checked};
+use crate::output::{self, Checked, Rejection, ReportedFinding};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::invisible::InvisibleCharacter;
 use crate::rules::framework::rule::Stops;
@@ -27,39 +26,48 @@ use crate::rules::inventory::invalid_inventory;
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
 pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args::Stack) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
-    suggest_check(inputs, args);
+    suggest_check(&check_command(inputs, args));
 }
 
-/// The most errors that are shown for a stack that Docker refuses.
+/// Describes a stack that Docker rejects with the findings of `check`, or else with Docker's first error.
+pub(super) fn rejection(rejected: RejectedStack, args: &args::Stack) -> Rejection {
+    let mut findings = status_findings::of_rejected(&rejected, args.show_secrets);
+    findings.sort_by_key(|it| it.stops != Stops::Deploy);
+    let mut errors: Vec<_> = findings.iter().map(ReportedFinding::block).collect();
+
+    let RejectedStack { inputs, refused, .. } = rejected;
+    let check_command = check_command(&inputs, args);
+    if findings.iter().all(|it| it.stops != Stops::Deploy) {
+        let message = describe(&inputs, refused, args.show_secrets);
+        let mut block = FindingBlock::new(Severity::Error, message);
+        block.help.push(HelpLine::new(format!("run `{check_command}` for details")));
+        errors.insert(0, block);
+    }
+    Rejection { label: inputs.deploy.label(), errors, check_command }
+}
+
+/// The most errors that are printed for a stack that Docker refuses.
 const MAX_ERRORS: usize = 10;
 
-/// Like [`report`], with the findings of `check` instead of Docker's first error.
-pub(super) fn report_findings(rejected: RejectedStack, args: &args::Stack) -> io::Result<()> {
-    let errors = status_findings::of_rejected(&rejected, args.show_secrets);
-    if !errors.iter().any(|it| it.stops == Stops::Deploy) {
-        report(&rejected.inputs, rejected.refused, args);
-        return Ok(());
-    }
+/// Prints a rejection to standard error, for output that a program reads.
+pub(super) fn report_rejection(rejection: &Rejection) {
+    let label = output::escaped(&rejection.label);
+    terminal::complain(&format!("Docker will reject the stack {label}"));
 
-    let label = rejected.inputs.deploy.label();
-    let blocks = fold(errors.iter().map(|it| ((), it.block())));
-    let mut text = NoColor::new(Vec::new());
-    for ((), block) in blocks.iter().take(MAX_ERRORS) {
-        block.write(output::WIDTH, &mut text)?;
-        writeln!(text)?;
-    }
+    let blocks = group_by_remedy(rejection.errors.iter().cloned(), false);
+    blocks.iter().take(MAX_ERRORS).for_each(print_block);
     if blocks.len() > MAX_ERRORS {
-        writeln!(text, "and {}", count(blocks.len() - MAX_ERRORS, "more error"))?;
+        terminal::tell(&format!("and {}", count(blocks.len() - MAX_ERRORS, "more error")));
     }
-
-    terminal::complain(&format!("Docker will reject the stack {}", output::escaped(&label)));
-    terminal::tell(&String::from_utf8_lossy(text.get_ref()));
-    suggest_check(&rejected.inputs, args);
-    Ok(())
+    suggest_check(&rejection.check_command);
 }
 
-/// Names the command that shows all problems of a stack.
-fn suggest_check(inputs: &DeployInputs, args: &args::Stack) {
+fn suggest_check(command: &str) {
+    terminal::tell(&format!("run `{command}` to see all problems and how to fix them"));
+}
+
+/// Returns the command that shows all problems of a stack.
+fn check_command(inputs: &DeployInputs, args: &args::Stack) -> String {
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
     let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.
@@ -67,8 +75,7 @@ fn suggest_check(inputs: &DeployInputs, args: &args::Stack) {
 
     let check =
         SuggestedCommand::swarm_plan(&inputs.deploy.swarm().cloned().unwrap_or_default(), "check");
-    let check = options.iter().fold(check, |it, (name, value)| it.option(name, value));
-    terminal::tell(&format!("run `{check}` to see all problems and how to fix them"));
+    options.iter().fold(check, |it, (name, value)| it.option(name, value)).into()
 }
 
 /// Docker's error with its location. The error may quote the stack, so secrets are masked.
@@ -142,7 +149,7 @@ fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
 }
 
 /// Prints a finding and a blank line to standard error.
-fn print_block(block: &FindingBlock) {
+pub(super) fn print_block(block: &FindingBlock) {
     let mut text = NoColor::new(Vec::new());
     // Writing to a `Vec` cannot fail.
     let _ = block.write(output::WIDTH, &mut text);

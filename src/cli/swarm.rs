@@ -3,22 +3,18 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use serde_json::Value;
 use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::SourceId;
-use termcolor::{NoColor, WriteColor};
 
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Live;
-use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
 use crate::deploy::chosen::{JudgedStack, SwarmDeploys};
 use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, together};
-use crate::masking::escape::write_json;
-use crate::output::escaped;
+use crate::output::Rejection;
 use crate::output::views::planned::PlannedSwarm;
 
 /// Where the nodes of a swarm come from.
@@ -188,8 +184,7 @@ pub(super) fn peek_at_nodes(deploys: &SwarmDeploys) -> Option<Arc<Cluster>> {
     Some(Arc::new(assumed))
 }
 
-/// Judges the deploys, and reports those that Docker refuses. Returns their labels too. `inspect` gets each
-/// of the others.
+/// Judges the deploys, and describes those that Docker rejects. `inspect` gets each of the others.
 ///
 /// # Errors
 ///
@@ -200,7 +195,7 @@ pub(super) fn judge(
     source: &NodeSource,
     args: &Stack,
     inspect: impl FnMut(&JudgedStack),
-) -> Result<(PlannedSwarm, Vec<String>), Error> {
+) -> Result<(PlannedSwarm, Vec<Rejection>), Error> {
     let mut planned = PlannedSwarm::new(
         deploys,
         cluster,
@@ -209,62 +204,6 @@ pub(super) fn judge(
         inspect,
     )?;
 
-    let mut names = Vec::new();
-    for rejected in std::mem::take(&mut planned.rejected) {
-        names.push(rejected.inputs.deploy.label());
-        refusal::report_findings(rejected, args)?;
-    }
-    Ok((planned, names))
-}
-
-/// How the reports of several swarms are joined.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ReportJoining {
-    /// Each has a line that names its stacks.
-    Text,
-    Markdown,
-    /// The first document has the others under `other_swarms`.
-    Json,
-}
-
-/// Calls `report` for each swarm, with the place to write to. Returns whether all calls succeeded.
-pub(super) fn report_each<T>(
-    swarms: Vec<SwarmDeploys>,
-    joining: ReportJoining,
-    terminal: &mut Terminal,
-    mut report: impl FnMut(SwarmDeploys, &mut dyn WriteColor) -> Result<T, Error>,
-) -> Result<Vec<T>, Error> {
-    let mut results = Vec::new();
-    let is_one = swarms.len() == 1;
-    let mut documents = Vec::new();
-    let out = if joining == ReportJoining::Text { terminal.text() } else { terminal.out() };
-    let titles = SwarmDeploys::titles(&swarms);
-
-    for (index, (deploys, names)) in swarms.into_iter().zip(titles).enumerate() {
-        let gap = if index == 0 { "" } else { "\n" };
-        // JSON is held back, because the documents of all swarms become one.
-        let mut held = NoColor::new(Vec::new());
-        let target: &mut dyn WriteColor = match joining {
-            _ if is_one => out,
-            ReportJoining::Text => {
-                writeln!(out, "{gap}For the swarm that runs {}:\n", escaped(&names))?;
-                out
-            }
-            ReportJoining::Markdown => {
-                write!(out, "{gap}")?;
-                out
-            }
-            ReportJoining::Json => &mut held,
-        };
-
-        results.push(report(deploys, target)?);
-        documents.extend(serde_json::from_slice::<Value>(held.get_ref()).ok());
-    }
-
-    if let [first, others @ ..] = &mut documents[..] {
-        first["other_swarms"] = others.to_vec().into();
-        write_json(out, first)?;
-        writeln!(out)?;
-    }
-    Ok(results)
+    let rejected = std::mem::take(&mut planned.rejected).into_iter();
+    Ok((planned, rejected.map(|it| refusal::rejection(it, args)).collect()))
 }

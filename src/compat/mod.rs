@@ -6,6 +6,7 @@
 pub(crate) mod baseline;
 pub(crate) mod diff;
 pub(crate) mod drift;
+pub(crate) mod plan;
 pub mod side;
 mod with_made;
 

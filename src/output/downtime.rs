@@ -5,7 +5,7 @@ use std::fmt;
 /// The requests that an update loses, from the fewest to the most. A string says for how long, such as `for 12s`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Downtime {
-    /// Other tasks answer a part of the requests.
+    /// Requests fail although a task is running.
     Partial(String),
     /// A port in host mode closes on one node after the other.
     OnEachNode(String),
@@ -19,7 +19,7 @@ pub(crate) enum Downtime {
 impl fmt::Display for Downtime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Partial(time) => write!(f, "some requests fail {time}"),
+            Self::Partial(time) => write!(f, "requests can fail {time}"),
             Self::OnEachNode(time) => write!(f, "down {time} on each node"),
             Self::PortMoves => f.write_str("its port moves to another node"),
             Self::Untimed => f.write_str("with downtime"),

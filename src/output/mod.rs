@@ -39,6 +39,7 @@ mod short;
 mod status_symbols;
 mod style;
 mod summary;
+mod swarm_report;
 mod text;
 mod unused;
 mod uri;
@@ -63,6 +64,7 @@ use crate::rules::framework::suppression::Silenced;
 pub use crate::change::history::Origin;
 pub use crate::compat::diff::{Overview, StackChange};
 pub use crate::compat::drift::{Drift, Drifted, ServiceDrift, StackDrift};
+pub use crate::compat::plan::{PlanView, PortsView};
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
 pub use crate::masking::escape::escaped;
@@ -85,16 +87,20 @@ pub(crate) use human::QuotableFindings;
 pub(crate) use mark::FindingMetadata;
 pub use mask::masked;
 pub(crate) use mask::{VOCABULARY, hidden_in_settings};
-pub(crate) use plan::{MaintenanceReport, ManagerFacts, NodeRefusal, PlanExtras, node_refusals};
-pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
-pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
-pub(crate) use ports::{ClosedPorts, PortFindings, PortsExtras};
-pub(crate) use reported_finding::ReportedFinding;
+pub(crate) use plan::{
+    AssumedNodes, MaintenanceReport, ManagerFacts, NodeRefusal, PlanReport, ShownSections,
+    SwarmMaintenance, SwarmPlan, node_refusals,
+};
+pub use plan::{PlanFormat, PlanSection, write_nodes};
+pub use ports::{Clients, Firewall, Peers, PortsFormat};
+pub(crate) use ports::{ClosedPorts, PortFindings, PortsNodes, PortsReport, SwarmPorts};
+pub(crate) use reported_finding::{DisprovedPart, ReportedFinding};
 pub(crate) use service_note::missing_tasks;
 pub use status_symbols::{Sign, Signs};
 pub(crate) use summary::{
     ChangeOmissions, Corrections, MAX_HIGHLIGHTS, OldFailure, is_highlighted,
 };
+pub(crate) use swarm_report::{Rejection, SwarmSection, Swarms};
 pub(crate) use text::{few, shortened, wrap_to};
 pub use unused::UnusedReport;
 pub(crate) use watch::NO_NETWORKS;

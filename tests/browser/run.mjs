@@ -334,7 +334,7 @@ const tests = {
     assert.equal(await box("traefik", "port").innerText(), "ports 80, 443");
     assert.deepEqual(await box("api").locator(".networks > span").allInnerTexts(), ["app", "data", "edge"]);
     assert.deepEqual(await marks(), {
-      "api": "↻ some requests fail for up to 26s while Traefik switches tasks\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
+      "api": "↻ requests can fail for up to 26s while Traefik switches tasks\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
     });
     await page.locator("#map select").selectOption({ label: "without w1" });
     assert.equal((await marks()).db, "✗ stays down");
@@ -464,7 +464,7 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { web, api } }));
     const { page, done } = await open("assumed", spawnSync(program, ["plan", "stack.yml", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
     await openAll(page);
-    assert.match(await page.locator("#services").innerText(), /! cannot finish[^]*1\/2 !/);
+    assert.match(await page.locator("#services").innerText(), /free port 81\s+! needs a spare node[^]*free port 80/);
     assert.doesNotMatch(await page.locator("body").innerText(), /✗|quorum/);
     const down = ["--down", await page.locator(".node").getAttribute("data-node")];
     await done();
@@ -481,7 +481,7 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), "services: {web: {image: 'web:1', ports: ['80:80']}}\n");
     const { page, done } = await open("lone", spawnSync(program, ["plan", "stack.yml", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
     assert.match(await page.locator("#map").innerText(), /No failure scenario/);
-    assert.match(await page.locator("#nodes").innerText(), /no failure scenario: .* assumes one node.* --live to read .*swarm-plan init/);
+    assert.match(await page.locator("#nodes").innerText(), /no failure scenario: .* nodes are not known .*--live.*swarm-plan init/);
     assert.doesNotMatch(await page.locator("main").innerText(), /Choose a node|Scenario/);
     await done();
   },
@@ -564,9 +564,12 @@ const tests = {
     const text = spawnSync(program, ["plan", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout;
     const { page, done } = await open("swarms", text);
     assert.deepEqual(await page.locator("nav button").allInnerTexts(), ["✓ blog", "✗ shop", "✗ wiki: cannot be deployed"]);
-    assert.match(await page.locator("h1").innerText(), /^shop: /);
+    assert.match(await page.locator("h1").innerText(), /^Docker will reject wiki; in shop, /);
+    assert.match(await page.locator("main > .finding").innerText(), /unknown key replica/);
+    assert.match(await page.locator("#result h2").innerText(), /^shop: /);
     await page.locator("nav button").first().click();
-    assert.match(await page.locator("h1").innerText(), /^blog: /);
+    assert.match(await page.locator("#result h2").innerText(), /^blog: /);
+    assert.match(await page.locator("main > footer").innerText(), /planned on \d{4}-\d\d-\d\d/);
     await openAll(page);
     assert.match(await page.locator("body").innerText(), /blog-net/);
     assert.doesNotMatch(await page.locator("body").innerText(), /shop-net/);

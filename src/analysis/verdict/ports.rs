@@ -61,11 +61,6 @@ impl PortsOutcome {
             Self::NoPort | Self::Allowed => DeployStatus::Works,
         }
     }
-
-    /// Whether the command fails. Risks and gaps make no difference to that.
-    pub(crate) fn fails(self) -> bool {
-        self.status() == DeployStatus::Fails
-    }
 }
 
 /// Returns the severity of a blocked port, which is an error if the swarm itself needs the port.

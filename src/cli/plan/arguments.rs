@@ -9,7 +9,7 @@ use swarm_plan_core::value::duration;
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
-use crate::output::{PlanSection, PlanView};
+use crate::output::PlanSection;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
@@ -57,11 +57,10 @@ impl Arguments {
         !self.down.is_empty() || !self.drain.is_empty()
     }
 
-    /// Returns the sections and the width of the report.
-    pub(super) fn view(&self, global: &Global, width: usize) -> PlanView {
+    /// Returns the optional sections of the report.
+    pub(super) fn sections(&self, global: &Global) -> Vec<PlanSection> {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
-        let sections = self.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
-        PlanView { sections, width }
+        self.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect()
     }
 }
 

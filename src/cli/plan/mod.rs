@@ -2,30 +2,27 @@
 
 mod arguments;
 mod named_nodes;
-mod planner;
 mod prepare;
+mod print;
+mod simulate;
 
 pub(super) use arguments::{Arguments, assumptions};
 pub(super) use named_nodes::check_policy;
 
-use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::cli::args::Global;
 use crate::cli::check::no_stacks;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::plan::named_nodes::{UnavailableNodes, with_named_nodes};
-use crate::cli::plan::planner::{PlanDestination, PlanRunner};
+use crate::cli::plan::named_nodes::with_named_nodes;
+use crate::cli::plan::prepare::prepare;
+use crate::cli::plan::simulate::SimulatedSwarm;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm::ReportJoining;
 use crate::cli::terminal::Terminal;
 use crate::cli::{choose, running_stacks, swarm};
 use crate::deploy::StackDeploy;
-use crate::deploy::chosen::SwarmDeploys;
-use crate::output::PlanFormat;
-use crate::output::views::pages::SwarmPages;
 use crate::repository::phase::Phase;
 
-/// Groups the stacks by swarm, and prints the plan of each swarm. Fails if an input cannot be read.
+/// Groups the stacks by swarm, and prints one report on all swarms. Fails if an input cannot be read.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
@@ -35,15 +32,15 @@ pub(super) fn run(
     let deploys = choose_stacks(args, global, &mut projects)?;
 
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
-    let (swarms, failures): (Vec<_>, Vec<_>) = with_named_nodes(swarms, args)?.into_iter().unzip();
+    let mut prepared = Vec::new();
+    for (deploys, failures) in with_named_nodes(swarms, args)? {
+        prepared.push(prepare(deploys, &failures, args, global, &mut projects)?);
+    }
 
-    let mut planner = PlanRunner { args, global, projects, width: terminal.room() };
-    let entries = if PlanFormat::from(args.format) == PlanFormat::Html && swarms.len() > 1 {
-        plan_on_one_page(swarms, &failures, &mut planner, terminal)?
-    } else {
-        plan_in_turn(swarms, &failures, &mut planner, terminal)?
-    };
-    Ok(Outcome::of(&Verdict::of_command(&entries, Policy::DEPLOY)))
+    let simulations = prepared.iter().map(|it| SimulatedSwarm::new(it, args, global));
+    let simulations = simulations.collect::<Result<Vec<_>, _>>()?;
+    let verdict = print::report(&prepared, &simulations, args, global, terminal)?;
+    Ok(Outcome::of(&verdict))
 }
 
 /// Returns the stacks selected on the command line. Fails if no stack is found.
@@ -96,48 +93,4 @@ fn from_what_runs(
     }
 
     Ok(if running.is_empty() { chosen } else { running })
-}
-
-/// Writes one HTML page with the plans of all swarms. Returns their problems.
-fn plan_on_one_page(
-    swarms: Vec<SwarmDeploys>,
-    failures: &[UnavailableNodes],
-    planner: &mut PlanRunner,
-    terminal: &mut Terminal,
-) -> Result<Vec<Entry>, Error> {
-    let mut pages = SwarmPages::new(&swarms);
-    let mut entries = Vec::new();
-    for (index, deploys) in swarms.into_iter().enumerate() {
-        let page = PlanDestination::Page(&mut pages, index);
-        entries.extend(planner.plan(deploys, &failures[index], page)?);
-    }
-
-    pages.write(terminal.out())?;
-    Ok(entries)
-}
-
-/// Writes the plan of one swarm after another. Returns their problems.
-fn plan_in_turn(
-    swarms: Vec<SwarmDeploys>,
-    failures: &[UnavailableNodes],
-    planner: &mut PlanRunner,
-    terminal: &mut Terminal,
-) -> Result<Vec<Entry>, Error> {
-    let joining = match PlanFormat::from(planner.args.format) {
-        PlanFormat::Human => ReportJoining::Text,
-        PlanFormat::Markdown | PlanFormat::Html => ReportJoining::Markdown,
-        PlanFormat::Json => ReportJoining::Json,
-    };
-
-    let mut next = 0;
-    let entries = swarm::report_each(swarms, joining, terminal, |deploys, out| {
-        let own = &failures[next];
-        next += 1;
-        planner.plan(
-            deploys,
-            own,
-            PlanDestination::Stream { out, is_followed: next < failures.len() },
-        )
-    })?;
-    Ok(entries.concat())
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{self, WhatIf};
 
+use crate::analysis::simulation;
 use crate::cli::args::Global;
 use crate::cli::error::{Error, shown};
 use crate::cli::plan::arguments::Arguments;
@@ -15,16 +16,19 @@ use crate::cli::terminal;
 use crate::deploy::chosen::SwarmDeploys;
 use crate::deploy::{StackDeploy, Workspace, lookups};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::PlanFormat;
 use crate::output::views::planned::PlannedSwarm;
+use crate::output::{PlanFormat, Rejection};
 use crate::repository::discovery::SkippedInventory;
 use crate::repository::phase::Phase;
 
 /// A swarm that is ready for its plan.
 pub(super) struct PreparedSwarm {
+    /// The labels of its chosen stacks, as one phrase.
+    pub name: String,
+    /// The name of its only stack, or the number of several.
+    pub title: String,
     pub planned: PlannedSwarm,
-    /// The names of the stacks that Docker refuses.
-    pub refused: Vec<String>,
+    pub rejections: Vec<Rejection>,
     pub source: NodeSource,
     pub what_if: WhatIf,
     /// The path of the inventory, as reports show it.
@@ -44,6 +48,7 @@ pub(super) fn prepare(
     projects: &mut OpenProjects,
 ) -> Result<PreparedSwarm, Error> {
     let _phase = Phase::start("judging");
+    let name = deploys.name();
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
     let inventory = deploys.chosen().find_map(|it| it.nodes.as_deref()).map(shown);
     let scripted = SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm));
@@ -70,8 +75,19 @@ pub(super) fn prepare(
     // Scripts rely on JSON leaving out every stack that cannot be deployed.
     deploys.accepts_missing_objects =
         PlanFormat::from(args.format) != PlanFormat::Json && !args.maintenance;
-    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
-    Ok(PreparedSwarm { planned, refused, source, what_if, inventory, draft_inventory, selection })
+    let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
+    let title = simulation::title(planned.names().into_iter());
+    Ok(PreparedSwarm {
+        name,
+        title,
+        planned,
+        rejections,
+        source,
+        what_if,
+        inventory,
+        draft_inventory,
+        selection,
+    })
 }
 
 fn draft_inventory(deploy: &StackDeploy) -> Option<String> {

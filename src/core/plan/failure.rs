@@ -228,10 +228,12 @@ fn outcome(mode: &Mode, has_quorum: bool, is_down: bool, next: Option<&Next>) ->
     }
 }
 
-/// Returns the running tasks of each node, as pairs of service index and task index.
+/// Returns the running tasks of each node, as pairs of service index and task index. A task that runs once has
+/// ended before a node fails.
 fn running_tasks_by_node(services: &[Service], nodes: usize) -> Vec<Vec<(usize, usize)>> {
     let mut by_node = vec![Vec::new(); nodes];
-    for (service_index, service) in services.iter().enumerate() {
+    let lasting = services.iter().enumerate().filter(|(_, it)| !it.runs_once(services));
+    for (service_index, service) in lasting {
         for (task_index, task) in service.tasks.iter().enumerate() {
             if is_running(task)
                 && let Some(node) = task.node

@@ -3,6 +3,7 @@
 use crate::plan::Why;
 use crate::scheduler::{Fate, Scheduled, Task};
 use crate::sentence::Sentence;
+use crate::swarm::lifetime::Lifetime;
 use crate::swarm::node::Rejection;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
@@ -132,6 +133,16 @@ impl<'a> Service<'a> {
     /// Whether Swarm rejects the update of this service.
     pub fn is_refused(&self) -> bool {
         self.change.as_ref().is_some_and(|it| it.refused.is_some())
+    }
+
+    /// Whether it does its work and is then not restarted, as a migration is, although it is not a job. `all` are the
+    /// services that might connect to it.
+    #[doc(hidden)]
+    pub fn runs_once(&self, all: &[Self]) -> bool {
+        let policy = self.spec.task_template.restart_policy.as_ref();
+        !self.spec.mode.is_job()
+            && policy.is_some_and(|it| matches!(it.condition.as_str(), "none" | "on-failure"))
+            && Lifetime::of_spec(self.spec, all.iter().map(|it| it.spec)) == Lifetime::OneShot
     }
 
     /// Returns the key in the stack file, or the full name for a service outside the stack.

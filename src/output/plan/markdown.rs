@@ -5,72 +5,44 @@ use std::io::{self, Write};
 
 use swarm_plan_core::plan::{Failure, Plan};
 
-use crate::deploy_tools::command::SwarmSelection;
-use crate::output::escaped;
-use crate::output::finding::FindingBlock;
-use crate::output::links::WebLinks;
 use crate::output::markdown::plain;
 use crate::output::plan::page::ColumnTable;
-use crate::output::plan::words;
-use crate::output::plan::{PlanExtras, human, mermaid};
+use crate::output::plan::{PlanReport, SwarmPlan, human, mermaid, words};
 use crate::output::status_symbols::Sign;
 
-/// Writes the verdict, the problems, the table of services, the risks and the folded sections.
-pub(super) fn write(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let verdict = words::verdict_with(plan, swarm, extras);
-    let mut findings = PlanExtras::findings(extras, plan);
-    let leading = verdict.leads_with_finding.then(|| findings.remove(0));
-    let text = rich(&leading.as_ref().map_or(verdict.text, FindingBlock::title));
-    writeln!(
-        out,
-        "### {} `{}`: {text}",
-        sign(verdict.sign),
-        code(PlanExtras::title(extras, plan))
-    )?;
+pub(super) fn write(report: &PlanReport, out: &mut dyn Write) -> io::Result<()> {
+    report.swarms.write_markdown(&report.conclusion(), out, write_swarm)
+}
 
-    if let Some(finding) = leading {
-        writeln!(out, "\n{}", finding.markdown_details(WebLinks::default()).join("<br>"))?;
-    }
-    write_findings(&[words::problems(plan, swarm, extras), findings].concat(), out)?;
-    if !verdict.outlook.is_empty() {
-        writeln!(out, "\n{}", rich(&verdict.outlook.join(" ")))?;
-    }
-
+/// Writes the table of services, the risks and the folded sections.
+fn write_swarm(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
+    let plan = planned.plan;
     if let Some(failure) = &plan.what_if {
-        what_if(plan, extras, failure, out)?;
-        details(out, "Services", |out| services(plan, extras, out))?;
+        what_if(planned, failure, out)?;
+        details(out, "Services", |out| table(&human::services(planned), out))?;
     } else if !plan.services.is_empty() {
         writeln!(out)?;
-        services(plan, extras, out)?;
+        table(&human::services(planned), out)?;
     }
-    if let Some(advice) = PlanExtras::suggested_order(extras, plan) {
+    if let Some(advice) = words::suggested_order(planned, true) {
         writeln!(out, "\n{}", rich(&advice))?;
     }
 
-    let shows_risks = (verdict.sign != Sign::Fails || PlanExtras::awaits_objects(extras, plan))
-        && !PlanExtras::has_assumed_nodes(extras)
-        && plan.what_if.is_none();
-    if shows_risks {
+    if planned.can_run() && planned.assumed_nodes.is_none() && plan.what_if.is_none() {
         risks(plan, out)?;
     }
-    remarks(plan, extras, out)?;
-    folded_sections(plan, extras, out)
+    remarks(planned, out)?;
+    if !plan.updates.is_empty() {
+        details(out, "Updates", |out| updates(planned, out))?;
+    }
+    if planned.hides_nodes() { Ok(()) } else { node_sections(planned, out) }
 }
 
 /// Writes the effect of `--down` and `--drain` on each service.
-fn what_if(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    failure: &Failure,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
+    let plan = planned.plan;
     writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
-    let dependents = PlanExtras::dependents(extras);
+    let dependents = planned.connections.dependents();
     for hit in &failure.hits {
         let name = plan.services[hit.service].name;
         let text = words::hit(plan, failure, hit);
@@ -96,12 +68,13 @@ fn risks(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     if !risks.is_empty() {
         writeln!(out)?;
     }
-    risks.iter().try_for_each(|it| writeln!(out, "- {} {}", sign(Sign::Risk), rich(it)))
+    risks.iter().try_for_each(|it| writeln!(out, "- {} {}", Sign::Risk.emoji(), rich(it)))
 }
 
 /// Writes the quorum and the limits of the simulation.
-fn remarks(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
-    if let Some(text) = words::about_nodes(plan, extras) {
+fn remarks(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
+    let plan = planned.plan;
+    if let Some(text) = words::about_nodes(planned) {
         writeln!(out, "\n{}", rich(&text))?;
     }
     let remarks = words::after_deploy(plan).into_iter().chain(words::resumed(plan));
@@ -114,12 +87,9 @@ fn remarks(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::
     Ok(())
 }
 
-/// Writes the collapsed sections.
-fn folded_sections(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
-    let fault = PlanExtras::fault(extras);
-    if !plan.updates.is_empty() {
-        details(out, "Updates", |out| updates(plan, extras, out))?;
-    }
+/// Writes the collapsed sections that depend on the nodes.
+fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
+    let (plan, fault) = (planned.plan, planned.fault());
     if let Some(failures) = human::failures(plan, fault) {
         details(out, "Failures", |out| table(&failures, out))?;
     }
@@ -140,26 +110,8 @@ fn folded_sections(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write)
     details(out, "Capacity", |out| table(&human::capacities(plan), out))
 }
 
-fn services(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
-    table(&human::services(plan, extras), out)
-}
-
-fn sign(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Works => "✅",
-        Sign::Risk => "⚠️",
-        _ => "⛔",
-    }
-}
-
-fn write_findings(findings: &[FindingBlock], out: &mut dyn Write) -> io::Result<()> {
-    if !findings.is_empty() {
-        writeln!(out)?;
-    }
-    findings.iter().try_for_each(|it| write!(out, "{}", it.markdown_item(WebLinks::default())))
-}
-
-fn updates(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
+fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
+    let plan = planned.plan;
     for update in &plan.updates {
         let name = plain(plan.services[update.service].name);
         let crash = match words::crash(update) {
@@ -168,13 +120,13 @@ fn updates(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::
         };
         writeln!(out, "- {name}: {}.{crash}", words::pace(update))?;
         for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
-            writeln!(out, "  - {} {}", sign(Sign::Risk), rich(&text))?;
+            writeln!(out, "  - {} {}", Sign::Risk.emoji(), rich(&text))?;
         }
     }
-    for action in extras.and_then(|it| it.advice).unwrap_or_default().lines() {
+    for action in planned.advice.unwrap_or_default().lines() {
         writeln!(out, "\nHelp: {}", rich(action))?;
     }
-    mermaid::updates(plan, out)
+    if planned.hides_nodes() { Ok(()) } else { mermaid::updates(plan, out) }
 }
 
 /// Writes a table with its headings in lower case.
@@ -211,19 +163,4 @@ fn rich(text: &str) -> String {
         _ => format!("<code>{it}</code>"),
     };
     parts.iter().enumerate().map(part).collect()
-}
-
-/// Escapes text for use between backticks.
-fn code(text: &str) -> String {
-    escaped(text).replace('`', "'")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::code;
-
-    #[test]
-    fn names_cannot_inject_markdown() {
-        assert_eq!(code("a`b"), "a'b");
-    }
 }

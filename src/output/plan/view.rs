@@ -1,6 +1,4 @@
-//! Display options for a plan.
-
-use crate::output::WIDTH;
+//! The optional sections of a plan.
 
 /// An optional section of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,32 +32,25 @@ impl PlanSection {
     }
 }
 
-/// The optional sections and the width of a plan. The verdict, the problems and the services are
-/// always shown.
-#[derive(Clone, Debug)]
-pub struct PlanView {
-    pub sections: Vec<PlanSection>,
-    /// The maximum line width. A table that does not fit becomes blocks of lines.
-    pub width: usize,
-}
+/// The optional sections that a report has.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ShownSections<'a>(pub &'a [PlanSection]);
 
-impl Default for PlanView {
-    fn default() -> Self {
-        Self { sections: Vec::new(), width: WIDTH }
-    }
-}
+impl ShownSections<'_> {
+    pub(super) const ALL: Self = Self(&PlanSection::ALL);
 
-impl PlanView {
-    /// Returns a view with every section, which also lists every service of a large stack.
-    pub fn whole() -> Self {
-        Self { sections: PlanSection::ALL.to_vec(), ..Self::default() }
+    pub(super) fn shows(self, section: PlanSection) -> bool {
+        self.0.contains(&section)
     }
 
-    pub(super) fn shows(&self, section: PlanSection) -> bool {
-        self.sections.contains(&section)
+    /// Whether the report has every section, and therefore leaves out no service or finding.
+    pub(super) fn is_whole(self) -> bool {
+        PlanSection::ALL.into_iter().all(|it| self.shows(it))
     }
 
-    pub(super) fn is_whole(&self) -> bool {
-        PlanSection::ALL.iter().all(|it| self.shows(*it))
+    /// Whether one of the sections names nodes.
+    pub(crate) fn are_about_nodes(self) -> bool {
+        let sections = [PlanSection::Failures, PlanSection::Nodes, PlanSection::Capacity];
+        sections.into_iter().any(|it| self.shows(it))
     }
 }

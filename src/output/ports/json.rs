@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::firewall::Ports;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::ports::{PortsExtras, words};
+use crate::output::ports::{PortFindings, SwarmPorts, words};
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
@@ -124,11 +124,8 @@ struct Closed<'a> {
 }
 
 /// Writes the nodes and the required ports of one swarm.
-pub(super) fn write(
-    matrix: &Matrix,
-    extras: &PortsExtras,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
+pub(super) fn write(ports: &SwarmPorts, out: &mut dyn WriteColor) -> io::Result<()> {
+    let matrix = &ports.matrix;
     let nodes = matrix.cluster.nodes.iter().map(|it| Node {
         name: &it.name.value,
         role: if it.role.value == Role::Manager { "manager" } else { "worker" },
@@ -139,13 +136,13 @@ pub(super) fn write(
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
         stack: matrix.stack,
-        labels: &extras.labels,
+        labels: &ports.labels,
         open: matrix.is_open(),
         nodes: nodes.collect(),
-        needs: matrix.rows.iter().map(|it| need(matrix, it, extras)).collect(),
+        needs: matrix.rows.iter().map(|it| need(matrix, it, &ports.objections)).collect(),
         unforeseen: &matrix.unforeseen,
-        not_checked: &extras.gaps,
-        assumed_nodes: extras.assumed.is_some(),
+        not_checked: &ports.gaps,
+        assumed_nodes: ports.has_assumed_nodes(),
         other_swarms: &[],
     };
 
@@ -154,7 +151,7 @@ pub(super) fn write(
 }
 
 /// Converts a required port, or a range of them, to its JSON form.
-fn need<'m>(matrix: &'m Matrix, row: &'m Row, extras: &PortsExtras) -> Need<'m> {
+fn need<'m>(matrix: &'m Matrix, row: &'m Row, objections: &PortFindings) -> Need<'m> {
     let (first, last) = match &row.ports {
         Ports::Of(_, it) => (Some(*it.start()), Some(*it.end())),
         Ports::Esp | Ports::All => (None, None),
@@ -176,8 +173,7 @@ fn need<'m>(matrix: &'m Matrix, row: &'m Row, extras: &PortsExtras) -> Need<'m> 
         services,
         networks,
         text: words::purpose(&row.purpose),
-        finding: extras
-            .objections
+        finding: objections
             .to(row)
             .map(|it| PortFinding { rule: it.rule, severity: it.severity.word() }),
         opened_by_docker: !row.purpose.is_inner(),

@@ -4,16 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::verdict::severity_of_blocked_port;
 use crate::output::finding::{FindingBlock, HelpLine};
-use crate::output::plan::{ColumnTable, TableCell};
-use crate::output::ports::PortsExtras;
+use crate::output::plan::{ColumnTable, TableCell, constraint};
+use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::text::{few, in_column, listed};
 use crate::rules::framework::diagnostic::Severity;
 
 /// The most nodes that a comment names.
 const NAMED: usize = 8;
+
+/// Stands for an empty table.
+pub(super) const NO_PORTS: &str = "No published port is known.";
 
 /// Required ports that differ only in their protocol.
 pub(super) struct Group<'m> {
@@ -67,10 +71,11 @@ fn has_one_node(matrix: &Matrix) -> bool {
 
 /// Returns a row for each port that must be open. With one node, these are the published ones, and their source
 /// and destination go without saying.
-pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> ColumnTable {
-    let is_for_later = |it: &Group| has_one_node(matrix) && it.purpose.is_inner();
-    let groups = groups.iter().filter(|it| !is_for_later(it));
-    let is_brief = has_one_node(matrix) && groups.clone().all(|it| !it.to.is_empty());
+pub(super) fn table(ports: &SwarmPorts) -> ColumnTable {
+    let matrix = &ports.matrix;
+    let mut groups = groups(matrix);
+    groups.retain(|it| !(has_one_node(matrix) && it.purpose.is_inner()));
+    let is_brief = has_one_node(matrix) && groups.iter().all(|it| place(ports, it) == ALL_NODES);
 
     // A brief table starts at PORT.
     let first_column = if is_brief { 2 } else { 0 };
@@ -79,9 +84,9 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
         table.rows.push(cells[first_column..].iter().copied().map(TableCell::from).collect());
     };
 
-    for group in groups {
+    for group in &groups {
         let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
-        let findings = group.rows.iter().filter_map(|it| extras.objections.to(it));
+        let findings = group.rows.iter().filter_map(|it| ports.objections.to(it));
         let remark = match findings.max_by_key(|it| it.severity) {
             Some(finding) => format!(" (security risk: {})", finding.rule),
             None => String::new(),
@@ -92,7 +97,7 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
             if group.rows.iter().any(is_dynamic) { ", on a port that Swarm picks" } else { "" };
         add([
             from,
-            &place(matrix, group),
+            &place(ports, group),
             &group.ports,
             &(purpose(group.purpose) + choice + &remark),
         ]);
@@ -102,8 +107,9 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
         let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
         add(["anyone", "its node", "random", &format!("{}, in host mode", few(&names))]);
     }
-    if !extras.on_host_network.is_empty() {
-        let services = few(&extras.on_host_network);
+    let on_host_network = ports.on_host_network();
+    if !on_host_network.is_empty() {
+        let services = few(&on_host_network);
         add(["anyone", "its node", "unknown", &format!("{services}, on the host network")]);
     }
     table
@@ -157,13 +163,44 @@ pub(super) fn word(purpose: &Purpose) -> &'static str {
     }
 }
 
+const ALL_NODES: &str = "nodes";
+
 /// Returns the cell of the `TO` column: `managers`, `nodes`, or a list of names.
-fn place(matrix: &Matrix, group: &Group) -> String {
-    match group.to.len() {
-        0 => "no node".to_owned(),
-        _ if *group.purpose == Purpose::Control => "managers".to_owned(),
-        all if all == matrix.cluster.nodes.len() => "nodes".to_owned(),
+fn place(ports: &SwarmPorts, group: &Group) -> String {
+    let matrix = &ports.matrix;
+    match (group.purpose, group.to.len()) {
+        (Purpose::Host(names), _) if ports.has_assumed_nodes() => {
+            let services = ports.services.iter().filter(|it| names.contains(it.name.as_str()));
+            let places: BTreeSet<_> = services.map(|it| suitable_nodes(it)).collect();
+            listed(&Vec::from_iter(places))
+        }
+        (_, 0) => "no node".to_owned(),
+        (Purpose::Control, _) => "managers".to_owned(),
+        (_, all) if all == matrix.cluster.nodes.len() => ALL_NODES.to_owned(),
         _ => named(matrix, group.to),
+    }
+}
+
+/// Describes the nodes that can run a service by its constraints, such as ``the workers with `edge == true` ``.
+fn suitable_nodes(spec: &ServiceSpec) -> String {
+    let mut nodes = ALL_NODES;
+    let mut conditions = Vec::new();
+    for text in spec.task_template.placement.iter().flat_map(|it| &it.constraints) {
+        let text = constraint(text);
+        if let Some(hostname) = text.strip_prefix("node.hostname == ") {
+            return hostname.to_owned();
+        }
+        match text.as_str() {
+            "node.role == manager" | "node.role != worker" => nodes = "managers",
+            "node.role == worker" | "node.role != manager" => nodes = "workers",
+            other => conditions.push(format!("`{}`", other.trim_start_matches("node.labels."))),
+        }
+    }
+
+    if conditions.is_empty() {
+        nodes.to_owned()
+    } else {
+        format!("the {nodes} with {}", listed(&conditions))
     }
 }
 
@@ -207,7 +244,8 @@ impl Blocked {
 }
 
 /// Returns a finding for each group of blocked ports.
-pub(super) fn blocked_findings(matrix: &Matrix, groups: &[Group]) -> Vec<FindingBlock> {
+pub(super) fn blocked_findings(matrix: &Matrix) -> Vec<FindingBlock> {
+    let groups = groups(matrix);
     let findings = groups.iter().filter_map(|group| {
         let severity = severity_of_blocked_port(group.purpose);
         Some(blocked(matrix, group)?.finding(severity))
@@ -215,12 +253,29 @@ pub(super) fn blocked_findings(matrix: &Matrix, groups: &[Group]) -> Vec<Finding
     findings.collect()
 }
 
-/// Says how many nodes the list assumes, if the real ones are unknown.
-pub(super) fn assumed_nodes(extras: &PortsExtras) -> Option<String> {
-    Some(format!(
-        "This list assumes {}. Use --live to read your real nodes from the swarm, or list them in nodes.yml.",
-        extras.assumed?
-    ))
+/// Says that no firewall was checked, if the inventory describes none.
+pub(super) fn unknown_firewall(ports: &SwarmPorts) -> Option<String> {
+    let reason = match &ports.nodes {
+        _ if ports.matrix.cluster.nodes.iter().any(|it| it.firewall.is_some()) => return None,
+        PortsNodes::Known(source) => format!("{source} does not describe it"),
+        PortsNodes::Assumed => "your nodes are not known (use `swarm-plan init`)".to_owned(),
+    };
+    Some(format!("Not checked: your firewall, because {reason}."))
+}
+
+/// Names the ports between nodes, if the table leaves them out because one node is enough.
+pub(super) fn cluster_ports(ports: &SwarmPorts) -> Option<String> {
+    if !has_one_node(&ports.matrix) {
+        return None;
+    }
+    let groups = groups(&ports.matrix);
+    let inner = groups.iter().filter(|it| it.purpose.is_inner());
+    let inner = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
+    Some(if ports.has_assumed_nodes() {
+        format!("Open {inner} only between nodes, and only if you have several.")
+    } else {
+        format!("With one node, keep {inner} closed. Swarm only uses them between nodes.")
+    })
 }
 
 /// The closed ports that cut off a node or a task. Neither `ports` nor `plan` has a tick with them.
@@ -325,36 +380,20 @@ fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String 
     listed(&fixes)
 }
 
-/// Returns warnings about common firewall mistakes.
-pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
-    let first = |is: fn(&Purpose) -> bool| matrix.rows.iter().find(|it| is(&it.purpose));
-    let mut warnings = Vec::new();
-    if has_one_node(matrix) {
-        let groups = groups(matrix);
-        let inner = groups.iter().filter(|it| it.purpose.is_inner());
-        let ports = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
-        warnings.push(format!(
-            "With one node, keep {ports} closed. Swarm only uses them between nodes."
-        ));
-    } else if let Some(data_path) = first(|it| matches!(it, Purpose::DataPath)) {
-        let ports = &data_path.ports;
-        warnings
-            .push(format!("Allow {ports} only between nodes, because it has no authentication."));
-    }
-
-    if let Some(published) = first(|it| !it.is_inner()) {
-        let ports = &published.ports;
-        warnings
-            .push(format!("Published ports such as {ports} bypass your ufw and firewalld rules."));
-    }
-    warnings
-}
-
 /// Returns the text of `--show notes`.
 pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
-    let mut notes = Vec::new();
+    let data_path = matrix.rows.iter().find(|it| it.purpose == Purpose::DataPath);
+    let data_path = data_path.filter(|_| !has_one_node(matrix)).map(|row| {
+        format!("Allow {} only between nodes, because it has no authentication.", row.ports)
+    });
+
+    let mut notes = Vec::from_iter(data_path.as_deref());
     let has = |is: fn(&Purpose) -> bool| matrix.rows.iter().any(|it| is(&it.purpose));
     if has(|it| !it.is_inner()) {
+        notes.push(
+            "A firewall in front of the nodes has to allow the published ports. On the nodes themselves, Docker \
+             opens them, so they bypass your ufw and firewalld rules.",
+        );
         notes.push(
             "To block a published port, use the chain `DOCKER-USER` or a firewall outside the node. \
              For IPv6 connections to networks without IPv6, use the chain `INPUT`.",

@@ -5,7 +5,6 @@ pub(crate) mod compare;
 mod connections;
 pub(crate) mod order;
 pub(crate) mod outside_inputs;
-pub(crate) mod pages;
 pub(crate) mod planned;
 pub(crate) mod status_findings;
 mod step_hazards;

@@ -25,21 +25,9 @@ use crate::rules::framework::copies::first_holders;
 use crate::rules::framework::finding::FindingOrigin;
 
 impl SwarmDeploys {
-    /// Returns the labels of the chosen stacks of each swarm. A stack that shares its name also gets its last
-    /// file, if no other stack has that.
-    pub(crate) fn titles(swarms: &[Self]) -> Vec<String> {
-        let mut users: BTreeMap<_, usize> = BTreeMap::new();
-        for deploy in swarms.iter().flat_map(Self::chosen) {
-            *users.entry(deploy.files.last()).or_default() += 1;
-        }
-
-        let name = |deploy: &StackDeploy| match deploy.files.last() {
-            Some(file) if deploy.qualifier.is_some() && users[&Some(file)] == 1 => {
-                format!("{}, deployed from {}", deploy.label(), file.display())
-            }
-            _ => deploy.label(),
-        };
-        swarms.iter().map(|it| few(&it.chosen().map(name).collect::<Vec<_>>())).collect()
+    /// Names the swarm after the labels of its chosen stacks.
+    pub(crate) fn name(&self) -> String {
+        few(&self.chosen().map(StackDeploy::label).collect::<Vec<_>>())
     }
 }
 
@@ -157,14 +145,17 @@ impl PlannedSwarm {
         self.accepted.iter().map(|it| &it.not_checked).collect()
     }
 
-    /// Returns the sorted names of the unknown values that decide how many tasks run, or where.
-    pub(crate) fn unknown_placement(&self) -> Vec<String> {
-        let members = self.accepted.iter().map(|it| &it.member);
-        let facts =
-            members.flat_map(|member| member.specs.services.values().map(|it| member.facts.of(it)));
-        let names =
-            facts.filter_map(|it| it.as_written()).flat_map(ServiceUnknowns::names_of_placement);
-        names.collect::<BTreeSet<_>>().into_iter().collect()
+    /// Returns the names of the unknown values that decide how many tasks of a service run, or where, by its name.
+    pub(crate) fn unknown_placement(&self) -> BTreeMap<String, Vec<String>> {
+        let mut unknown = BTreeMap::new();
+        for member in self.accepted.iter().map(|it| &it.member) {
+            for spec in member.specs.services.values() {
+                let names =
+                    member.facts.of(spec).as_written().map(ServiceUnknowns::names_of_placement);
+                unknown.extend(names.filter(|it| !it.is_empty()).map(|it| (spec.name.clone(), it)));
+            }
+        }
+        unknown
     }
 
     /// Returns the ports that the stacks or the nodes need, and that the firewalls of the inventory block.

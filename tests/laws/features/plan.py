@@ -58,8 +58,8 @@ def first_run_answers(trial: Trial) -> None:
     if world.others.pop("nodes.yml", None):
         world.traits.remove("inventory")
     trial.commit(world)
-    if "assum" not in trial.expect(0, "plan").lower():
-        raise Broken("`plan` does not say that its nodes are assumed")
+    if "nodes are not known" not in " ".join(trial.expect(0, "plan").split()):
+        raise Broken("`plan` does not say that the nodes are not known")
     ports = trial.expect(0, "ports")
     if missing := [it for it in ("2377", "7946", "4789", "9001") if it not in ports]:
         raise Broken(f"`ports` does not list {missing[0]}")

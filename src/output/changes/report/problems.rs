@@ -8,7 +8,7 @@ use crate::output::changes::document::{DiffJson, JsonChange};
 use crate::output::changes::{ReviewedComparison, words};
 use crate::output::few;
 use crate::output::finding::{FindingBlock, HelpLine};
-use crate::output::plan::{add_simulation, causes, simulated_problems};
+use crate::output::plan::{SwarmPlan, add_simulation, causes, simulated_problems};
 use crate::output::reported_finding::ReportedFinding;
 use crate::rules::framework::diagnostic::docker_note;
 use crate::rules::framework::finding::FindingOrigin;
@@ -96,7 +96,8 @@ pub(super) fn of_comparison(
 fn add_plan(problems: &mut [Problem], reviewed: &ReviewedComparison) -> Vec<FindingBlock> {
     let Some(plan) = reviewed.plan else { return Vec::new() };
     let findings = problems.iter_mut().filter_map(|it| Some((it.finding.as_ref()?, &mut it.block)));
-    add_simulation(findings.collect(), simulated_problems(plan, &reviewed.review.swarm, None))
+    let simulation = SwarmPlan::of_simulation(plan, &reviewed.review.swarm);
+    add_simulation(findings.collect(), simulated_problems(&simulation))
 }
 
 fn failures_of_plan(

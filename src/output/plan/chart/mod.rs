@@ -72,6 +72,13 @@ impl UpdateChart {
             ],
         })
     }
+
+    /// Removes the names of the nodes from the bars.
+    pub(super) fn hide_nodes(&mut self) {
+        for task in self.services.iter_mut().flat_map(|it| &mut it.tasks) {
+            task.node.clear();
+        }
+    }
 }
 
 impl ChartService {

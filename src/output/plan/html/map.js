@@ -184,7 +184,7 @@ function buildMap(view, choose) {
     const hasData = !failure.moves.some((move) => move.service === it.name && move.outcome === "moved" && move.left_behind.length);
     if (hit.after === 0) return { kind: "down", text: `${FAULT} stays down${failure.quorum ? "" : ": no quorum"}` };
     if (hit.at_once === 0) return { kind: "down", text: `${FAULT} down for ${time(hit.back_after_ms)}${hasData ? "" : ", then without data"}` };
-    return { kind: "fewer", text: `! ${hit.at_once} of ${hit.before} run${hit.after > hit.at_once ? `, then ${hit.after}` : ""}${hasData ? "" : " without data"}` };
+    return { kind: "fewer", text: `! ${hit.at_once} of ${hit.before} tasks left${hit.after === hit.before ? ` for ${time(hit.back_after_ms)}` : ""}${hasData ? "" : ", new ones lack data"}` };
   }
   function paint() {
     const marks = boxes.map((it, box) => (isEntrance(box) ? null : markOf(it)));

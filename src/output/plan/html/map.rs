@@ -4,11 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
-use swarm_plan_core::plan::Plan;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::output::connections::ShownCall;
-use crate::output::plan::{PlanExtras, words};
+use crate::output::plan::{SwarmPlan, words};
 
 /// A plan with more services than this has no map.
 const MAX_SERVICES: usize = 1_000;
@@ -81,8 +80,8 @@ enum Link {
 
 impl ServiceMap {
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
-    pub(super) fn of(plan: &Plan, extras: PlanExtras) -> Option<Self> {
-        let connections = extras.connections;
+    pub(super) fn of(swarm: &SwarmPlan) -> Option<Self> {
+        let SwarmPlan { plan, connections, .. } = *swarm;
         let of_stack =
             plan.services.iter().enumerate().filter(|(_, planned)| planned.key.is_some());
         if of_stack.clone().count() > MAX_SERVICES {
@@ -92,7 +91,7 @@ impl ServiceMap {
         let mut builder = Builder::default();
         for (service_index, planned) in of_stack {
             let box_index = builder.index(Kind::Service, planned.name);
-            builder.boxes[box_index] = service(plan, extras, service_index);
+            builder.boxes[box_index] = service(swarm, service_index);
             for port in ports(planned.spec) {
                 builder.entrance(Kind::Port, planned.name, port, None);
             }
@@ -179,30 +178,30 @@ impl<'a> Builder<'a> {
     }
 }
 
-fn service(plan: &Plan, extras: PlanExtras, at: usize) -> Item {
-    let service = &plan.services[at];
+fn service(planned: &SwarmPlan, at: usize) -> Item {
+    let service = &planned.plan.services[at];
     let networks = service.spec.task_template.networks.iter().map(|it| it.target.clone());
     Item {
         kind: Kind::Service,
         name: service.name.to_owned(),
         lines: Vec::new(),
-        tasks: words::task_count(plan, Some(extras), at).text,
+        tasks: words::task_count(planned, at).text,
         networks: networks.collect::<BTreeSet<_>>().into_iter().collect(),
-        mark: mark(plan, Some(extras), at),
+        mark: mark(planned, at),
     }
 }
 
 /// Returns the badge of the service with the index `at`: why it fails, or else what the deploy does to it.
-fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
+fn mark(planned: &SwarmPlan, at: usize) -> Option<Mark> {
+    let plan = planned.plan;
     let service = &plan.services[at];
     let mark = |kind, text: &str| Some(Mark { kind, text: text.to_owned() });
-    let failed =
-        |kind, text: &str| mark(kind, &format!("{} {text}", PlanExtras::fault(extras).sign()));
+    let failed = |kind, text: &str| mark(kind, &format!("{} {text}", planned.fault().sign()));
 
     if service.is_refused() {
         return failed("fails", "rejected");
     }
-    if words::task_count(plan, extras, at).sign.is_some() {
+    if words::task_count(planned, at).sign.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
         return if runs {
             failed("fails", "tasks are pending")
@@ -210,19 +209,16 @@ fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
             failed("down", "cannot run")
         };
     }
-    if PlanExtras::broken(extras, service.name).is_some() {
+    if planned.broken.contains_key(service.name) {
         return mark("fails certain", words::SEE_ERROR);
     }
 
     match (plan.update_of(at).filter(|it| it.is_deploy), &service.change) {
         (Some(update), _) if update.never_ends() => failed("fails", "update cannot finish"),
         (Some(update), _) => {
-            let kind = if PlanExtras::entrances(extras).is_down(plan, update) {
-                "restarts down"
-            } else {
-                "restarts"
-            };
-            mark(kind, &format!("↻ {}", words::availability(plan, extras, update).full.text))
+            let kind =
+                if planned.entrances.is_down(plan, update) { "restarts down" } else { "restarts" };
+            mark(kind, &format!("↻ {}", words::availability(planned, update).full.text))
         }
         (None, Some(_)) if service.spec.mode.is_job() => mark("restarts", "↻ will run again"),
         (None, Some(change)) if change.replaced > 0 => mark("restarts", "↻ will restart"),

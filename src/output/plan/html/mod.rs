@@ -14,30 +14,19 @@ use termcolor::{NoColor, WriteColor};
 use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
-use crate::output::not_checked;
 use crate::output::plan::html::map::ServiceMap;
-use crate::output::plan::words;
-use crate::output::plan::{PlanExtras, PlanView, TableCell, human, json};
+use crate::output::plan::{PlanReport, ShownSections, SwarmPlan, TableCell, human, json, words};
 use crate::output::reported_finding::{DisprovedPart, ReportedFinding, verdict_word};
 use crate::output::status_symbols::Sign;
+use crate::output::{WIDTH, not_checked};
 
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");
 const MAP_STYLE: &str = include_str!("map.css");
 const SCRIPT: &str = include_str!("page.js");
 
-/// The content of the page for one swarm.
-pub(in crate::output) struct SwarmPage {
-    title: String,
-    sign: Sign,
-    /// The document of `--format json`, without its layout.
-    data: String,
-    answer: Value,
-    /// The section `Not checked`, as HTML.
-    gaps: String,
-    /// The plan for a browser without scripts.
-    text: String,
-}
+/// The part of a page that shows one swarm, which the page of a diff uses too.
+pub(in crate::output) struct SwarmPage;
 
 impl SwarmPage {
     /// The functions that build the sections of a page.
@@ -60,80 +49,65 @@ impl SwarmPage {
         entrances: &Entrances,
         broken: &BTreeMap<String, DisprovedPart>,
     ) -> io::Result<Value> {
-        let extras = Some(PlanExtras { broken, ..PlanExtras::of_diff(plan, entrances) });
-        let mut document = NoColor::new(Vec::new());
-        json::write(plan, swarm, extras, &mut document)?;
-        let document: Value = serde_json::from_slice(document.get_ref())?;
-        Ok(json!({ "plan": document, "answer": answer(plan, swarm, extras) }))
-    }
-
-    pub(in crate::output) fn new(
-        plan: &Plan,
-        swarm: &SwarmSelection,
-        extras: Option<PlanExtras>,
-    ) -> io::Result<Self> {
-        let mut data = NoColor::new(Vec::new());
-        let mut text = NoColor::new(Vec::new());
-        json::write(plan, swarm, extras, &mut data)?;
-        human::write(plan, swarm, extras, &PlanView::whole(), &mut text)?;
-
-        Ok(Self {
-            title: PlanExtras::title(extras, plan).to_owned(),
-            sign: words::verdict_with(plan, swarm, extras).sign,
-            data: String::from_utf8_lossy(data.get_ref()).lines().map(str::trim_start).collect(),
-            answer: answer(plan, swarm, extras),
-            gaps: extras.map(|it| not_checked::html(it.not_checked)).unwrap_or_default(),
-            text: String::from_utf8_lossy(text.get_ref()).into_owned(),
-        })
+        let planned = SwarmPlan { entrances, broken, ..SwarmPlan::of_simulation(plan, swarm) };
+        let document: Value = serde_json::from_str(&document(&planned)?)?;
+        Ok(json!({ "plan": document, "answer": answer(&planned, None) }))
     }
 }
 
-pub(super) fn write(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    write_pages(&[(String::new(), Some(SwarmPage::new(plan, swarm, extras)?))], out)
-}
-
-/// Writes one page for swarms and their names. Those without a plan are only named, as refused by Docker. If
-/// none has a plan, there is no page.
-pub(in crate::output) fn write_pages(
-    swarms: &[(String, Option<SwarmPage>)],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let pages: Vec<_> = swarms.iter().filter_map(|(name, it)| Some((name, it.as_ref()?))).collect();
-    let Some((_, first)) = pages.first() else { return Ok(()) };
-
-    let is_one = swarms.len() == 1;
-    let title = if is_one { first.title.clone() } else { count(swarms.len(), "swarm") };
-    let data: Vec<&str> = pages.iter().map(|(_, page)| page.data.as_str()).collect();
-    let data = if is_one { data.concat() } else { format!("[{}]", data.join(",")) };
-
-    let answers = answers_json(swarms);
-
-    let mut gaps = Vec::new();
-    let mut text = Vec::new();
-    for (name, page) in pages {
-        gaps.push(format!("<div class=\"gaps\">{}</div>", page.gaps));
-        if !is_one {
-            text.push(format!("For the swarm that runs {name}:\n"));
+/// Writes one page for all swarms.
+pub(super) fn write(report: &PlanReport, out: &mut dyn WriteColor) -> io::Result<()> {
+    let swarms = &report.swarms;
+    let documents = swarms.contents().map(document).collect::<io::Result<Vec<_>>>()?;
+    let (title, data) = match &swarms.0[..] {
+        [only] => {
+            let title = only.content.as_ref().map_or(only.name.as_str(), |it| it.title());
+            (title.to_owned(), documents.into_iter().next().unwrap_or_else(|| "[]".to_owned()))
         }
-        text.push(page.text.clone());
+        several => (count(several.len(), "swarm"), format!("[{}]", documents.join(","))),
+    };
+
+    let mut gaps = String::new();
+    for planned in swarms.contents() {
+        let list = planned.not_checked.map(not_checked::html).unwrap_or_default();
+        gaps.extend(["<div class=\"gaps\">", &list, "</div>"]);
     }
 
+    // A browser without scripts gets the text.
+    let conclusion = report.conclusion();
+    let mut text = NoColor::new(Vec::new());
+    swarms.write_text(&conclusion, WIDTH, &mut text, |planned, page| {
+        human::write_swarm(&planned.showing_nodes(), ShownSections::ALL, page)
+    })?;
+
+    let rejections = swarms.rejections().flat_map(|it| it.errors.first());
+    let summary = json!({
+        "verdict": verdict_word(conclusion.status.into()),
+        "text": conclusion.verdict,
+        "rejections": rejections.map(finding_json).collect::<Value>(),
+        "origin": report.origin,
+    });
+
+    // Escape `<`, so that a name cannot close the enclosing script element.
+    let embedded = |json: &str| json.replace('<', "\\u003c");
     fill_template(out, |name, out| match name {
         "title" => write!(out, "{}", escaped(&title)),
         "style" => write!(out, "{STYLE}{MAP_STYLE}"),
         "script" => write!(out, "{}{SCRIPT}", SwarmPage::SECTIONS_SCRIPT),
-        // Escape `<`, so that a name cannot close the enclosing script element.
-        "data" => write!(out, "{}", data.replace('<', "\\u003c")),
-        "answer" => write!(out, "{}", answers.replace('<', "\\u003c")),
-        "not-checked" => write!(out, "{}", gaps.concat()),
-        "text" => write!(out, "{}", escaped(&text.join("\n"))),
+        "summary" => write!(out, "{}", embedded(&summary.to_string())),
+        "data" => write!(out, "{}", embedded(&data)),
+        "answer" => write!(out, "{}", embedded(&answers_json(report))),
+        "not-checked" => write!(out, "{gaps}"),
+        "text" => write!(out, "{}", escaped(&String::from_utf8_lossy(text.get_ref()))),
         _ => Ok(()),
     })
+}
+
+/// Returns the document of `--format json`, without its layout.
+fn document(planned: &SwarmPlan) -> io::Result<String> {
+    let mut text = NoColor::new(Vec::new());
+    json::write(planned, &mut text)?;
+    Ok(String::from_utf8_lossy(text.get_ref()).lines().map(str::trim_start).collect())
 }
 
 /// Writes the template of the page, and calls `fill` in the place of each `{{name}}`.
@@ -152,49 +126,55 @@ fn fill_template(
 }
 
 /// Returns the name, the verdict and the answer of each swarm as a JSON array.
-fn answers_json(swarms: &[(String, Option<SwarmPage>)]) -> String {
-    let answers = swarms.iter().map(|(name, page)| {
-        let verdict = verdict_word(page.as_ref().map_or(Sign::Fails, |it| it.sign));
-        json!({ "name": name, "verdict": verdict, "answer": page.as_ref().map(|it| &it.answer) })
+fn answers_json(report: &PlanReport) -> String {
+    let answers = report.swarms.0.iter().map(|swarm| {
+        let planned = swarm.content.as_ref();
+        let status = planned.map_or(Sign::Fails, |it| it.status_with_rejected().into());
+        let answer = planned.map(|it| answer(it, ServiceMap::of(it).as_ref()));
+        json!({ "name": swarm.name, "verdict": verdict_word(status), "answer": answer })
     });
     answers.collect::<Value>().to_string()
 }
 
 /// Returns the problems, the service table and the map for the page's script, worded as in the terminal.
-fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Value {
-    let findings = PlanExtras::shown(extras, plan).into_iter().map(|it| finding(it, extras));
+fn answer(planned: &SwarmPlan, map: Option<&ServiceMap>) -> Value {
+    let plan = planned.plan;
+    let findings = planned.other_findings().into_iter().map(|it| finding(it, planned));
 
-    let services = human::services(plan, extras);
+    let services = human::services(planned);
     let cell = |it: &TableCell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
     let row = |it: &Vec<TableCell>| it.iter().map(cell).collect::<Value>();
 
-    let has_risks =
-        plan.succeeds() && plan.what_if.is_none() && !PlanExtras::has_assumed_nodes(extras);
+    let has_risks = plan.succeeds() && plan.what_if.is_none() && planned.assumed_nodes.is_none();
+    let about_nodes = planned.assumed_nodes.map(words::unknown_nodes);
 
     json!({
-        "fault": verdict_word(PlanExtras::fault(extras)),
-        "assumed_nodes": words::assumed_nodes(extras),
-        "outlook": words::verdict_with(plan, swarm, extras).outlook.join(" "),
-        "problems": words::problems(plan, swarm, extras).iter().map(finding_json).collect::<Value>(),
+        "fault": verdict_word(planned.fault()),
+        "assumed_nodes": words::assumed_nodes(planned),
+        "result": {
+            "verdict": verdict_word(planned.status.into()),
+            "text": words::swarm_result(planned),
+        },
+        "problems": words::problems(planned).iter().map(finding_json).collect::<Value>(),
         "findings": findings.collect::<Value>(),
-        "map": extras.filter(|it| !it.is_of_diff()).and_then(|it| ServiceMap::of(plan, it)),
+        "map": map,
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
-        "advice": extras.and_then(|it| it.advice),
-        "order": words::no_waiting(plan, extras),
+        "advice": planned.advice,
+        "order": words::no_waiting(planned),
         "risks": if has_risks { words::unrecovered(plan, true) } else { Vec::new() },
         "after_deploy": words::after_deploy(plan),
-        "about_nodes": words::about_nodes(plan, extras),
+        "about_nodes": about_nodes.or_else(|| words::about_nodes(planned)),
     })
 }
 
 /// Returns a finding for the page's script, with the names of the `stacks` that have it.
-fn finding(concern: &ReportedFinding, extras: Option<PlanExtras>) -> Value {
+fn finding(concern: &ReportedFinding, planned: &SwarmPlan) -> Value {
     let is_same = |other: &ReportedFinding| {
         (other.line, other.column, other.rule, &other.path)
             == (concern.line, concern.column, concern.rule, &concern.path)
     };
-    let stacks = extras.iter().flat_map(|it| it.concerns_by_stack);
+    let stacks = planned.concerns_by_stack.iter();
     let stacks = stacks.filter(|(_, own)| own.iter().any(is_same));
     let mut value = finding_json(&concern.block());
     value["breaks"] = concern.breaks.into();

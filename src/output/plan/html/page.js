@@ -25,8 +25,9 @@ function buildSections(view, choose, select) {
   };
 }
 
-/** Fills `main` with the plan of one swarm, and the element with its `gaps`. `state` has the parameters of the URL fragment, and `signal` ends the listeners outside `main`. */
-function showPlan(main, plan, answer, gaps, state, signal) {
+/** Fills `main` with the plan of one swarm, and the element with its `gaps`. `state` has the parameters of the URL fragment, and `signal` ends the listeners outside `main`.
+ * `page` has the `origin` of the plan, and the name of the element for the swarm's `heading`. */
+function showPlan(main, plan, answer, gaps, state, signal, page) {
   const whole = viewOf(plan, answer, null);
   let stack = plan.stacks?.includes(state.stack) ? state.stack : null;
   let lost = (state.without === undefined ? plan.what_if : whole.failures.find((it) => it.lost === state.without)) || null;
@@ -34,7 +35,7 @@ function showPlan(main, plan, answer, gaps, state, signal) {
   // An empty `without` turns off the scenario of `--down` and `--drain`.
   const currentState = () => ({ swarm: state.swarm, stack, without: lost?.lost ?? (plan.what_if && "") });
   const menu = plan.stacks && buildStackMenu(whole, select);
-  const footer = make("footer", null, `swarm-plan ${plan.version}${plan.summary.left_out ? ` · ${plan.summary.left_out}` : ""}`);
+  const footer = make("footer", null, [`swarm-plan ${plan.version}`, page.origin, plan.summary.left_out].filter(Boolean).join(" · "));
   function draw() {
     for (const it of sections?.elements || []) it.remove();
     sections = buildSections(viewOf(plan, answer, stack), choose, select);
@@ -45,7 +46,7 @@ function showPlan(main, plan, answer, gaps, state, signal) {
   function choose(failure) {
     lost = failure;
     remember(currentState(), "replaceState");
-    main.querySelector(".verdict").replaceWith(headline(whole, lost));
+    main.querySelector("#result").replaceWith(headline(whole, lost, page.heading));
     sections.show(lost);
   }
   function select(name) {
@@ -56,7 +57,7 @@ function showPlan(main, plan, answer, gaps, state, signal) {
     document.getElementById("stack").focus();
   }
   main.classList.toggle("uncertain", answer.fault !== "bad");
-  main.append(headline(whole, lost), menu?.element ?? "", gaps, footer);
+  main.append(headline(whole, lost, page.heading), menu?.element ?? "", gaps, footer);
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && lost) choose(null); }, { signal });
   matchMedia("print").addEventListener("change", () => sections.show(lost), { signal });
   draw();
@@ -83,7 +84,16 @@ window.addEventListener("beforeprint", () => {
 (() => {
   const read = (id) => JSON.parse(document.getElementById(id).textContent);
   const [swarms, plans, main] = [read("answer"), [read("data")].flat(), document.getElementById("plan")];
+  const summary = read("summary");
   const planned = swarms.filter((it) => it.answer);
+  // The result of the only swarm is the verdict of the page, unless it leaves out a stack.
+  const top = swarms.length === 1 && !summary.rejections.length ? []
+    : [verdictCard(summary.verdict, make("h1", null, withCode(summary.text))), ...summary.rejections.map(findingCard)];
+  const page = { origin: summary.origin, heading: top.length ? "h2" : "h1" };
+  if (!planned.length) {
+    main.append(...top, make("footer", null, summary.origin));
+    return;
+  }
   const worst = ["bad", "doubtful", "good"].map((verdict) => planned.find((it) => it.verdict === verdict)).find(Boolean);
   const numberOf = (swarm) => (swarms.length > 1 ? swarms.indexOf(swarm) + 1 : null);
   // They are part of the document, for readers without scripts.
@@ -97,9 +107,9 @@ window.addEventListener("beforeprint", () => {
     const button = (it) => make("button", { class: "small certain", type: "button", disabled: !it.answer, "aria-current": String(it === swarm),
       onclick: () => { go({ swarm: numberOf(it) }); main.querySelector("[aria-current=true]").focus(); } },
     make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": cannot be deployed"}`);
-    main.replaceChildren(...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
+    main.replaceChildren(...top, ...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
     const index = planned.indexOf(swarm);
-    showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal);
+    showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal, page);
   }
   function go(state) {
     remember(state, "pushState");

@@ -1,9 +1,22 @@
 // The parts of the page that need no state of their own. A section is `null` if it has nothing to show.
 
-/** The verdict of the plan, or that of the failure which the reader has chosen. */
-function headline(view, lost) {
+/** A card with the sign of a `verdict` and its content. */
+const verdictCard = (verdict, ...children) => make("header", { class: `card verdict certain ${verdict}` },
+  make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[verdict]), make("div", null, children));
+
+/** A finding, with the same text as in the terminal. */
+function findingCard(it) {
+  const remark = ({ label, text, commands }) => [make("p", null, make("b", null, label === "help" ? "Help: " : "Note: "), withCode(text)),
+    commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null];
+  return make("div", { class: "card certain finding" },
+    make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), ": ", withCode(it.message)),
+    it.location && make("p", { class: "soft" }, breakable(`${it.location} ${it.rule}`)), it.remarks.map(remark));
+}
+
+/** The result of a swarm, or that of the failure which the reader has chosen. `heading` is the name of its element. */
+function headline(view, lost, heading) {
   const { plan, answer } = view;
-  let { summary } = plan;
+  let summary = answer.result;
   if (lost && lost !== plan.what_if) {
     const own = resultOf(view, lost).survived ? "good" : answer.fault;
     const text = !lost.quorum && !plan.assumed_nodes ? "the managers will lose their quorum" : own === "good" ? "all tasks will recover" : "not all tasks will recover";
@@ -17,11 +30,12 @@ function headline(view, lost) {
   const count = answer.problems.length + answer.findings.length;
   const toProblems = make("button", { class: "link", type: "button", onclick: () => reveal(document.getElementById("problems")) },
     count === 1 ? "Go to the problem" : `Go to the ${count} problems`);
-  return make("header", { class: `card verdict certain ${summary.verdict}` },
-    make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
-    make("div", null, make("h1", null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
-      answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
-      answer.after_deploy ? make("p", null, answer.after_deploy) : null, answer.map && count ? make("p", null, toProblems) : null));
+  const header = verdictCard(summary.verdict,
+    make(heading, null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
+    answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
+    answer.after_deploy ? make("p", null, answer.after_deploy) : null, answer.map && count ? make("p", null, toProblems) : null);
+  header.id = "result";
+  return header;
 }
 
 /** Returns the `name` and the number of `services` of each stack, sorted by name. Its `verdict` is that of its worst row or finding, if it has one. */
@@ -68,15 +82,10 @@ function stacksSection(view, select) {
 /** The problems of the swarm, with the same text as in the terminal. The findings of other stacks, and the end of a long list, are folded. */
 function problemsSection({ answer, stack }) {
   const MOST = 5;
-  const remark = ({ label, text, commands }) => [make("p", null, make("b", null, label === "help" ? "Help: " : "Note: "), withCode(text)),
-    commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null];
-  const finding = (it) => make("div", { class: "card certain finding" },
-    make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), ": ", withCode(it.message)),
-    it.location && make("p", { class: "soft" }, breakable(`${it.location} ${it.rule}`)), it.remarks.map(remark));
   const worstFirst = [...answer.findings].sort((one, other) => other.breaks - one.breaks);
   const byOwner = grouped(worstFirst, (it) => stack === null || it.stacks.includes(stack));
-  const [own, others] = [true, false].map((it) => (byOwner.get(it) || []).map(finding));
-  const cards = stack === null ? [...answer.problems.map(finding), ...own] : [...own, ...answer.problems.map(finding)];
+  const [own, others] = [true, false].map((it) => (byOwner.get(it) || []).map(findingCard));
+  const cards = stack === null ? [...answer.problems.map(findingCard), ...own] : [...own, ...answer.problems.map(findingCard)];
   const folded = (them, label) => (them.length ? make("details", { class: "folded" }, make("summary", null, label), them) : null);
   const count = cards.length + others.length;
   return count ? section({ id: "problems", title: count === 1 ? "Problem" : "Problems", hint: stack && "of the whole swarm", isOpen: true }, cards.slice(0, MOST),
@@ -97,7 +106,7 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
   const risks = stack === null && answer.risks.length ? [", and ", make("b", { class: "doubtful" }, `${plural(answer.risks.length, "risk")} if a node fails`)] : null;
   return section({ id: "services", title: "Services", hint: isLarge && [`all ${rows.length} in one table`, risks], isOpen: !isLarge },
-    card(answer.outlook && stack === null && !lost ? make("p", { class: "note" }, withCode(answer.outlook)) : null, table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(cell)])), stack === null ? notes : null));
+    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(cell)])), stack === null ? notes : null));
 }
 
 /** The main figures of the whole swarm, after the failure `lost` if there is one. */
@@ -155,7 +164,7 @@ function placementSection({ services, named }) {
     return [named(it.name), it.why?.text && withCode(it.why.text), reserves, notes.filter(Boolean).join("; ")];
   };
   return services.length ? section({ id: "placement", title: "Placement", hint: "why each service runs where it does" },
-    card(table(["service", "reason", "each task reserves", ""], services.map(row)))) : null;
+    card(table(["service", "reason", "each task reserves", "notes"], services.map(row)))) : null;
 }
 
 function addressesSection({ plan }) {
@@ -165,7 +174,7 @@ function addressesSection({ plan }) {
       it.size === null ? "?" : String(it.size), over ? "tasks stay in the state New: use a larger subnet" : short ? "an update waits for addresses: use a larger subnet" : ""];
   };
   return plan.addresses.length ? section({ id: "addresses", title: "Addresses", hint: "how full the networks of the swarm are" },
-    card(table(["network", "addresses used", "during an update", "available", ""], plan.addresses.map(row)))) : null;
+    card(table(["network", "addresses used", "during an update", "available", "problem"], plan.addresses.map(row)))) : null;
 }
 
 function capacitySection({ plan, own, named }) {

@@ -1,5 +1,5 @@
 /** The colors of services and networks. Red and orange are reserved for problems. */
-const HUES = [212, 152, 265, 186, 95, 290, 235, 125, 70];
+const HUES = [212, 140, 275, 180, 85, 315, 55, 245, 110];
 
 /** Returns the names of the services that the included ones and their routes need, directly or through others. */
 function neededBy({ boxes, arrows }, includes) {

@@ -6,7 +6,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::{abridged, count};
 
-use crate::output::plan::PlanExtras;
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words::{self, FlexibleCell, PlanServiceRow, RowAfter};
 
@@ -74,23 +74,23 @@ impl Columns {
 /// Writes the table of services. With `whole`, no service is left out. `has_failures` adds the effect of a lost node.
 /// Returns whether each service has got a row.
 pub(super) fn write(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
+    planned: &SwarmPlan,
     whole: bool,
     has_failures: bool,
     page: &mut TerminalPage,
 ) -> io::Result<bool> {
+    let plan = planned.plan;
     let columns = Columns::of(plan, has_failures);
     if let Some(failure) = &plan.what_if {
         // The list of the affected services has the answer.
         if whole {
             page.blank()?;
-            page.table(&table_after(&words::rows_after(plan, extras, failure), columns))?;
+            page.table(&table_after(&words::rows_after(planned, failure), columns))?;
         }
         return Ok(whole);
     }
 
-    let mut rows = words::rows(plan, extras);
+    let mut rows = words::rows(planned);
     let total = rows.len();
     if total == 0 {
         return Ok(true);
@@ -138,11 +138,12 @@ fn write_rest(shown: usize, all: usize, page: &mut TerminalPage) -> io::Result<(
 }
 
 /// Returns the table of all services, without a limit on its width.
-pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>) -> ColumnTable {
-    let columns = Columns::of(plan, !PlanExtras::has_assumed_nodes(extras));
+pub(super) fn services(planned: &SwarmPlan) -> ColumnTable {
+    let plan = planned.plan;
+    let columns = Columns::of(plan, planned.assumed_nodes.is_none());
     match &plan.what_if {
-        Some(failure) => table_after(&words::rows_after(plan, extras, failure), columns),
-        None => table(&words::rows(plan, extras), columns, Shortening::None).table,
+        Some(failure) => table_after(&words::rows_after(planned, failure), columns),
+        None => table(&words::rows(planned), columns, Shortening::None).table,
     }
 }
 

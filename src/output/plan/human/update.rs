@@ -2,28 +2,27 @@
 
 use std::io;
 
-use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::plan::Update;
 
 use crate::output::plan::chart::update_title;
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::{PlanExtras, UpdateChart, words};
-use crate::output::status_symbols::Sign;
+use crate::output::plan::{SwarmPlan, UpdateChart, words};
 
 /// Draws the updates of this deploy. If it makes none, draws an update of every service.
-pub(super) fn write(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    page: &mut TerminalPage,
-) -> io::Result<()> {
+pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<()> {
+    let plan = planned.plan;
     let name = |update: &Update| plan.services[update.service].name;
     // The simulation assumes that new tasks work, so its timeline is wrong for a broken service.
     let (broken, working): (Vec<_>, Vec<_>) =
-        plan.updates.iter().partition(|it| PlanExtras::broken(extras, name(it)).is_some());
+        plan.updates.iter().partition(|it| planned.broken.contains_key(name(it)));
     let is_deploy = words::replaces(plan);
     let (drawn, later): (Vec<_>, Vec<_>) =
         working.into_iter().partition(|it| it.is_deploy == is_deploy);
 
-    if let Some(chart) = UpdateChart::new(plan, PlanExtras::entrances(extras), &drawn) {
+    if let Some(mut chart) = UpdateChart::new(plan, planned.entrances, &drawn) {
+        if planned.hides_nodes() {
+            chart.hide_nodes();
+        }
         chart.write(page.width, page.out)?;
     }
 
@@ -43,11 +42,11 @@ pub(super) fn write(
     for update in &plan.updates {
         for (_, risk) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             page.blank()?;
-            page.marked(0, Sign::Risk, &format!("{}: {risk}", name(update)))?;
+            page.entry(0, &format!("{}: {risk}", name(update)))?;
         }
     }
 
-    let Some(advice) = extras.and_then(|it| it.advice) else { return Ok(()) };
+    let Some(advice) = planned.advice else { return Ok(()) };
     page.blank()?;
     advice.lines().try_for_each(|action| page.entry(0, &format!("help: {action}")))
 }

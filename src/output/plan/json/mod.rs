@@ -23,7 +23,7 @@ use crate::output::plan::json::node::NodeJson;
 use crate::output::plan::json::pending::PendingJson;
 use crate::output::plan::json::placement::{LeavingTaskJson, ServiceJson, TaskJson};
 use crate::output::plan::json::update::UpdateJson;
-use crate::output::plan::{PlanExtras, words};
+use crate::output::plan::{SwarmPlan, words};
 use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
@@ -189,24 +189,19 @@ struct Order<'a> {
     remedies: Vec<String>,
 }
 
-pub(super) fn write(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    let verdict = words::verdict_with(plan, swarm, extras);
-    let none = Connections::default();
+/// Writes the document of one swarm. It has the result on the assumed nodes, and says that they are assumed.
+pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result<()> {
+    let verdict = words::verdict(&planned.showing_nodes());
     let document = Document {
-        connections: extras.map_or(&none, |it| it.connections),
-        plan: plan_fields(plan, swarm, PlanExtras::entrances(extras), &verdict),
-        assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
-        safe_order: words::safe_order(plan, extras),
+        connections: planned.connections,
+        plan: plan_fields(planned.plan, planned.selection, planned.entrances, &verdict),
+        assumed_nodes: planned.assumed_nodes.is_some(),
+        safe_order: words::safe_order(planned),
         other_swarms: &[],
-        stacks: extras.map(|it| it.stacks).unwrap_or_default(),
-        labels: extras.map(|it| it.telling_labels(plan)).unwrap_or_default(),
-        not_checked: extras.map(|it| it.not_checked),
-        findings: extras.iter().flat_map(|it| it.concerns).map(StatusFindingJson::from).collect(),
+        stacks: planned.stacks,
+        labels: planned.telling_labels(),
+        not_checked: planned.not_checked,
+        findings: planned.concerns.iter().map(StatusFindingJson::from).collect(),
     };
 
     write_json(out, &document)?;
@@ -222,8 +217,8 @@ pub(in crate::output) struct PlanJson<'a> {
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        plan_fields(self.plan, self.swarm, self.entrances, &words::verdict(self.plan, self.swarm))
-            .serialize(serializer)
+        let verdict = words::verdict(&SwarmPlan::of_simulation(self.plan, self.swarm));
+        plan_fields(self.plan, self.swarm, self.entrances, &verdict).serialize(serializer)
     }
 }
 

@@ -4,13 +4,13 @@ use std::io;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
-use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
+use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};
 use crate::output::plan::page::TerminalPage;
 use crate::output::status_symbols::Sign;
 
-pub(super) fn write(report: &MaintenanceReport, page: &mut TerminalPage) -> io::Result<()> {
-    page.verdict(report.sign.into(), &report.headline())?;
-    report.notes.iter().try_for_each(|it| page.line(2, it))?;
+pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::Result<()> {
+    page.blank()?;
+    report.notes.iter().try_for_each(|it| page.line(0, it))?;
 
     for (index, step) in report.steps.iter().enumerate() {
         page.blank()?;

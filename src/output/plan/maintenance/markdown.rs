@@ -5,12 +5,10 @@ use std::io::{self, Write};
 use crate::analysis::outcome::DeployStatus;
 use crate::output::markdown::{block, code, plain, with_code};
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
-use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
+use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};
 
-/// Writes the headline, the notes, the steps, and the services that end up on other nodes.
-pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Result<()> {
-    let sign = if report.sign == DeployStatus::Works { "✅ " } else { mark(report.sign) };
-    writeln!(out, "### {sign}{}", with_code(&report.headline()))?;
+/// Writes the notes, the steps, and the services that end up on other nodes.
+pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Result<()> {
     for note in &report.notes {
         writeln!(out, "\n{}", with_code(note))?;
     }
@@ -59,6 +57,6 @@ fn mark(sign: DeployStatus) -> &'static str {
     match sign {
         DeployStatus::Works => "",
         DeployStatus::Unknown | DeployStatus::Risk => "⚠️ ",
-        DeployStatus::Fails => "⛔ ",
+        DeployStatus::Fails => "❌ ",
     }
 }

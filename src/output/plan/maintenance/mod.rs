@@ -18,19 +18,60 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::output::not_checked;
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
-use crate::output::plan::page::{ColumnTable, TerminalPage};
-use crate::output::plan::{PlanExtras, PlanFormat, words};
+use crate::output::plan::page::ColumnTable;
+use crate::output::plan::{PlanFormat, SwarmPlan, words};
+use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
 use crate::output::text::{column, either, few};
 use crate::rules::advice::SuggestedAction;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
 
+/// The maintenance of all swarms of a run.
+pub(crate) struct MaintenanceReport<'a> {
+    pub swarms: Swarms<SwarmMaintenance<'a>>,
+    /// The status of the command.
+    pub status: DeployStatus,
+    /// The maximum line width.
+    pub width: usize,
+}
+
+impl MaintenanceReport<'_> {
+    /// Writes the report. Text stands in for HTML.
+    pub(crate) fn write(&self, format: PlanFormat, out: &mut dyn WriteColor) -> io::Result<()> {
+        match format {
+            PlanFormat::Json => self.swarms.write_json(out, |swarm, out| {
+                writeln!(out, "{}", serde_json::to_string_pretty(swarm)?)
+            }),
+            PlanFormat::Markdown => {
+                self.swarms.write_markdown(&self.conclusion(), out, markdown::write)
+            }
+            PlanFormat::Human | PlanFormat::Html => {
+                self.swarms.write_text(&self.conclusion(), self.width, out, human::write)
+            }
+        }
+    }
+
+    fn conclusion(&self) -> Conclusion {
+        let results = self.swarms.named().map(|(name, swarm)| {
+            let subject = if self.swarms.are_several() { name } else { swarm.stack };
+            let text = swarm.summary.clone();
+            (swarm.sign, SwarmResult { subject: Some(subject.to_owned()), text })
+        });
+        Conclusion {
+            findings: self.swarms.findings(false, |_| Vec::new()),
+            closing: Vec::from_iter(self.swarms.check_advice()),
+            gaps: self.swarms.contents().map(|it| &it.not_checked).collect(),
+            status: self.status,
+            verdict: self.swarms.verdict(SwarmResult::worst(results.collect())),
+        }
+    }
+}
+
 /// The steps that drain, reboot and restore each node in turn. New versions only add fields.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct MaintenanceReport<'a> {
+pub(crate) struct SwarmMaintenance<'a> {
     #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
     /// The name of the stack, or the number of several.
@@ -51,7 +92,7 @@ pub(crate) struct MaintenanceReport<'a> {
     moved: Vec<Moved<'a>>,
     /// The commands that spread the tasks again after the last step.
     spread: Vec<String>,
-    not_checked: &'a NotChecked,
+    not_checked: NotChecked,
     /// If the stacks run on several swarms, or are alternatives, a document like this one for each other.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     other_swarms: &'a [serde_json::Value],
@@ -79,16 +120,15 @@ pub(crate) struct ManagerFacts {
 
 const SPREAD: &str = "Swarm does not move tasks back. To spread them again:";
 
-impl<'a> MaintenanceReport<'a> {
+impl<'a> SwarmMaintenance<'a> {
     /// Describes a maintenance.
     pub(crate) fn new(
-        plan: &'a Plan,
-        swarm: &SwarmSelection,
+        planned: &SwarmPlan<'a>,
         maintenance: &Maintenance,
         managers: ManagerFacts,
-        extras: PlanExtras<'a>,
     ) -> Self {
-        let dependents = extras.connections.dependents();
+        let SwarmPlan { plan, selection: swarm, .. } = *planned;
+        let dependents = planned.connections.dependents();
         let steps = maintenance.steps.iter().map(|it| {
             ShownMaintenanceStep::new(plan, swarm, it, &maintenance.before, managers, &dependents)
         });
@@ -96,29 +136,30 @@ impl<'a> MaintenanceReport<'a> {
 
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
-        let start = extras.sign.unless(is_resumed && !maintenance.has_pending);
+        let start = planned.status.unless(is_resumed && !maintenance.has_pending);
+        let start = if planned.rejected.is_empty() { start } else { DeployStatus::REFUSED };
         let deploy_fails = start == DeployStatus::Fails;
 
         // With an inventory that was only half understood, no step fails for certain.
         let signs =
-            steps.iter().map(|it| it.sign().with_certainty(extras.half_read_inventory.is_none()));
-        let sign = start.with_maintenance(!extras.assumed.is_empty(), signs);
+            steps.iter().map(|it| it.sign().with_certainty(planned.half_read_inventory.is_none()));
+        let sign = start.with_maintenance(!planned.unknown_names().is_empty(), signs);
 
         Self {
             schema: SCHEMA,
             stack: plan.stack,
-            labels: extras.telling_labels(plan),
+            labels: planned.telling_labels(),
             verdict: match sign {
                 DeployStatus::Works => "works",
                 DeployStatus::Unknown | DeployStatus::Risk => "risk",
                 DeployStatus::Fails => "fails",
             },
             summary: summary(swarm, &steps, deploy_fails),
-            notes: notes(plan, swarm, maintenance, managers, extras),
+            notes: notes(planned, maintenance, managers),
             steps,
             moved: moved_services(plan, maintenance),
             spread: spread_commands(plan, swarm, maintenance),
-            not_checked: extras.not_checked,
+            not_checked: planned.not_checked.cloned().unwrap_or_default(),
             other_swarms: &[],
             sign,
         }
@@ -127,30 +168,6 @@ impl<'a> MaintenanceReport<'a> {
     /// Returns the status, which is a failure unless every task runs again with its data after the last step.
     pub(crate) fn status(&self) -> DeployStatus {
         self.sign
-    }
-
-    /// Writes the report. `width` applies to text, which also stands in for HTML.
-    pub(crate) fn write(
-        &self,
-        format: PlanFormat,
-        width: usize,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        match format {
-            PlanFormat::Json => writeln!(out, "{}", serde_json::to_string_pretty(self)?),
-            PlanFormat::Markdown => {
-                markdown::write(self, out)?;
-                write!(out, "{}", not_checked::markdown(self.not_checked))
-            }
-            PlanFormat::Human | PlanFormat::Html => {
-                human::write(self, &mut TerminalPage { out, width })?;
-                not_checked::human(self.not_checked, width, out)
-            }
-        }
-    }
-
-    fn headline(&self) -> String {
-        format!("{}: {}", self.stack, self.summary)
     }
 
     fn table(&self) -> ColumnTable {
@@ -243,13 +260,8 @@ fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails:
 }
 
 /// Returns what to know before the first step.
-fn notes(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    maintenance: &Maintenance,
-    managers: ManagerFacts,
-    extras: PlanExtras,
-) -> Vec<String> {
+fn notes(planned: &SwarmPlan, maintenance: &Maintenance, managers: ManagerFacts) -> Vec<String> {
+    let SwarmPlan { plan, selection: swarm, .. } = *planned;
     let mut notes = Vec::new();
     if let Some(names) = words::changed(plan) {
         notes.push(format!("The steps start after a deploy, which changes {names}."));
@@ -264,7 +276,7 @@ fn notes(
     }
 
     notes.extend(manager_notes(plan, swarm, managers));
-    notes.extend(uncertainties(plan, maintenance, extras));
+    notes.extend(uncertainties(planned, maintenance));
     notes
 }
 
@@ -309,7 +321,8 @@ fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: ManagerFacts) ->
 }
 
 /// Returns the reasons why the real maintenance can differ from the simulated one.
-fn uncertainties(plan: &Plan, maintenance: &Maintenance, extras: PlanExtras) -> Vec<String> {
+fn uncertainties(planned: &SwarmPlan, maintenance: &Maintenance) -> Vec<String> {
+    let plan = planned.plan;
     let mut notes = Vec::new();
     let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.services[*it].name).collect();
     if !limited.is_empty() {
@@ -320,8 +333,11 @@ fn uncertainties(plan: &Plan, maintenance: &Maintenance, extras: PlanExtras) -> 
         ));
     }
 
-    if !extras.assumed.is_empty() {
-        notes.push(format!("The placement depends on unknown values: {}.", few(extras.assumed)));
+    if !planned.unknown_names().is_empty() {
+        notes.push(format!(
+            "The placement depends on unknown values: {}.",
+            few(&planned.unknown_names())
+        ));
     }
     if maintenance.before != maintenance.after {
         notes.push("Swarm might move tasks to other nodes than those shown.".to_owned());
@@ -370,5 +386,5 @@ fn drained_note(
 #[test]
 fn the_published_schema_is_current() {
     let title = "swarm-plan plan --maintenance --format json";
-    crate::output::schema::assert_output::<MaintenanceReport>("maintenance", title);
+    crate::output::schema::assert_output::<SwarmMaintenance>("maintenance", title);
 }

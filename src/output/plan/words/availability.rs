@@ -5,17 +5,13 @@ use swarm_plan_core::plan::{Plan, Update};
 
 use crate::analysis::requests::{Entrance, RequestPath};
 use crate::output::downtime::Downtime;
-use crate::output::plan::PlanExtras;
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::words::FlexibleCell;
 
 /// Describes the requests that fail during an update, or else its fewest tasks: `no downtime`,
 /// `3 of 4 stay up` or `down for 12s`.
-pub(in crate::output::plan) fn availability(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    update: &Update,
-) -> FlexibleCell {
-    let entrances = PlanExtras::entrances(extras);
+pub(in crate::output::plan) fn availability(planned: &SwarmPlan, update: &Update) -> FlexibleCell {
+    let SwarmPlan { plan, entrances, .. } = *planned;
     let service = &plan.services[update.service];
     let entrance = entrances.of(service.spec);
     if let Some(downtime) = entrances.downtime(plan, update) {
@@ -55,9 +51,9 @@ fn downtime_cell(
     let down = format!("down for {}", time(outage.all));
 
     match (downtime, &entrance.way) {
-        (Downtime::Partial(duration), _) => cell
-            .or_short("some errors")
-            .with_footnote(format!("Some requests will fail {duration}.")),
+        (Downtime::Partial(duration), _) => {
+            cell.or_short("some errors").with_footnote(format!("Requests can fail {duration}."))
+        }
         (Downtime::OnEachNode(_), _) => cell
             .or_short(down)
             .with_footnote("On each node in turn, because its port is published in host mode."),

@@ -98,7 +98,7 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
 }
 
 /// Formats a constraint with spaces around its operator, such as `node.role == worker`.
-pub(in crate::output::plan) fn constraint(text: &str) -> String {
+pub(in crate::output) fn constraint(text: &str) -> String {
     for operator in ["==", "!="] {
         if let Some((key, value)) = text.split_once(operator) {
             return format!("{} {operator} {}", key.trim(), value.trim());

@@ -170,7 +170,7 @@ fn fate(task: &Move) -> (u8, &'static str) {
         (Outcome::To(_), false) => (6, "replaced on other nodes without the data"),
         (Outcome::Pending(.., true), true) => (0, "pending, because the other nodes are full"),
         (Outcome::Pending(..), true) => (1, "pending, because no other node is suitable"),
-        (Outcome::Pending(..), false) => (2, "pending, with the data on the failed node"),
+        (Outcome::Pending(..), false) => (2, "down until the node with the data returns"),
         (Outcome::NoQuorum, _) => (3, "not replaced"),
         (Outcome::NotMoved, _) => {
             (4, "not replaced until the node returns, because jobs do not move")

@@ -9,11 +9,13 @@ mod holder;
 mod lack;
 mod loss;
 mod matrix;
+mod needs;
 mod nowhere;
 mod order;
 mod problem;
 mod quorum;
 mod requests;
+mod result;
 mod row;
 mod steps;
 mod update;
@@ -28,26 +30,27 @@ pub(super) use failure::{
 };
 pub(super) use fix::{FixAdvice, advice, remedy};
 pub(super) use holder::holders;
-pub(super) use lack::{constraint, lack, lacks, needs};
+pub(in crate::output) use lack::constraint;
+pub(super) use lack::{lack, lacks, needs};
 pub(super) use loss::{is_harmless, is_worth_listing, summary};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
+pub(super) use needs::{NeedsRow, needs_rows};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, order};
 pub(in crate::output) use problem::{add_simulation, simulated_problems};
 pub(super) use problem::{problems, waiting};
-pub(super) use quorum::{about_nodes, assumed_nodes, lost_nodes, quorum, shared};
+pub(super) use quorum::{about_nodes, assumed_nodes, lost_nodes, quorum, shared, unknown_nodes};
+pub(super) use result::{result, swarm_result};
 pub(super) use row::{
     PlanServiceRow, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count,
     unrecovered,
 };
 pub(in crate::output) use steps::order_sentence;
-pub(super) use steps::{no_waiting, safe_order};
+pub(super) use steps::{no_waiting, safe_order, suggested_order};
 pub(super) use update::{
     assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,
 };
-pub(super) use verdict::{
-    PlanConclusion, changed, one_possibility, partly_known, resumed, tasks, verdict, verdict_with,
-};
+pub(super) use verdict::{PlanConclusion, changed, partly_known, resumed, tasks, verdict};
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};
 

@@ -13,8 +13,9 @@ use crate::analysis::outcome;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::words::tried_orders;
 use crate::output::ReportedFinding;
-use crate::output::finding::{FindingBlock, HelpLine, fold};
-use crate::output::plan::PlanExtras;
+use crate::output::finding::{FindingBlock, HelpLine};
+use crate::output::plan::SwarmPlan;
+use crate::output::plan::words::needs::node_needs;
 use crate::output::plan::words::{FixAdvice, advice, breaches, example, lacks, order};
 use crate::output::text::few;
 use crate::rules::advice::SuggestedAction;
@@ -79,23 +80,18 @@ const GROUPS: usize = 8;
 
 /// Describes all problems, except those of `--down` and `--drain`, which have their own section.
 /// Pending tasks with the same reasons and fixes are merged.
-pub(in crate::output::plan) fn problems(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-) -> Vec<FindingBlock> {
-    let concerns = extras.map(|it| it.concerns).unwrap_or_default();
-    let mut concerns: Vec<_> = concerns.iter().filter(|it| it.is_in_plan(plan)).collect();
+pub(in crate::output::plan) fn problems(planned: &SwarmPlan) -> Vec<FindingBlock> {
+    let mut concerns: Vec<_> =
+        planned.concerns.iter().filter(|it| it.is_in_plan(planned.plan)).collect();
     concerns.sort_by_key(|it| !it.breaks);
 
     let mut blocks: Vec<_> = concerns.iter().map(|it| it.block()).collect();
     let findings = concerns.into_iter().zip(&mut blocks).collect();
-    let others = add_simulation(findings, simulated_problems(plan, swarm, extras));
+    let others = add_simulation(findings, simulated_problems(planned));
 
-    let folded = fold(blocks.into_iter().map(|it| ((), it))).into_iter().map(|((), it)| it);
-    let mut all: Vec<_> = folded.chain(others).collect();
-    all.sort_by_key(|it| Reverse(it.severity));
-    all
+    blocks.extend(others);
+    blocks.sort_by_key(|it| Reverse(it.severity));
+    blocks
 }
 
 /// Adds the reasons and fixes of the `simulated` problems to the findings that report the same. The help of a rule is
@@ -189,14 +185,16 @@ impl SimulatedProblem {
 const CORRECT_CONSTRAINT: &str = "correct the placement constraint";
 
 /// Describes the problems that the simulation finds, as [`problems`] lists them.
-pub(in crate::output) fn simulated_problems(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-) -> Vec<SimulatedProblem> {
+pub(in crate::output) fn simulated_problems(planned: &SwarmPlan) -> Vec<SimulatedProblem> {
+    let plan = planned.plan;
     let mut all: Vec<(Cause, ProblemText)> = Vec::new();
     for issue in &plan.problems() {
-        let Some(mut description) = problem(plan, swarm, issue) else { continue };
+        let description = if planned.hides_nodes() {
+            problem_without_nodes(planned, issue)
+        } else {
+            problem(plan, planned.selection, issue)
+        };
+        let Some(mut description) = description else { continue };
         description.services = service_keys(plan, issue);
 
         let alike = all.iter_mut().find(|(_, it)| are_pending_alike(it, &description));
@@ -211,19 +209,18 @@ pub(in crate::output) fn simulated_problems(
         }
     }
 
-    if let Some(coverage) = extras.and_then(|it| it.order_coverage)
+    if let Some(coverage) = planned.order_coverage.filter(|_| !planned.hides_nodes())
         && let Some((_, first)) = all.iter_mut().find(|(cause, _)| *cause == Cause::Pending)
     {
         first.notes.push(tried_orders(coverage));
     }
 
-    let is_certain = extras.is_none_or(|it| it.is_certain);
     let problems = all.into_iter().map(|(cause, description)| SimulatedProblem {
         cause: Some(cause),
-        block: description.into_finding(outcome::severity_of_problem(cause, is_certain)),
+        block: description.into_finding(outcome::severity_of_problem(cause, planned.is_certain)),
     });
 
-    let closed = extras.and_then(|it| it.closed_ports).into_iter().flat_map(|it| &it.details);
+    let closed = planned.closed_ports.into_iter().flat_map(|it| &it.details);
     let closed = closed.map(|it| SimulatedProblem {
         cause: None,
         block: it.finding(outcome::CLOSED_PORT_IN_PLAN),
@@ -282,6 +279,62 @@ fn problem(plan: &Plan, swarm: &SwarmSelection, issue: &Problem) -> Option<Probl
         Cause::OrderMatters => self::order_matters(plan, swarm)?,
     })
 }
+
+/// Like [`problem`], but says what the nodes would have to offer, instead of what the assumed ones lack.
+fn problem_without_nodes(planned: &SwarmPlan, issue: &Problem) -> Option<ProblemText> {
+    let SwarmPlan { plan, selection, .. } = *planned;
+    let live = SuggestedCommand::swarm_plan(selection, "plan").with_same_stacks().text("--live");
+    let check_nodes = text(format!("run `{live}` to see whether your nodes are enough"));
+
+    let (message, service, mut fixes) = match issue.cause {
+        Cause::Pending => {
+            let service = &plan.services[issue.at];
+            let message = format!(
+                "tasks of {} will stay pending if too few nodes are suitable",
+                service.name
+            );
+            (message, Some(service), Vec::new())
+        }
+        Cause::UpdateStuck | Cause::NextUpdateStuck => {
+            let update = &plan.updates[issue.at];
+            let service = &plan.services[update.service];
+            let message = format!(
+                "an update of {} will wait forever unless a spare node is suitable",
+                service.name
+            );
+            let remedies = update.remedies.iter();
+            let edits =
+                remedies.filter(|it| matches!(it.fix, Fix::StopFirst { .. } | Fix::OneAtATime));
+            (message, Some(service), edits.map(|it| advice(plan, selection, it)).collect())
+        }
+        Cause::OrderMatters => {
+            let waiting = plan.order.iter().flat_map(|it| &it.waiting);
+            let names: Vec<_> = waiting.map(|(index, ..)| plan.services[*index].name).collect();
+            let message = format!(
+                "tasks of {} might stay pending if other services take their nodes first",
+                few(&names)
+            );
+            (message, None, Vec::new())
+        }
+        Cause::OthersPending => return None,
+        _ => return problem(plan, selection, issue),
+    };
+    fixes.push(check_nodes);
+
+    let mut notes = Vec::new();
+    if let Some(service) = service {
+        if issue.cause != Cause::Pending && service.spec.starts_first() {
+            notes.push(START_FIRST.to_owned());
+        }
+        let needs = node_needs(service.spec);
+        notes
+            .extend((!needs.is_empty()).then(|| format!("Each task needs: {}.", needs.join(", "))));
+    }
+    Some(ProblemText { message, notes, fixes, ..ProblemText::default() })
+}
+
+const START_FIRST: &str =
+    "With `order: start-first`, Swarm starts a new task before it stops an old one.";
 
 fn text(text: String) -> FixAdvice {
     FixAdvice { text, commands: Vec::new() }
@@ -443,10 +496,7 @@ fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
 
     let mut notes = Vec::new();
     if update.start_first && kind != Some(DeadEndKind::Silent) {
-        notes.push(
-            "With `order: start-first`, Swarm starts a new task before it stops an old one."
-                .to_owned(),
-        );
+        notes.push(START_FIRST.to_owned());
     }
     if matches!(kind, None | Some(DeadEndKind::StartFirstNoRoom | DeadEndKind::Pending)) {
         notes.extend(reasons(plan, &update.reasons));

@@ -5,7 +5,7 @@ use swarm_plan_core::cluster::quorum::WeakSpot;
 use swarm_plan_core::plan::{Failure, Plan, Quorum};
 use swarm_plan_core::plural::{count, plural};
 
-use crate::output::plan::PlanExtras;
+use crate::output::plan::{AssumedNodes, SwarmPlan};
 use crate::output::text::{few, listed};
 
 /// Says how many managers can fail, or returns `None` if no manager is known.
@@ -28,25 +28,27 @@ pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
 }
 
 /// Says how many nodes the plan assumes, if the real ones are unknown.
-pub(in crate::output::plan) fn assumed_nodes(extras: Option<PlanExtras>) -> Option<String> {
-    Some(format!("This plan assumes {}.", extras?.assumed_nodes?))
+pub(in crate::output::plan) fn assumed_nodes(planned: &SwarmPlan) -> Option<String> {
+    Some(format!("This plan assumes {}.", planned.assumed_nodes?.count))
 }
 
-/// Returns the line about the nodes that ends a plan: the quorum, or why there is none to speak of.
-pub(in crate::output::plan) fn about_nodes(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-) -> Option<String> {
-    if let Some(assumption) = assumed_nodes(extras) {
-        let Some(extras) = extras.filter(|it| !it.is_followed) else { return Some(assumption) };
-        let advice = match (extras.draft_inventory, extras.inventory) {
-            (Some(path), _) => format!("correct or confirm those in {path}"),
-            (None, Some(path)) => format!("list them in {path}"),
-            (None, None) => "list them in nodes.yml (`swarm-plan init` creates it)".to_owned(),
-        };
-        Some(format!(
-            "{assumption} Use --live to read your real nodes from the swarm, or {advice}."
-        ))
+/// Says that the nodes are not known, and how to supply them.
+pub(in crate::output::plan) fn unknown_nodes(assumed: AssumedNodes) -> String {
+    let advice = match (assumed.draft, assumed.inventory) {
+        (Some(path), _) => format!("correct or confirm those in {path}"),
+        (None, Some(path)) => format!("list them in {path}"),
+        (None, None) => "`swarm-plan init`".to_owned(),
+    };
+    format!("Not checked: placement, because your nodes are not known (use --live, or {advice}).")
+}
+
+/// Returns the line about the nodes that ends the plan of a swarm: the quorum, or why there is none to speak of.
+pub(in crate::output::plan) fn about_nodes(planned: &SwarmPlan) -> Option<String> {
+    let plan = planned.plan;
+    if planned.hides_nodes() {
+        None
+    } else if let Some(assumption) = assumed_nodes(planned) {
+        Some(assumption)
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
         Some(format!("{} is the only node. If it fails, every service will be down.", plan.node(0)))
     } else if plan.quorum.is_kept()

@@ -10,7 +10,7 @@ use crate::output::plan::words::replaces;
 use crate::output::text::few;
 
 impl Entrances {
-    /// Says which requests from the outside fail, such as `down for up to 13s behind Traefik`. Returns `None` if none is
+    /// Says which requests from the outside fail, such as `down for 15s`. Returns `None` if none is
     /// known to.
     pub(crate) fn lost_requests(&self, plan: &Plan, update: &Update) -> Option<String> {
         self.downtime_at_entrance(plan, update).map(|it| it.to_string())
@@ -55,15 +55,15 @@ impl Entrances {
             return None;
         }
 
-        let fails_every_request = all > 0;
-        let lasts = time(if fails_every_request { all } else { some });
+        let is_down = all > 0 && update.course.min_running == 0;
+        let lasts = time(if is_down { all } else { some });
         // Without a health check, a new task gets requests before it listens.
         let is_only_unready = entrance.has_health_check == Some(false)
             && entrance.lag().is_none()
             && update.course.min_running > 0;
         let how_long = match entrance.way {
             RequestPath::HostPort if update.course.min_running > 0 => {
-                return Some(Downtime::OnEachNode(format!("for {lasts}")));
+                return Some(Downtime::OnEachNode(format!("for {}", time(all))));
             }
             _ if is_only_unready => {
                 "until the new task is ready, because there is no health check".to_owned()
@@ -74,11 +74,7 @@ impl Entrances {
             _ => format!("for {lasts}"),
         };
 
-        Some(if fails_every_request {
-            Downtime::Whole(how_long)
-        } else {
-            Downtime::Partial(how_long)
-        })
+        Some(if is_down { Downtime::Whole(how_long) } else { Downtime::Partial(how_long) })
     }
 
     /// Like [`Self::downtime`], for an update that was not simulated, and in which some task always runs.
@@ -102,8 +98,7 @@ impl Entrances {
     pub(in crate::output) fn is_down(&self, plan: &Plan, update: &Update) -> bool {
         let entrance = self.of(plan.services[update.service].spec);
         update.course.min_running == 0
-            || !update.never_ends()
-                && entrance.outage(update, plan.assumptions).is_none_or(|it| it.all > 0)
+            || !update.never_ends() && entrance.outage(update, plan.assumptions).is_none()
     }
 
     /// Describes an update in which no task is missing, and no request is known to fail.

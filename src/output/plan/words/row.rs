@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
-use crate::output::plan::PlanExtras;
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::page::TableCell;
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::loss::reason;
@@ -42,31 +42,24 @@ pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
 }
 
 /// The rows of the stack's services, those with a problem first.
-pub(in crate::output::plan) fn rows(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-) -> Vec<PlanServiceRow> {
+pub(in crate::output::plan) fn rows(planned: &SwarmPlan) -> Vec<PlanServiceRow> {
+    let plan = planned.plan;
     let own = (0..plan.services.len()).filter(|it| plan.services[*it].key.is_some());
     let is_deploy = replaces(plan);
     let worst = worst(plan);
     let mut rows: Vec<PlanServiceRow> =
-        own.map(|it| row(plan, extras, it, is_deploy, worst[it])).collect();
+        own.map(|it| row(planned, it, is_deploy, worst[it])).collect();
     rows.sort_by_key(|it| !it.is_bad);
     rows
 }
 
 /// Returns the row of the service with the index `at`. `worst` is the node failure that harms it most.
-fn row(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    at: usize,
-    is_deploy: bool,
-    worst: Worst,
-) -> PlanServiceRow {
+fn row(planned: &SwarmPlan, at: usize, is_deploy: bool, worst: Worst) -> PlanServiceRow {
+    let plan = planned.plan;
     let service = &plan.services[at];
-    let tasks = task_count(plan, extras, at);
-    let update = match update(plan, extras, at, is_deploy) {
-        cell if cell.full.sign.is_none() && PlanExtras::broken(extras, service.name).is_some() => {
+    let tasks = task_count(planned, at);
+    let update = match update(planned, at, is_deploy) {
+        cell if cell.full.sign.is_none() && planned.broken.contains_key(service.name) => {
             FlexibleCell::new(TableCell::signed(SEE_ERROR, Sign::Fails))
         }
         cell => cell,
@@ -106,19 +99,16 @@ fn running(service: &Service) -> usize {
 
 /// Returns the running and the desired number of tasks, such as `2/4`, or `?/4` if an error keeps them from
 /// working.
-pub(in crate::output::plan) fn task_count(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    at: usize,
-) -> TableCell {
+pub(in crate::output::plan) fn task_count(planned: &SwarmPlan, at: usize) -> TableCell {
+    let plan = planned.plan;
     let service = &plan.services[at];
     let count = format!("{}/{}", running(service), service.wanted());
     let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
     if (service.missing() > 0 || service.is_rejected()) && !waits {
-        let fault = PlanExtras::fault(extras);
+        let fault = planned.fault();
         TableCell::signed(&format!("{count} {}", fault.sign()), fault)
     } else if service.wanted() > 0
-        && PlanExtras::broken(extras, service.name) == Some(DisprovedPart::Tasks)
+        && planned.broken.get(service.name) == Some(&DisprovedPart::Tasks)
     {
         TableCell::from(format!("?/{}", service.wanted()))
     } else {
@@ -137,17 +127,14 @@ pub(in crate::output::plan) struct RowAfter {
 }
 
 /// The rows of the stack's services after a failure, those with a problem first.
-pub(in crate::output::plan) fn rows_after(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    failure: &Failure,
-) -> Vec<RowAfter> {
-    let fault = PlanExtras::fault(extras);
+pub(in crate::output::plan) fn rows_after(planned: &SwarmPlan, failure: &Failure) -> Vec<RowAfter> {
+    let plan = planned.plan;
+    let fault = planned.fault();
     let mut rows = Vec::new();
     for (at, service) in
         plan.services.iter().enumerate().filter(|(_, service)| service.key.is_some())
     {
-        let before = task_count(plan, extras, at);
+        let before = task_count(planned, at);
         let after = match failure.hit_of(at) {
             Some(hit) => task_count_after(service, failure, hit, fault),
             None => before.clone(),
@@ -216,8 +203,9 @@ fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
 
 /// Returns the cell about the update of the service with the index `at`. With `is_deploy`, the column is about this
 /// deploy, and otherwise about a later update.
-fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -> FlexibleCell {
-    let fault = PlanExtras::fault(extras);
+fn update(planned: &SwarmPlan, at: usize, is_deploy: bool) -> FlexibleCell {
+    let plan = planned.plan;
+    let fault = planned.fault();
     let service = &plan.services[at];
     let failed = |text: &str| {
         FlexibleCell::new(TableCell::signed(&format!("{} {text}", fault.sign()), fault))
@@ -254,7 +242,10 @@ fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -
         return FlexibleCell::new(if service.change.is_none() { "new" } else { "-" });
     }
 
-    availability(plan, extras, update)
+    if service.runs_once(&plan.services) {
+        return FlexibleCell::new("runs once");
+    }
+    availability(planned, update)
 }
 
 /// The node failure that is worst for a service, and its effect on that service.

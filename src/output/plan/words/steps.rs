@@ -1,9 +1,9 @@
 //! The wording of the order of updates across services.
 
-use swarm_plan_core::plan::{Plan, Service};
+use swarm_plan_core::plan::Service;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::output::plan::PlanExtras;
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::words::replaces;
 use crate::output::text::shortened;
 use crate::rules::shared::order::Dependencies;
@@ -12,12 +12,12 @@ use crate::rules::shared::order::Dependencies;
 const MAX_STEPS: usize = 12;
 const MAX_NAMES: usize = 4;
 
+/// An order of more services than this is shown only on request.
+const MAX_SERVICES: usize = 8;
+
 /// Returns a safe order for the update that the plan shows, or nothing if no order is needed.
-pub(in crate::output::plan) fn safe_order<'a>(
-    plan: &Plan<'a>,
-    extras: Option<PlanExtras>,
-) -> Vec<Vec<&'a str>> {
-    let Some(extras) = extras else { return Vec::new() };
+pub(in crate::output::plan) fn safe_order<'a>(planned: &SwarmPlan<'a>) -> Vec<Vec<&'a str>> {
+    let plan = planned.plan;
     let is_next = !replaces(plan);
     let is_updated = |service: &&Service| {
         let starts =
@@ -26,21 +26,25 @@ pub(in crate::output::plan) fn safe_order<'a>(
     };
 
     let updated = plan.services.iter().filter(is_updated).map(|it| it.name).collect();
-    let steps = extras.connections.dependencies.steps(&updated);
+    let steps = planned.connections.dependencies.steps(&updated);
     if steps.len() > 1 { steps } else { Vec::new() }
 }
 
-/// Says that Swarm does not wait, if the updated services depend on each other.
-pub(in crate::output::plan) fn no_waiting(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
+/// Suggests an order, if the updated services depend on each other.
+pub(in crate::output::plan) fn no_waiting(planned: &SwarmPlan) -> Option<String> {
+    let SwarmPlan { plan, connections, .. } = planned;
+    order_sentence(&safe_order(planned), &connections.dependencies, plan.stack, replaces(plan))
+}
+
+/// Like [`no_waiting`], unless the user has asked about a node. A long order for a later deploy needs `shows_updates`.
+pub(in crate::output::plan) fn suggested_order(
+    planned: &SwarmPlan,
+    shows_updates: bool,
 ) -> Option<String> {
-    order_sentence(
-        &safe_order(plan, extras),
-        &extras?.connections.dependencies,
-        plan.stack,
-        replaces(plan),
-    )
+    let steps = planned.connections.dependencies.without_independent(&safe_order(planned));
+    let is_short = steps.iter().flatten().count() <= MAX_SERVICES;
+    let is_wanted = is_short || shows_updates || replaces(planned.plan);
+    if is_wanted && planned.plan.what_if.is_none() { no_waiting(planned) } else { None }
 }
 
 /// Suggests an order for the services that depend on each other, without the name of the `stack`.
@@ -71,21 +75,22 @@ pub(in crate::output) fn order_sentence(
     let is_pair = steps.iter().flatten().count() == 2;
     let advice = match &shown[..] {
         [] | [_] => return None,
-        [first, second] if is_pair && known_to_change => {
-            format!("To be safe, deploy {first} before {second}")
+        [first, second] if is_pair && !known_to_change => {
+            return Some(format!("Deploy {first} before {second} if both change."));
         }
-        [first, second] if is_pair => {
-            format!("If you change both {first} and {second}, deploy {first} first")
+        _ if !known_to_change => {
+            let order = shown.join(", then ");
+            return Some(format!("If several services change, first deploy {order}."));
         }
+        [first, second] if is_pair => format!("To be safe, deploy {first} before {second}"),
         _ => {
-            let lead = if known_to_change { "To be safe" } else { "If you change several" };
             let numbered: Vec<_> = shown
                 .iter()
                 .zip(1..)
                 .map(|(names, number)| format!("({number}) {names}"))
                 .collect();
             format!(
-                "{lead}, split the changes into separate deploys, in this order: {}",
+                "To be safe, split the changes into separate deploys, in this order: {}",
                 numbered.join("; ")
             )
         }

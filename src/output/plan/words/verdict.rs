@@ -1,152 +1,78 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
-use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
 use swarm_plan_core::plural::{count, plural};
 
-use crate::analysis::outcome;
+use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::ReportedFinding;
-use crate::output::plan::PlanExtras;
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::words::address::dead_address_clause;
-use crate::output::plan::words::capitalized;
 use crate::output::plan::words::loss::starts_with_empty_volume;
+use crate::output::plan::words::needs::updatable;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::rules;
 use crate::rules::framework::rule::Stops;
 
-/// The headline of a plan, and its problems with the worst first.
+/// The headline of the plan of a swarm, and its problems with the worst first.
 pub(in crate::output::plan) struct PlanConclusion {
     pub(in crate::output::plan) sign: Sign,
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
-    /// Whether the first of [`PlanExtras::findings`] is the most serious problem, and replaces the headline.
-    pub(in crate::output::plan) leads_with_finding: bool,
-    /// What the simulation found, if a finding replaces the headline. These sentences precede the table.
-    pub(in crate::output::plan) outlook: Vec<String>,
 }
 
-/// Returns the verdict on a plan.
-pub(in crate::output::plan) fn verdict(plan: &Plan, swarm: &SwarmSelection) -> PlanConclusion {
-    verdict_with(plan, swarm, None)
+/// Returns the verdict on the plan of a swarm. It quotes the most serious problem.
+pub(in crate::output::plan) fn verdict(planned: &SwarmPlan) -> PlanConclusion {
+    let causes = all_causes(planned);
+    let text = with_down_nodes(planned.plan, headline(planned, &causes));
+    PlanConclusion { sign: planned.status_with_rejected().into(), text, causes }
 }
 
-/// Like [`verdict`], with what the `plan` command knows besides the simulation.
-pub(in crate::output::plan) fn verdict_with(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-) -> PlanConclusion {
-    let causes = all_causes(plan, extras);
-    let sign = extras.map_or_else(|| outcome::sign_of_problems(plan), |it| it.sign);
-
-    let mut text = headline(plan, swarm, extras, &causes, sign);
+/// Adds the nodes that are down to a headline.
+pub(super) fn with_down_nodes(plan: &Plan, text: String) -> String {
     // Without a quorum, the problem itself names the managers.
-    let down_nodes = lost_nodes(plan).filter(|_| plan.quorum.is_kept());
-    if let Some(nodes) = &down_nodes {
-        text.extend(["; ", nodes]);
-    }
-
-    let leading = extras.filter(|it| is_finding_most_serious(plan, *it));
-    let mut outlook = Vec::new();
-    if let Some(extras) = leading {
-        outlook.extend(down_nodes.map(|it| format!("{}.", capitalized(&it))));
-        outlook.extend(result_despite_findings(plan, extras));
-    }
-
-    PlanConclusion {
-        sign: sign.into(),
-        text,
-        causes,
-        leads_with_finding: leading.is_some(),
-        outlook,
+    match lost_nodes(plan).filter(|_| plan.quorum.is_kept()) {
+        Some(nodes) => format!("{text}; {nodes}"),
+        None => text,
     }
 }
 
-/// Whether a finding of the rules is more serious than every problem of the simulation.
-fn is_finding_most_serious(plan: &Plan, extras: PlanExtras) -> bool {
-    let findings = PlanExtras::shown(Some(extras), plan);
-    let Some(worst) = findings.first() else { return false };
-
-    let others = simulated_causes(plan, extras);
-    if worst.breaks {
-        others.iter().all(|(cause, _)| !cause.is_fatal())
-    } else {
-        others.is_empty() && extras.sign != outcome::DeployStatus::Fails
-    }
-}
-
-/// Returns a sentence such as `Once the secret exists, all 9 tasks can run:`, unless an error
-/// makes the result of the simulation meaningless.
-fn result_despite_findings(plan: &Plan, extras: PlanExtras) -> Option<String> {
-    let (missing, others): (Vec<_>, Vec<_>) = PlanExtras::shown(Some(extras), plan)
-        .into_iter()
-        .partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
-    if let Some((_, problem)) = simulated_causes(plan, extras).first() {
-        return Some(format!("Also, {problem}."));
-    }
-    if others.iter().any(|it| it.breaks) || tasks(plan) == 0 {
-        return None;
+/// Returns a clause for each problem, the fatal ones first. Those that the simulation does not see borrow a [`Cause`]
+/// that is as serious.
+fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
+    let mut all = simulated_causes(planned);
+    for concern in planned.other_findings() {
+        let cause = if concern.breaks { Cause::Rejected } else { Cause::NotRunning };
+        all.push((cause, concern.message.clone()));
     }
 
-    let end = if plan.what_if.is_some() { '.' } else { ':' };
-    let result = format!("{}{end}", success(plan));
-    Some(if others.iter().any(|it| might_stop_tasks(it)) {
-        match plan.what_if {
-            Some(_) => format!("Assuming that the tasks start, {result}"),
-            None => "This table assumes that the tasks will start:".to_owned(),
-        }
-    } else if missing.is_empty() {
-        capitalized(&result)
-    } else if let [only] = extras.missing_objects {
-        format!("Once the {} exists, {result}", only.word())
-    } else {
-        format!("Once these external objects exist, {result}")
-    })
-}
+    let unknown = planned.unknown_names();
+    if !unknown.is_empty() {
+        let text = format!("this depends on an assumption about {}", few(&unknown));
+        all.push((Cause::NotRunning, text));
+    }
 
-/// Returns a clause for each problem of the simulation and of the extras, the fatal ones first.
-fn all_causes(plan: &Plan, extras: Option<PlanExtras>) -> Vec<(Cause, String)> {
-    let mut all = match extras {
-        Some(extras) => causes_with(plan, extras),
-        None => causes(plan),
-    };
-
-    all.extend(dead_address_clause(plan).map(|it| (Cause::NotRunning, it)));
-    let nowhere: Vec<&str> = plan.without_node().map(|it| it.name).collect();
+    all.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it)));
+    let nowhere: Vec<&str> = planned.plan.without_node().map(|it| it.name).collect();
     if !nowhere.is_empty() {
-        all.push((Cause::NotRunning, format!("no node matches {}", few(&nowhere))));
+        let verb = if planned.hides_nodes() { "might match" } else { "matches" };
+        all.push((Cause::NotRunning, format!("no node {verb} {}", few(&nowhere))));
     }
 
     all.sort_by_key(|(cause, _)| !cause.is_fatal());
     all
 }
 
-/// Returns the clauses for the headline: the [`causes`] of the simulation, and what the `plan` command knows besides.
-/// Each of the latter borrows a [`Cause`] that is as serious.
-fn causes_with(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
-    let mut all = simulated_causes(plan, extras);
-    for concern in PlanExtras::shown(Some(extras), plan) {
-        let cause = if concern.breaks { Cause::Rejected } else { Cause::NotRunning };
-        all.push((cause, concern.message.clone()));
-    }
-
-    if !extras.assumed.is_empty() {
-        let text = format!("this depends on an assumption about {}", few(extras.assumed));
-        all.push((Cause::NotRunning, text));
-    }
-    all
-}
-
 /// Returns the clauses for the problems that are not findings of the rules.
-fn simulated_causes(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
+pub(super) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
+    let plan = planned.plan;
     let mut all = Vec::new();
 
     // If the simulated order loses tasks too, the plan has that problem already.
-    if extras.recovery_varies
+    if planned.recovery_varies
         && let Some(failure) = &plan.what_if
         && failure.is_survived()
     {
@@ -155,36 +81,38 @@ fn simulated_causes(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
         all.push((Cause::OrderMatters, text));
     }
 
-    all.extend(extras.blockers.iter().map(|it| (Cause::Refused, it.clone())));
-    for (cause, text) in causes(plan) {
+    if !planned.rejected.is_empty() {
+        let stacks = few(planned.rejected);
+        all.push((
+            Cause::Refused,
+            format!("the plan leaves out {stacks}, which Docker will reject"),
+        ));
+    }
+    for (cause, text) in causes(planned) {
         // What fails only because of a guess is a risk like any other.
-        let is_guess = cause.is_fatal() && !extras.is_certain;
+        let is_guess = cause.is_fatal() && !planned.is_certain;
         all.push((if is_guess { Cause::OrderMatters } else { cause }, text));
     }
 
-    all.extend(extras.closed_ports.map(|it| (Cause::NotRunning, it.clause.clone())));
+    all.extend(planned.closed_ports.map(|it| (Cause::NotRunning, it.clause.clone())));
     all
 }
 
 /// Returns the start of the headline: the first of the `causes`, or what works despite it.
-fn headline(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    extras: Option<PlanExtras>,
-    causes: &[(Cause, String)],
-    sign: outcome::DeployStatus,
-) -> String {
+fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
+    let SwarmPlan { plan, selection, .. } = *planned;
+    let status = planned.status_with_rejected();
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
-    let what_works = success(plan);
-    let stops = || format!("the deploy will stop; `{}` shows where", diff_command(swarm));
+    let what_works = success(&[planned]);
+    let stops = || format!("the deploy will stop; `{}` shows where", diff_command(selection));
 
     let Some((cause, text)) = causes.first() else {
-        return match sign {
-            outcome::DeployStatus::Fails => stops(),
-            outcome::DeployStatus::Works => what_works,
+        return match status {
+            DeployStatus::Fails => stops(),
+            DeployStatus::Works => what_works,
             _ if plan.cluster.down_nodes().next().is_some() => what_works,
-            _ => format!("{what_works}, but `{}` shows a risk", diff_command(swarm)),
+            _ => format!("{what_works}, but `{}` shows a risk", diff_command(selection)),
         };
     };
 
@@ -193,15 +121,14 @@ fn headline(
     } else if cause.is_fatal() {
         text.clone()
     } else if *cause == Cause::OrderMatters {
-        match extras.and_then(|it| it.half_read_inventory) {
+        match planned.half_read_inventory {
             Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
             None => text.clone(),
         }
-    } else if sign == outcome::DeployStatus::Fails {
+    } else if status == DeployStatus::Fails {
         stops()
     } else if runs_nowhere
-        || (plan.what_if.is_none()
-            && PlanExtras::shown(extras, plan).into_iter().any(might_stop_tasks))
+        || (plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks))
     {
         text.clone()
     } else {
@@ -210,22 +137,33 @@ fn headline(
 }
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
-fn might_stop_tasks(finding: &ReportedFinding) -> bool {
+pub(super) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
     finding.stops != Stops::Nothing || rules::traits(finding.rule).loses_variable
 }
 
-/// Returns the headline of a plan without a fatal problem. With `--down` or `--drain`, it answers
+/// Returns the headline of plans without a fatal problem. With `--down` or `--drain`, it answers
 /// that question.
-fn success(plan: &Plan) -> String {
-    let Some(failure) = &plan.what_if else {
-        return match tasks(plan) {
-            0 => "no tasks to run".to_owned(),
-            1 => "the only task can run".to_owned(),
-            2 => "both tasks can run".to_owned(),
-            more => format!("all {more} tasks can run"),
-        };
-    };
+pub(super) fn success(swarms: &[&SwarmPlan]) -> String {
+    let plans = || swarms.iter().map(|it| it.plan);
+    let answers: Vec<_> =
+        plans().filter_map(|it| Some(recovery(it, it.what_if.as_ref()?))).collect();
+    if !answers.is_empty() {
+        return answers.join("; ");
+    }
+    if swarms.iter().any(|it| it.hides_nodes()) {
+        return updatable(swarms);
+    }
 
+    match plans().map(tasks).sum::<u64>() {
+        0 => "no tasks to run".to_owned(),
+        1 => "the only task can run".to_owned(),
+        2 => "both tasks can run".to_owned(),
+        more => format!("all {more} tasks can run"),
+    }
+}
+
+/// Describes a failure that the services survive.
+fn recovery(plan: &Plan, failure: &Failure) -> String {
     let event = lost(plan, &failure.lost);
     if failure.hits.is_empty() {
         format!("no task will be affected if {event}")
@@ -255,20 +193,6 @@ fn diff_command(swarm: &SwarmSelection) -> SuggestedCommand {
     SuggestedCommand::swarm_plan(swarm, "diff").with_same_stack()
 }
 
-/// Says which parts of the plan are only one possible result.
-pub(in crate::output::plan) fn one_possibility(plan: &Plan) -> Option<String> {
-    let varies = plan.services.iter().any(|it| it.key.is_some() && it.varies);
-    let text = if varies {
-        "Times are estimates, and Swarm might place tasks differently.".to_owned()
-    } else {
-        format!(
-            "Times assume that containers start in {}. Change it with --assume start=TIME.",
-            time(plan.assumptions.start)
-        )
-    };
-    (!plan.updates.is_empty()).then_some(text)
-}
-
 /// Names the simulations that were skipped because the swarm is large.
 pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
     let mut parts = Vec::new();
@@ -286,18 +210,19 @@ pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
 }
 
 /// One clause for each kind of problem.
-fn causes(plan: &Plan) -> Vec<(Cause, String)> {
-    let problems = plan.problems();
+fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
+    let problems = planned.plan.problems();
     let mut causes = Vec::new();
     for them in problems.chunk_by(|one, other| one.cause == other.cause) {
         let Some(first) = them.first() else { continue };
-        causes.push((first.cause, clause(plan, first.cause, them)));
+        causes.push((first.cause, clause(planned, first.cause, them)));
     }
     causes
 }
 
 /// Describes all `problems` with one cause, such as `the updates of web and api cannot finish`.
-fn clause(plan: &Plan, cause: Cause, problems: &[Problem]) -> String {
+fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
+    let plan = planned.plan;
     // The cause decides whether `at` is the index of an update, a service or a network.
     let service = |problem: &Problem| match cause {
         Cause::UpdateStuck | Cause::NextUpdateStuck => {
@@ -313,6 +238,12 @@ fn clause(plan: &Plan, cause: Cause, problems: &[Problem]) -> String {
     let has = if problems.len() == 1 { "has" } else { "have" };
 
     match cause {
+        Cause::Pending | Cause::OthersPending if planned.hides_nodes() => {
+            format!("your nodes might not be enough for {}", services())
+        }
+        Cause::UpdateStuck | Cause::NextUpdateStuck if planned.hides_nodes() => {
+            format!("the {update} of {} cannot finish without a spare node", services())
+        }
         Cause::NoQuorum => {
             "the managers have no quorum, so Swarm will reject the deploy".to_owned()
         }

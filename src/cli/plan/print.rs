@@ -1,0 +1,99 @@
+//! Decides the verdict on all swarms, and prints their plans or the steps of `--maintenance`.
+
+use std::path::Path;
+
+use termcolor::WriteColor;
+
+use crate::analysis::verdict::{Entry, Policy, Verdict};
+use crate::cli::args::Global;
+use crate::cli::error::Error;
+use crate::cli::plan::arguments::Arguments;
+use crate::cli::plan::prepare::PreparedSwarm;
+use crate::cli::plan::simulate::{SimulatedSwarm, simulation_entry};
+use crate::cli::terminal::Terminal;
+use crate::cli::{maintenance, refusal};
+use crate::output::{
+    MaintenanceReport, PlanFormat, PlanReport, ShownSections, SwarmSection, Swarms,
+};
+use crate::repository::disk::{clock, history};
+use crate::repository::phase::Phase;
+
+/// Prints one report, and returns its verdict. `simulations` has an item for each of the `swarms`.
+///
+/// # Errors
+///
+/// If the maintenance cannot be planned, or the report cannot be written.
+pub(super) fn report(
+    swarms: &[PreparedSwarm],
+    simulations: &[Option<SimulatedSwarm>],
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Verdict, Error> {
+    let _phase = Phase::start("printing");
+    let format = PlanFormat::from(args.format);
+    let width = terminal.room();
+    let shown = args.sections(global);
+    let sections = ShownSections(&shown);
+    let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
+
+    let rejections = swarms.iter().flat_map(|it| &it.rejections);
+    if format == PlanFormat::Json {
+        rejections.clone().for_each(refusal::report_rejection);
+    }
+    let mut entries: Vec<_> = rejections.map(|it| Entry::of_rejection(&it.label)).collect();
+
+    // With `--quiet`, only what fails is printed.
+    let is_brief = global.quiet && format == PlanFormat::Human;
+    let mut plans = Vec::new();
+    let mut maintenances = Vec::new();
+    for (swarm, simulation) in swarms.iter().zip(simulations) {
+        let mut plan = simulation.as_ref().map(|it| it.describe(asks_about_nodes));
+        if is_brief && let Some(plan) = &mut plan {
+            plan.not_checked = None;
+        }
+
+        let facts = swarm.planned.swarm.whole().facts();
+        let steps = plan.as_ref().filter(|_| args.maintenance);
+        let steps =
+            steps.map(|it| maintenance::simulate(it, facts, &args.live, format)).transpose()?;
+        let own = match &steps {
+            Some(steps) => vec![simulation_entry(&swarm.title, steps.status())],
+            None => simulation.iter().flat_map(|it| it.entries.clone()).collect(),
+        };
+
+        let is_shown = !is_brief || Verdict::of(&own, Policy::DEPLOY).fails();
+        plans.push(section(swarm, plan.filter(|_| is_shown)));
+        maintenances.push(section(swarm, steps.filter(|_| is_shown)));
+        entries.extend(own);
+    }
+
+    let verdict = Verdict::of_command(&entries, Policy::DEPLOY);
+    if is_brief && !verdict.fails() {
+        return Ok(verdict);
+    }
+
+    let status = verdict.status();
+    let out: &mut dyn WriteColor =
+        if format == PlanFormat::Human { terminal.text() } else { terminal.out() };
+    if args.maintenance {
+        MaintenanceReport { swarms: Swarms(maintenances), status, width }.write(format, out)?;
+    } else {
+        let origin = (format == PlanFormat::Html).then(origin);
+        PlanReport { swarms: Swarms(plans), status, sections, width, origin }.write(format, out)?;
+    }
+    Ok(verdict)
+}
+
+fn section<T>(swarm: &PreparedSwarm, content: Option<T>) -> SwarmSection<T> {
+    SwarmSection { name: swarm.name.clone(), content, rejections: swarm.rejections.clone() }
+}
+
+/// Returns the date, and the commit that is checked out in the working directory.
+fn origin() -> String {
+    let date = clock::today();
+    match history::commit_of(Path::new("."), "HEAD") {
+        Some(commit) => format!("planned on {date} in the working tree of commit {commit:.8}"),
+        None => format!("planned on {date}"),
+    }
+}

@@ -1,0 +1,178 @@
+//! Simulates one swarm, and decides its status.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::plan::{self, Plan};
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
+use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
+use crate::cli::args::Global;
+use crate::cli::error::{Error, shown};
+use crate::cli::plan::arguments::{Arguments, assumptions};
+use crate::cli::plan::prepare::PreparedSwarm;
+use crate::output::{AssumedNodes, ClosedPorts, DisprovedPart, ReportedFinding, SwarmPlan};
+use crate::remote::progress::TransientProgressBar;
+use crate::repository::phase::Phase;
+
+/// The plan of a swarm with its problems. It owns what a [`SwarmPlan`] borrows.
+pub(super) struct SimulatedSwarm<'p> {
+    prepared: &'p PreparedSwarm,
+    plan: Plan<'p>,
+    /// The problems of the stacks in the plan.
+    pub entries: Vec<Entry>,
+    status: DeployStatus,
+    /// Whether the failures of the plan rest on no assumption.
+    is_certain: bool,
+    /// Whether chance decides how the swarm recovers.
+    recovery_varies: bool,
+    stacks: Vec<&'p str>,
+    labels: Vec<&'p str>,
+    rejected: Vec<&'p str>,
+    half_read_inventory: Option<String>,
+    not_checked: NotChecked,
+    unknown_placement: BTreeMap<String, Vec<String>>,
+    concerns: Vec<ReportedFinding>,
+    concerns_by_stack: Vec<(&'p str, &'p [ReportedFinding])>,
+    broken: BTreeMap<String, DisprovedPart>,
+    closed_ports: Option<ClosedPorts>,
+    advice: Option<String>,
+}
+
+impl<'p> SimulatedSwarm<'p> {
+    /// Returns `None` if Docker rejects all stacks of the swarm.
+    ///
+    /// # Errors
+    ///
+    /// If an option is invalid, or the swarm is too large.
+    pub(super) fn new(
+        prepared: &'p PreparedSwarm,
+        args: &Arguments,
+        global: &Global,
+    ) -> Result<Option<Self>, Error> {
+        let PreparedSwarm { planned, source, rejections, .. } = prepared;
+        if planned.accepted.is_empty() {
+            return Ok(None);
+        }
+        let (plan, is_simulation_certain) = simulate(prepared, args, global)?;
+
+        // A failure is certain only if the nodes are known, and not only doubted services fail.
+        let concerns = planned.concerns();
+        let doubted = concerns.iter().filter_map(|it| it.doubted_service.as_deref());
+        let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
+        let is_certain =
+            is_simulation_certain && knows_nodes && !outcome::fails_only_for(&plan, doubted);
+
+        let unknown_placement = planned.unknown_placement();
+        let recovery_varies = !plan.left_to_chance().is_empty();
+        let closed_ports = planned.closed_ports();
+        let basis = PlanBasis {
+            stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
+            has_unknown: !unknown_placement.is_empty()
+                || source.half_read().is_some()
+                || recovery_varies
+                || plan.without_node().next().is_some(),
+            has_closed_ports: closed_ports.is_some(),
+            is_certain,
+        };
+
+        let mut entries: Vec<_> = concerns.iter().map(|it| it.entry(plan.stack)).collect();
+        entries.push(simulation_entry(plan.stack, outcome::sign_of_plan(&plan, basis)));
+        let verdict = Verdict::of(&entries, Policy::DEPLOY);
+        let entrances = &planned.connections.entrances;
+        let advice = if verdict.fails() { None } else { entrances.advice_for(&plan) };
+
+        Ok(Some(Self {
+            prepared,
+            plan,
+            entries,
+            status: verdict.status(),
+            is_certain,
+            recovery_varies,
+            stacks: planned.names(),
+            labels: planned.labels(),
+            rejected: rejections.iter().map(|it| it.label.as_str()).collect(),
+            half_read_inventory: source.half_read().map(shown),
+            not_checked: planned.not_checked(),
+            unknown_placement,
+            concerns,
+            concerns_by_stack: planned.concerns_by_stack(),
+            broken: planned.broken(),
+            closed_ports,
+            advice,
+        }))
+    }
+
+    /// Describes the swarm for a report. Assumed nodes are named only if the user `asks_about_nodes`.
+    pub(super) fn describe(&self, asks_about_nodes: bool) -> SwarmPlan<'_> {
+        let PreparedSwarm { planned, source, selection, inventory, draft_inventory, .. } =
+            self.prepared;
+        let assumed_nodes = source.assumed().map(|count| AssumedNodes {
+            count,
+            draft: draft_inventory.as_deref(),
+            inventory: inventory.as_deref(),
+            are_shown: asks_about_nodes,
+        });
+        let order_coverage = planned.swarm.whole().search().coverage();
+
+        SwarmPlan {
+            plan: &self.plan,
+            selection,
+            stacks: if self.stacks.len() == 1 { &[] } else { &self.stacks },
+            labels: &self.labels,
+            rejected: &self.rejected,
+            status: self.status,
+            is_certain: self.is_certain,
+            assumed_nodes,
+            half_read_inventory: self.half_read_inventory.as_deref(),
+            not_checked: Some(&self.not_checked),
+            unknown_placement: &self.unknown_placement,
+            order_coverage: order_coverage.filter(|_| self.plan.waiting() > 0),
+            recovery_varies: self.recovery_varies,
+            missing_objects: &planned.missing_objects,
+            closed_ports: self.closed_ports.as_ref(),
+            concerns: &self.concerns,
+            concerns_by_stack: &self.concerns_by_stack,
+            broken: &self.broken,
+            connections: &planned.connections,
+            entrances: &planned.connections.entrances,
+            advice: self.advice.as_deref(),
+        }
+    }
+}
+
+/// Returns the plan, and whether its failures are certain.
+fn simulate<'p>(
+    prepared: &'p PreparedSwarm,
+    args: &Arguments,
+    global: &Global,
+) -> Result<(Plan<'p>, bool), Error> {
+    let PreparedSwarm { planned, what_if, title, .. } = prepared;
+    if let Some(message) = planned.swarm.whole().excess() {
+        return Err(Error::usage(message));
+    }
+
+    let _phase = Phase::start("simulating");
+    let bar = TransientProgressBar::new(label(plan::Stage::Placing), 0, global.quiet);
+    let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
+
+    let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
+    let (mut plan, is_certain) =
+        planned.swarm.plan(&accepted, what_if, assumptions(&args.assume)?, &show);
+    plan.stack = title;
+    Ok((plan, is_certain))
+}
+
+/// Returns the result of a simulation, for a verdict.
+pub(super) fn simulation_entry(stack: &str, status: DeployStatus) -> Entry {
+    Entry { stack: stack.to_owned(), rule: None, weight: Weight::of_simulation(status) }
+}
+
+/// Names a stage in the progress bar.
+fn label(stage: plan::Stage) -> &'static str {
+    match stage {
+        plan::Stage::Placing => "placing tasks",
+        plan::Stage::Updates => "simulating updates",
+        plan::Stage::Losses => "simulating failures",
+    }
+}

@@ -1,0 +1,159 @@
+//! All that a report knows about the plan of one swarm.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::scheduler::OrderCoverage;
+use swarm_plan_core::stack::Object;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::{self, DeployStatus};
+use crate::analysis::requests::Entrances;
+use crate::deploy_tools::command::SwarmSelection;
+use crate::output::ports::ClosedPorts;
+use crate::output::reported_finding::DisprovedPart;
+use crate::output::status_symbols::Sign;
+use crate::output::{Connections, ReportedFinding};
+
+/// The simulation of one swarm, with what the files of its stacks add to it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct SwarmPlan<'a> {
+    pub plan: &'a Plan<'a>,
+    /// The swarm that suggested commands reach.
+    pub selection: &'a SwarmSelection,
+    /// The names of the stacks in the order of their deploys; empty for one stack.
+    pub stacks: &'a [&'a str],
+    /// The label of each deploy, in the same order.
+    pub labels: &'a [&'a str],
+    /// The labels of the stacks that the plan leaves out, because Docker rejects them.
+    pub rejected: &'a [&'a str],
+    /// The status of the stacks in the plan.
+    pub status: DeployStatus,
+    /// Whether the problems of the plan are certain, and do not rest on a guess about nodes or stacks.
+    pub is_certain: bool,
+    /// `None` if the nodes are known.
+    pub assumed_nodes: Option<AssumedNodes<'a>>,
+    /// The path of the inventory, if it has keys that were not understood.
+    pub half_read_inventory: Option<&'a str>,
+    /// `None` if only the simulation is known.
+    pub not_checked: Option<&'a NotChecked>,
+    /// The unknown values that decide how many tasks of a service run, or where, by the service's full name.
+    pub unknown_placement: &'a BTreeMap<String, Vec<String>>,
+    /// How thoroughly other orders were searched, if tasks stay pending.
+    pub order_coverage: Option<OrderCoverage>,
+    /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
+    pub recovery_varies: bool,
+    /// The kind of each external object that has to be created before the deploy.
+    pub missing_objects: &'a [Object],
+    pub closed_ports: Option<&'a ClosedPorts>,
+    /// The findings that affect the verdict.
+    pub concerns: &'a [ReportedFinding],
+    /// The name of each stack with its concerns, including those that it shares with others.
+    pub concerns_by_stack: &'a [(&'a str, &'a [ReportedFinding])],
+    /// The part of each service that an error breaks, by the service's full name.
+    pub broken: &'a BTreeMap<String, DisprovedPart>,
+    pub connections: &'a Connections,
+    pub entrances: &'a Entrances,
+    /// How the updates stop losing requests, with one action per line.
+    pub advice: Option<&'a str>,
+}
+
+/// The nodes on which a plan is simulated if the real ones are not known.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct AssumedNodes<'a> {
+    /// Their number in words, such as `one node`.
+    pub count: &'a str,
+    /// The path of the inventory that has them, if `init` has written it.
+    pub draft: Option<&'a str>,
+    /// The path of an inventory that lists no nodes.
+    pub inventory: Option<&'a str>,
+    /// Whether the user has asked what happens on them. Otherwise, a report for people does not name them.
+    pub are_shown: bool,
+}
+
+impl<'a> SwarmPlan<'a> {
+    /// Describes a simulation whose stack files are not known.
+    pub(crate) fn of_simulation(plan: &'a Plan<'a>, selection: &'a SwarmSelection) -> Self {
+        static NO_CONNECTIONS: LazyLock<Connections> = LazyLock::new(Connections::default);
+        static NOTHING_UNKNOWN: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        static NOTHING_BROKEN: BTreeMap<String, DisprovedPart> = BTreeMap::new();
+        Self {
+            plan,
+            selection,
+            stacks: &[],
+            labels: &[],
+            rejected: &[],
+            status: outcome::sign_of_problems(plan),
+            is_certain: true,
+            assumed_nodes: None,
+            half_read_inventory: None,
+            not_checked: None,
+            unknown_placement: &NOTHING_UNKNOWN,
+            order_coverage: None,
+            recovery_varies: false,
+            missing_objects: &[],
+            closed_ports: None,
+            concerns: &[],
+            concerns_by_stack: &[],
+            broken: &NOTHING_BROKEN,
+            connections: &NO_CONNECTIONS,
+            entrances: Entrances::NONE,
+            advice: None,
+        }
+    }
+
+    /// Returns the plan as it is reported if the user asks about the assumed nodes.
+    pub(super) fn showing_nodes(&self) -> Self {
+        let assumed_nodes = self.assumed_nodes.map(|it| AssumedNodes { are_shown: true, ..it });
+        Self { assumed_nodes, ..*self }
+    }
+
+    /// Whether the report has only what the files prove, and not the result on the assumed nodes.
+    pub(super) fn hides_nodes(&self) -> bool {
+        self.assumed_nodes.is_some_and(|it| !it.are_shown)
+    }
+
+    /// Returns the status of the whole swarm, including the stacks that Docker rejects.
+    pub(super) fn status_with_rejected(&self) -> DeployStatus {
+        if self.rejected.is_empty() { self.status } else { DeployStatus::REFUSED }
+    }
+
+    /// Returns the label of the only deploy, or else the title of the plan.
+    pub(super) fn title(&self) -> &'a str {
+        if let [only] = self.labels { only } else { self.plan.stack }
+    }
+
+    /// Returns the labels of the deploys, unless each is just the name of its stack.
+    pub(super) fn telling_labels(&self) -> &'a [&'a str] {
+        let are_names = self.labels == self.stacks || self.labels == [self.plan.stack];
+        if are_names { &[] } else { self.labels }
+    }
+
+    /// Returns the sorted names of the unknown values that decide how many tasks run, or where.
+    pub(super) fn unknown_names(&self) -> Vec<&'a str> {
+        let names = self.unknown_placement.values().flatten().map(String::as_str);
+        let mut names = Vec::from_iter(names.collect::<BTreeSet<_>>());
+        names.extend(self.half_read_inventory.map(|_| "the unknown keys of the inventory"));
+        names
+    }
+
+    /// Whether the tasks will run, at least once the missing external objects have been created.
+    pub(super) fn can_run(&self) -> bool {
+        self.status != DeployStatus::Fails
+            || !self.missing_objects.is_empty() && self.plan.succeeds()
+    }
+
+    /// Returns the sign of what goes wrong in the simulation, which is only a risk if it rests on a guess.
+    pub(super) fn fault(&self) -> Sign {
+        if self.is_certain { Sign::Fails } else { Sign::Risk }
+    }
+
+    /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.
+    pub(super) fn other_findings(&self) -> Vec<&'a ReportedFinding> {
+        let others = self.concerns.iter().filter(|it| !it.is_in_plan(self.plan));
+        let mut others: Vec<_> = others.collect();
+        others.sort_by_key(|it| !it.breaks);
+        others
+    }
+}

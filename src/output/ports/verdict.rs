@@ -1,0 +1,102 @@
+//! The wording of the verdict of `ports`.
+
+use indexmap::IndexSet;
+use swarm_plan_core::ports::Row;
+
+use crate::analysis::verdict::PortsOutcome;
+use crate::output::ports::{PortsNodes, SwarmPorts};
+use crate::output::swarm_report::{SwarmResult, Swarms};
+use crate::output::text::few;
+use crate::rules;
+use crate::rules::inventory::swarm_port_open_to_all::first_open_port;
+
+/// Returns the result of the swarms with the most serious outcome.
+pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
+    let outcome = swarms.contents().map(SwarmPorts::outcome).min_by_key(|it| rank(*it))?;
+    let (names, worst): (Vec<_>, Vec<_>) =
+        swarms.named().filter(|(_, ports)| ports.outcome() == outcome).unzip();
+
+    let subject = if !swarms.are_several() {
+        worst[0].title().map(str::to_owned)
+    } else if worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed {
+        Some(few(&names))
+    } else {
+        None
+    };
+    Some(SwarmResult { subject, text: text(outcome, &worst) })
+}
+
+/// Orders the outcomes, starting with the most serious.
+fn rank(outcome: PortsOutcome) -> u8 {
+    match outcome {
+        PortsOutcome::Blocked => 0,
+        PortsOutcome::Unreliable => 1,
+        PortsOutcome::AtRisk => 2,
+        PortsOutcome::Unconfirmed => 3,
+        PortsOutcome::NoKnownPort => 4,
+        PortsOutcome::Allowed => 5,
+        PortsOutcome::NoPort => 6,
+    }
+}
+
+/// Describes the outcome that these swarms have in common.
+fn text(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
+    match outcome {
+        PortsOutcome::Blocked => "a firewall blocks a required port".to_owned(),
+        PortsOutcome::Unreliable => swarms[0].problem.unwrap_or_default().to_owned(),
+        PortsOutcome::AtRisk => risks(swarms[0]).join("; "),
+        PortsOutcome::NoPort => "no port is published".to_owned(),
+        PortsOutcome::NoKnownPort => "no published port is known".to_owned(),
+        PortsOutcome::Allowed => {
+            let sources = swarms.iter().filter_map(|it| match &it.nodes {
+                PortsNodes::Known(source) => Some(source),
+                PortsNodes::Assumed => None,
+            });
+            let sources = Vec::from_iter(sources.collect::<IndexSet<_>>());
+            format!("no firewall in {} blocks a required port", few(&sources))
+        }
+        PortsOutcome::Unconfirmed => {
+            let rows = || swarms.iter().flat_map(|it| &it.matrix.rows);
+            if rows().any(|it| !it.purpose.is_inner()) {
+                let published = listed_ports(rows().filter(|it| !it.purpose.is_inner()));
+                format!("anyone who can reach the nodes can connect to {published}")
+            } else {
+                format!("the nodes must be able to reach each other on {}", listed_ports(rows()))
+            }
+        }
+    }
+}
+
+fn listed_ports<'r>(rows: impl Iterator<Item = &'r Row<'r>>) -> String {
+    let ports: IndexSet<_> = rows.map(|it| it.ports.to_string()).collect();
+    few(&Vec::from_iter(ports))
+}
+
+/// Describes the ports that are open to too many, or closed on some nodes.
+pub(super) fn risks(ports: &SwarmPorts) -> Vec<String> {
+    let SwarmPorts { matrix, objections, .. } = ports;
+    let mut risks = Vec::new();
+
+    let closed = matrix.rows.iter().filter(|it| !it.closed.is_empty());
+    if closed.clone().next().is_some() {
+        let extent =
+            if closed.clone().all(Row::is_closed_everywhere) { "" } else { " on some nodes" };
+        risks.push(format!("a firewall blocks {}{extent}", listed_ports(closed)));
+    }
+    risks.extend(first_open_port(matrix.cluster).map(|it| format!("{it} is open to everyone")));
+
+    let exposed = matrix.rows.iter().filter_map(|it| Some((it, objections.to(it)?)));
+    let (rows, findings): (Vec<_>, Vec<_>) = exposed.unzip();
+    let ports = listed_ports(rows.into_iter());
+    match findings[..] {
+        [] => {}
+        [only] => {
+            let reason = rules::find(only.rule).map_or(only.rule, |it| it.rule.summary);
+            risks.push(format!("published port {ports} of {} is a security risk: {reason} (run `swarm-plan check` for the fix)", only.service));
+        }
+        _ => risks.push(format!(
+            "published ports {ports} are a security risk (run `swarm-plan check` to see why)"
+        )),
+    }
+    risks
+}

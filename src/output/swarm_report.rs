@@ -1,0 +1,286 @@
+//! What the reports of `plan` and `ports` have in common: a section for each swarm, and then one list of findings, one
+//! closing paragraph and one verdict.
+
+use std::io::{self, Write};
+
+use serde_json::Value;
+use swarm_plan_core::plural::count;
+use termcolor::{ColorSpec, NoColor, WriteColor};
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::DeployStatus;
+use crate::masking::escape::write_json;
+use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
+use crate::output::links::WebLinks;
+use crate::output::markdown::{plain, with_code};
+use crate::output::not_checked;
+use crate::output::plan::TerminalPage;
+use crate::output::status_symbols::Sign;
+use crate::output::text::few;
+
+/// A stack that Docker rejects, and that a report therefore leaves out.
+#[derive(Clone, Debug)]
+pub(crate) struct Rejection {
+    pub label: String,
+    /// At least one. The first is a reason for the rejection.
+    pub errors: Vec<FindingBlock>,
+    /// The command that shows all problems of the stack.
+    pub check_command: String,
+}
+
+/// One swarm of a report.
+pub(crate) struct SwarmSection<T> {
+    /// The labels of its stacks, as one phrase.
+    pub name: String,
+    /// `None` if Docker rejects all of its stacks.
+    pub content: Option<T>,
+    pub rejections: Vec<Rejection>,
+}
+
+/// The swarms of a report, in the order of their stacks.
+pub(crate) struct Swarms<T>(pub Vec<SwarmSection<T>>);
+
+impl<T> Swarms<T> {
+    /// Creates the list for one swarm whose stacks Docker accepts.
+    pub(crate) fn one(content: T) -> Self {
+        let section =
+            SwarmSection { name: String::new(), content: Some(content), rejections: Vec::new() };
+        Self(vec![section])
+    }
+
+    /// Returns the name and the content of each swarm that has a stack that Docker accepts.
+    pub(super) fn named(&self) -> impl Iterator<Item = (&str, &T)> {
+        self.0.iter().filter_map(|it| Some((it.name.as_str(), it.content.as_ref()?)))
+    }
+
+    pub(super) fn contents(&self) -> impl Iterator<Item = &T> {
+        self.named().map(|(_, content)| content)
+    }
+
+    pub(super) fn rejections(&self) -> impl Iterator<Item = &Rejection> {
+        self.0.iter().flat_map(|it| &it.rejections)
+    }
+
+    /// Whether the report has the sections of several swarms.
+    pub(super) fn are_several(&self) -> bool {
+        self.named().count() > 1
+    }
+
+    /// Writes a document for each swarm. The first has the others under `other_swarms`.
+    pub(super) fn write_json(
+        &self,
+        out: &mut dyn WriteColor,
+        write: impl Fn(&T, &mut dyn WriteColor) -> io::Result<()>,
+    ) -> io::Result<()> {
+        if self.0.len() == 1 {
+            return self.contents().try_for_each(|it| write(it, out));
+        }
+
+        let mut documents: Vec<Value> = Vec::new();
+        for content in self.contents() {
+            let mut text = NoColor::new(Vec::new());
+            write(content, &mut text)?;
+            documents.push(serde_json::from_slice(text.get_ref())?);
+        }
+        let [first, others @ ..] = &mut documents[..] else { return Ok(()) };
+        first["other_swarms"] = others.to_vec().into();
+        write_json(out, first)?;
+        writeln!(out)
+    }
+
+    /// Writes the report for a terminal. `write` writes the section of one swarm.
+    pub(super) fn write_text(
+        &self,
+        conclusion: &Conclusion,
+        width: usize,
+        out: &mut dyn WriteColor,
+        write: impl Fn(&T, &mut TerminalPage) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let page = &mut TerminalPage { out: &mut SingleSpaced::new(out), width };
+        for (name, content) in self.named() {
+            if self.are_several() {
+                page.blank()?;
+                page.title(&format!("For the swarm that runs {name}:"))?;
+            }
+            write(content, page)?;
+        }
+
+        page.findings(&conclusion.findings)?;
+        page.blank()?;
+        conclusion.closing.iter().try_for_each(|it| page.line(0, it))?;
+        not_checked::human(&conclusion.gaps, width, page.out)?;
+        page.verdict(conclusion.status.into(), &conclusion.verdict)
+    }
+
+    /// Writes the report as Markdown. `write` writes the section of one swarm, starting with an empty line.
+    pub(super) fn write_markdown(
+        &self,
+        conclusion: &Conclusion,
+        out: &mut dyn Write,
+        write: impl Fn(&T, &mut dyn Write) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let status = Sign::from(conclusion.status).emoji();
+        writeln!(out, "### {status} {}", with_code(&conclusion.verdict))?;
+        if !conclusion.findings.is_empty() {
+            writeln!(out)?;
+        }
+        for finding in &conclusion.findings {
+            write!(out, "{}", finding.markdown_item(WebLinks::default()))?;
+        }
+
+        for (name, content) in self.named() {
+            if self.are_several() {
+                writeln!(out, "\n#### The swarm that runs {}", plain(name))?;
+            }
+            write(content, out)?;
+        }
+
+        conclusion.closing.iter().try_for_each(|it| writeln!(out, "\n{}", with_code(it)))?;
+        write!(out, "{}", not_checked::markdown(&conclusion.gaps))
+    }
+
+    /// Returns the findings of the report: those of the rejected stacks, and then those that `of_swarm` returns. Unless
+    /// it `shows_all`, a rejected stack gets only its first error.
+    pub(super) fn findings(
+        &self,
+        shows_all: bool,
+        of_swarm: impl Fn(&T) -> Vec<FindingBlock>,
+    ) -> Vec<FindingBlock> {
+        let most = if shows_all { usize::MAX } else { 1 };
+        let rejected = self.rejections().flat_map(|it| it.errors.iter().take(most).cloned());
+
+        let mut others = Vec::new();
+        for (name, content) in self.named() {
+            for mut block in of_swarm(content) {
+                if block.locations.is_empty() && self.are_several() {
+                    block.message = format!("{name}: {}", block.message);
+                }
+                others.push(block);
+            }
+        }
+        others.sort_by_key(|it| std::cmp::Reverse(it.severity));
+
+        let blocks = rejected.chain(others).map(|mut block| {
+            if !shows_all {
+                block.notes.retain(|it| !block.docker_notes.contains(it));
+            }
+            block
+        });
+        let mut blocks = group_by_remedy(blocks, shows_all);
+        drop_repeated_notes(&mut blocks);
+        blocks
+    }
+
+    /// Says how to see all problems of the rejected stacks.
+    pub(super) fn check_advice(&self) -> Option<String> {
+        let command = match self.rejections().collect::<Vec<_>>()[..] {
+            [] => return None,
+            [only] => only.check_command.as_str(),
+            _ => "swarm-plan check",
+        };
+        Some(format!("Run `{command}` to see all problems and how to fix them."))
+    }
+
+    /// Returns the text of the verdict. It starts with the rejected stacks, and goes on with the `result` of the others.
+    pub(super) fn verdict(&self, result: Option<SwarmResult>) -> String {
+        let labels: Vec<_> = self.rejections().map(|it| it.label.as_str()).collect();
+        let rejected = (!labels.is_empty()).then(|| format!("Docker will reject {}", few(&labels)));
+
+        match (rejected, result) {
+            (rejected, None) => rejected.unwrap_or_default(),
+            (None, Some(SwarmResult { subject: None, text })) => text,
+            (None, Some(SwarmResult { subject: Some(subject), text })) => {
+                format!("{subject}: {text}")
+            }
+            (Some(rejected), Some(SwarmResult { subject, text })) => {
+                let subject = subject.unwrap_or_else(|| "the other stacks".to_owned());
+                format!("{rejected}; in {subject}, {text}")
+            }
+        }
+    }
+}
+
+/// What a verdict says about the stacks that Docker accepts.
+pub(super) struct SwarmResult {
+    /// The stacks that the `text` is about, or `None` for all.
+    pub subject: Option<String>,
+    pub text: String,
+}
+
+impl SwarmResult {
+    /// Returns the first of the results with the worst status, and counts the other swarms that have problems.
+    pub(super) fn worst(results: Vec<(DeployStatus, Self)>) -> Option<Self> {
+        let worst = results.iter().map(|(status, _)| *status).max()?;
+        let troubled = results.iter().filter(|(status, _)| *status > DeployStatus::Works).count();
+        let (_, mut first) = results.into_iter().find(|(status, _)| *status == worst)?;
+        if troubled > 1 {
+            let verb = if troubled == 2 { "needs" } else { "need" };
+            first.text +=
+                &format!("; {} also {verb} attention", count(troubled - 1, "other swarm"));
+        }
+        Some(first)
+    }
+}
+
+/// The parts that a report has once, however many swarms it covers.
+pub(super) struct Conclusion {
+    pub findings: Vec<FindingBlock>,
+    /// The sentences that precede what was not checked.
+    pub closing: Vec<String>,
+    pub gaps: NotChecked,
+    pub status: DeployStatus,
+    pub verdict: String,
+}
+
+/// A writer that drops empty lines at the start and after another empty line. Each part of a report can thus begin
+/// with one, whichever parts precede it.
+struct SingleSpaced<'o> {
+    out: &'o mut dyn WriteColor,
+    /// The number of line breaks since the last other character.
+    breaks: usize,
+}
+
+impl<'o> SingleSpaced<'o> {
+    const MAX_BREAKS: usize = 2;
+
+    fn new(out: &'o mut dyn WriteColor) -> Self {
+        Self { out, breaks: Self::MAX_BREAKS }
+    }
+}
+
+impl Write for SingleSpaced<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        for line in bytes.split_inclusive(|it| *it == b'\n') {
+            self.breaks = match line {
+                [b'\n'] => self.breaks + 1,
+                _ => usize::from(line.ends_with(b"\n")),
+            };
+            if self.breaks <= Self::MAX_BREAKS {
+                self.out.write_all(line)?;
+            }
+        }
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
+    }
+}
+
+impl WriteColor for SingleSpaced<'_> {
+    fn supports_color(&self) -> bool {
+        self.out.supports_color()
+    }
+
+    fn supports_hyperlinks(&self) -> bool {
+        self.out.supports_hyperlinks()
+    }
+
+    fn set_color(&mut self, spec: &ColorSpec) -> io::Result<()> {
+        self.out.set_color(spec)
+    }
+
+    fn reset(&mut self) -> io::Result<()> {
+        self.out.reset()
+    }
+}

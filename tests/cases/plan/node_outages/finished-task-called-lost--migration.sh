@@ -1,0 +1,18 @@
+# A migration has ended long before its node fails, so there is nothing to recover. A server with the same policy stays down.
+. "$LIB/lib.sh"
+echo 'nodes: {m1: {role: manager}, w1: {}, w2: {}}' | put nodes.yml
+put stack.yml <<'END'
+services:
+  schema:
+    image: example/api:1.4
+    command: [alembic, upgrade, head]
+    deploy:
+      restart_policy: {condition: none}
+      placement: {constraints: [node.hostname == w1]}
+END
+run plan -s shop -v; says 'runs once'; lacks 'will not recover|stays down'
+run plan -s shop --down w1; exits 0; says 'no task will be affected'
+
+sed -i 's/command: .*/ports: ["80:80"]/' stack.yml
+run plan -s shop; says 'shop_schema will not recover if w1 fails'
+run plan -s shop --down w1; exits 1
