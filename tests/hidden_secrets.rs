@@ -311,7 +311,9 @@ fn secrets_are_masked_in_dockers_errors() {
                 "shell.env",
             ]);
             let output = program.args(shows.then_some("--show-secrets")).output().unwrap();
-            let printed = String::from_utf8(output.stderr).unwrap();
+            // The report of `plan` includes the errors of a rejected stack.
+            let stdout = if command == "plan" { output.stdout } else { Vec::new() };
+            let printed = String::from_utf8([stdout, output.stderr].concat()).unwrap();
             if command == "plan" {
                 assert!(printed.contains("*` is not a valid value"), "{printed}");
             } else if command == "specs" {

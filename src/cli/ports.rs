@@ -153,6 +153,8 @@ fn command_for_rules(args: &Arguments) -> String {
 struct Published {
     /// The labels of the chosen stacks, as one phrase.
     name: String,
+    /// The file that tells its only stack from others with the same name.
+    file: Option<String>,
     planned: PlannedSwarm,
     source: NodeSource,
     rejections: Vec<Rejection>,
@@ -242,6 +244,7 @@ impl Published {
         let is_rejected = self.planned.accepted.is_empty() && !self.rejections.is_empty();
         SwarmSection {
             name: self.name.clone(),
+            file: self.file.clone(),
             content: (!is_rejected).then_some(ports),
             rejections: self.rejections.clone(),
         }
@@ -288,7 +291,7 @@ fn published(
     global: &Global,
     projects: &mut OpenProjects,
 ) -> Result<Published, Error> {
-    let name = deploys.name();
+    let (name, file) = (deploys.name(), deploys.telling_file());
     let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
@@ -320,6 +323,7 @@ fn published(
     let unknown = planned.add_published(&mut specs);
     Ok(Published {
         name,
+        file,
         planned,
         source,
         rejections,

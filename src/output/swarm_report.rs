@@ -32,6 +32,8 @@ pub(crate) struct Rejection {
 pub(crate) struct SwarmSection<T> {
     /// The labels of its stacks, as one phrase.
     pub name: String,
+    /// The file that tells its only stack from others with the same name.
+    pub file: Option<String>,
     /// `None` if Docker rejects all of its stacks.
     pub content: Option<T>,
     pub rejections: Vec<Rejection>,
@@ -43,8 +45,12 @@ pub(crate) struct Swarms<T>(pub Vec<SwarmSection<T>>);
 impl<T> Swarms<T> {
     /// Creates the list for one swarm whose stacks Docker accepts.
     pub(crate) fn one(content: T) -> Self {
-        let section =
-            SwarmSection { name: String::new(), content: Some(content), rejections: Vec::new() };
+        let section = SwarmSection {
+            name: String::new(),
+            file: None,
+            content: Some(content),
+            rejections: Vec::new(),
+        };
         Self(vec![section])
     }
 
@@ -59,6 +65,17 @@ impl<T> Swarms<T> {
 
     pub(super) fn rejections(&self) -> impl Iterator<Item = &Rejection> {
         self.0.iter().flat_map(|it| &it.rejections)
+    }
+
+    /// Returns the content of each swarm, after the end of its heading if there are several.
+    fn headed(&self) -> impl Iterator<Item = (Option<String>, &T)> {
+        let are_several = self.are_several();
+        self.0.iter().filter_map(move |SwarmSection { name, file, content, .. }| {
+            let source =
+                file.as_ref().map(|it| format!(", deployed from {it}")).unwrap_or_default();
+            let heading = are_several.then(|| format!("swarm that runs {name}{source}"));
+            Some((heading, content.as_ref()?))
+        })
     }
 
     /// Whether the report has the sections of several swarms.
@@ -97,10 +114,10 @@ impl<T> Swarms<T> {
         write: impl Fn(&T, &mut TerminalPage) -> io::Result<()>,
     ) -> io::Result<()> {
         let page = &mut TerminalPage { out: &mut SingleSpaced::new(out), width };
-        for (name, content) in self.named() {
-            if self.are_several() {
+        for (heading, content) in self.headed() {
+            if let Some(heading) = heading {
                 page.blank()?;
-                page.title(&format!("For the swarm that runs {name}:"))?;
+                page.title(&format!("For the {heading}:"))?;
             }
             write(content, page)?;
         }
@@ -128,9 +145,9 @@ impl<T> Swarms<T> {
             write!(out, "{}", finding.markdown_item(WebLinks::default()))?;
         }
 
-        for (name, content) in self.named() {
-            if self.are_several() {
-                writeln!(out, "\n#### The swarm that runs {}", plain(name))?;
+        for (heading, content) in self.headed() {
+            if let Some(heading) = heading {
+                writeln!(out, "\n#### The {}", plain(&heading))?;
             }
             write(content, out)?;
         }
@@ -168,6 +185,11 @@ impl<T> Swarms<T> {
         });
         let mut blocks = group_by_remedy(blocks, shows_all);
         drop_repeated_notes(&mut blocks);
+        // The same file can be deployed to several swarms, and have a problem on only one.
+        let swarm_count = self.named().count();
+        for block in &mut blocks {
+            block.shows_stacks = block.stacks.len() < swarm_count;
+        }
         blocks
     }
 

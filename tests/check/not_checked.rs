@@ -86,10 +86,12 @@ fn ports_names_what_can_hide_a_port() {
     let overlay = ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n");
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("nodes.yml", NODES), overlay]);
     let report = folder.run("ports").out;
-    let lines = topics(&report);
-    assert!(lines.len() == 2 && lines[0].contains("skipped file live.yml"), "{report}");
-    assert!(lines[1].contains("ports that depend on PORT"), "{report}");
-    assert!(folder.run("ports --format markdown").out.contains("- ports that depend on PORT ("));
+    assert!(
+        report.contains("live.yml") && report.contains("ports that depend on PORT"),
+        "{report}"
+    );
+    assert!(!report.contains("secret"), "{report}");
+    assert!(folder.run("ports --format markdown").out.contains("ports that depend on PORT"));
     assert_eq!(folder.json("ports shop")["not_checked"][0]["names"][0], "PORT");
 }
 

@@ -269,11 +269,11 @@ fn a_forced_update_is_not_advised_for_a_service_with_local_data() {
 #[test]
 fn plan_accepts_the_nodes_that_init_writes() {
     let folder = Repository::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
-    assert!(folder.run("plan").out.contains("assumes one node"));
+    assert!(folder.run("plan").out.contains("your nodes are not known"));
     assert_eq!(folder.run("init").code, 0);
-    assert!(folder.run("plan").out.contains("assumes one node"));
+    assert!(folder.run("plan").out.contains("your nodes are not known"));
     let output = folder.run("plan -n nodes.yml");
-    assert!(output.code == 0 && !output.out.contains("plan assumes"), "{output:?}");
+    assert!(output.code == 0 && !output.out.contains("nodes are not known"), "{output:?}");
 }
 
 #[test]

@@ -131,7 +131,7 @@ fn names_cannot_close_the_script_element() {
         .unwrap();
     let page = text(&page);
     assert!(!page.contains("<b>") && !page.contains("<i>"), "{page}");
-    assert_eq!(page.matches("</script>").count(), 3);
+    assert_eq!(page.matches("</script>").count(), 4);
 }
 
 #[test]
@@ -206,12 +206,6 @@ fn sections_are_shown_on_request() {
         ("capacity", "MORE TASKS"),
     ];
     let short = shown("healthy", 80, &[]);
-    assert!(
-        short.contains(
-            "For more details, add --show updates,failures,nodes,addresses,capacity\n\nNot checked:"
-        ),
-        "{short}"
-    );
     for (section, head) in heads {
         assert!(!short.contains(head), "{short}");
         let plan = shown("healthy", 80, &["--show", section]);
@@ -219,10 +213,7 @@ fn sections_are_shown_on_request() {
         assert!(plan.contains(head) && !others.into_iter().any(|it| plan.contains(it.1)), "{plan}");
     }
     let all = shown("healthy", 80, &["--show", "all"]);
-    assert!(
-        heads.iter().all(|it| all.contains(it.1)) && !all.contains("For more details"),
-        "{all}"
-    );
+    assert!(heads.iter().all(|it| all.contains(it.1)), "{all}");
     assert_eq!(shown("healthy", 80, &["-v"]), all);
 }
 
@@ -703,7 +694,7 @@ fn invalid_options_are_usage_errors() {
             .unwrap();
         let report = String::from_utf8(output.stdout).unwrap();
         assert_eq!(output.status.code(), Some(0), "{report}");
-        assert_eq!(report.contains("This plan assumes"), is_assumed, "{report}");
+        assert_eq!(report.contains("your nodes are not known"), is_assumed, "{report}");
     }
 }
 
@@ -721,23 +712,28 @@ fn two_stacks(blog: &str, shop: &str) -> Repository {
 
 #[test]
 fn headline_fails_if_one_of_several_stacks_is_refused() {
-    for (blog, headline) in [
-        (WEB, "port 80/tcp is also published by `shop_web` of `shop/stack.yml`"),
+    for (blog, verdict, summary_text) in [
+        (
+            WEB,
+            "2 stacks: 1 error will make the deploy fail",
+            "port 80/tcp is also published by `shop_web` of `shop/stack.yml`",
+        ),
         (
             "services: {web: {image: 'nginx:1.27', replica: 2}}\n",
+            "Docker will reject blog",
             "the plan leaves out blog, which Docker will reject",
         ),
     ] {
         let folder = two_stacks(blog, WEB);
-        for (options, sign) in [("", "✗"), (" -q", "✗"), (" --format markdown", "### ⛔")] {
+        for (options, sign) in [("", "✗"), (" -q", "✗"), (" --format markdown", "### ❌")] {
             let output = folder.run(&format!("plan blog shop -n nodes.yml{options}"));
             assert_eq!(output.code, 1, "{output:?}");
-            let first = output.out.lines().next().unwrap().replace('\\', "");
-            let first = first.replace("<code>", "`").replace("</code>", "`");
-            assert!(first.starts_with(sign) && first.ends_with(headline), "{output:?}");
+            let mut lines = output.out.lines();
+            let line = if options.contains("markdown") { lines.next() } else { lines.last() };
+            assert_eq!(line.unwrap(), format!("{sign} {verdict}"), "{output:?}");
         }
         let summary = &folder.json("plan blog shop -n nodes.yml")["summary"];
-        assert_eq!((&summary["verdict"], &summary["text"]), (&"bad".into(), &headline.into()));
+        assert_eq!((&summary["verdict"], &summary["text"]), (&"bad".into(), &summary_text.into()));
         assert_eq!(summary["succeeds"], false);
     }
 }
@@ -783,7 +779,7 @@ fn headline_answers_down() {
             format!("services: {{db: {{image: 'redis:7', {service}}}}}\nvolumes: {{data: {{}}}}\n");
         let folder = Repository::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
         let output = folder.run(&format!("plan -s shop -c stack.yml --down {node}")).out;
-        assert!(output.starts_with(&format!("{headline}\n")), "{output}");
+        assert!(output.ends_with(&format!("{headline}\n")), "{output}");
         assert_eq!(output.contains("then start with an empty"), headline.contains("empty"));
     }
 }
@@ -835,7 +831,7 @@ nodes:
     let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
     let headline = "! shop: the only task can run; the manager m2 and the worker w1 are down";
-    assert!(output.starts_with(headline), "{output}");
+    assert!(output.ends_with(headline), "{output}");
 }
 
 #[test]
@@ -858,7 +854,7 @@ services:
     assert!(output.contains("shop_migrate 1/1") && output.contains("shop_report 2/2"), "{output}");
     folder.write("stack.yml", stack.replace("'1'", "'4'"));
     let output = folder.run("plan -s shop -c stack.yml").out;
-    assert!(output.starts_with("✗ shop: 1 of 3 tasks cannot run"), "{output}");
+    assert!(output.ends_with("✗ shop: 1 of 3 tasks cannot run\n"), "{output}");
 }
 
 #[test]

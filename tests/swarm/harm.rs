@@ -24,10 +24,10 @@ fn run(swarm: &Swarm, folder: &Repository, words: &str) -> (i32, String) {
     (done.status.code().unwrap(), output.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
-/// Returns the symbol of the verdict, which is the first one in the output of `plan`, and the last in that of `diff`.
+/// Returns the symbol of the verdict, which is the last one in the output.
 fn sign(output: &str) -> Option<&str> {
     let is_sign = |word: &&str| ["✓", "?", "!", "✗"].contains(word);
-    output.split(' ').next().filter(is_sign).or_else(|| output.rsplit(' ').find(is_sign))
+    output.rsplit(' ').find(is_sign)
 }
 
 fn wait_until(what: &str, is_done: impl Fn() -> bool) {

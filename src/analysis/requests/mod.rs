@@ -4,7 +4,7 @@ mod outage;
 mod remedy;
 
 pub(crate) use outage::Outage;
-pub(crate) use remedy::{OutageEdit, OutageRemedy};
+pub(crate) use remedy::{OutageEdit, OutageRemedy, can_overlap, stops_all_tasks};
 
 use std::collections::{BTreeMap, BTreeSet};
 

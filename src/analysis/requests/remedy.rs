@@ -75,7 +75,7 @@ impl Entrances {
 }
 
 /// Whether an update stops all tasks before it starts one.
-fn stops_all_tasks(spec: &ServiceSpec) -> bool {
+pub(crate) fn stops_all_tasks(spec: &ServiceSpec) -> bool {
     let config = spec.update_config.as_ref();
     let at_once = config.map_or(1, |it| it.parallelism);
     !spec.starts_first()
@@ -84,7 +84,7 @@ fn stops_all_tasks(spec: &ServiceSpec) -> bool {
 }
 
 /// Whether nothing suggests that a second task would damage data, or find no room.
-fn can_overlap(spec: &ServiceSpec) -> bool {
+pub(crate) fn can_overlap(spec: &ServiceSpec) -> bool {
     let task = &spec.task_template;
     let container = &spec.task_template.container_spec;
     container.mounts.iter().all(|it| it.read_only)

@@ -25,6 +25,8 @@ use crate::repository::phase::Phase;
 pub(super) struct PreparedSwarm {
     /// The labels of its chosen stacks, as one phrase.
     pub name: String,
+    /// The file that tells its only stack from others with the same name.
+    pub file: Option<String>,
     /// The name of its only stack, or the number of several.
     pub title: String,
     pub planned: PlannedSwarm,
@@ -48,7 +50,7 @@ pub(super) fn prepare(
     projects: &mut OpenProjects,
 ) -> Result<PreparedSwarm, Error> {
     let _phase = Phase::start("judging");
-    let name = deploys.name();
+    let (name, file) = (deploys.name(), deploys.telling_file());
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
     let inventory = deploys.chosen().find_map(|it| it.nodes.as_deref()).map(shown);
     let scripted = SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm));
@@ -79,6 +81,7 @@ pub(super) fn prepare(
     let title = simulation::title(planned.names().into_iter());
     Ok(PreparedSwarm {
         name,
+        file,
         title,
         planned,
         rejections,

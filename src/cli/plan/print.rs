@@ -86,7 +86,12 @@ pub(super) fn report(
 }
 
 fn section<T>(swarm: &PreparedSwarm, content: Option<T>) -> SwarmSection<T> {
-    SwarmSection { name: swarm.name.clone(), content, rejections: swarm.rejections.clone() }
+    SwarmSection {
+        name: swarm.name.clone(),
+        file: swarm.file.clone(),
+        content,
+        rejections: swarm.rejections.clone(),
+    }
 }
 
 /// Returns the date, and the commit that is checked out in the working directory.

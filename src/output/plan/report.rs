@@ -69,6 +69,12 @@ fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     let mut blocks: Vec<_> = failing.iter().map(|it| it.block()).collect();
     blocks.extend(words::problems(planned));
     blocks.extend(others.iter().map(|it| it.block()));
+
+    for block in &mut blocks {
+        if let Some((rule, location)) = block.rule.zip(block.locations.first()) {
+            block.stacks = planned.stacks_with(rule, location);
+        }
+    }
     blocks
 }
 

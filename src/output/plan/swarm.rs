@@ -11,6 +11,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::output::finding::FindingLocation;
 use crate::output::ports::ClosedPorts;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::Sign;
@@ -147,6 +148,21 @@ impl<'a> SwarmPlan<'a> {
     /// Returns the sign of what goes wrong in the simulation, which is only a risk if it rests on a guess.
     pub(super) fn fault(&self) -> Sign {
         if self.is_certain { Sign::Fails } else { Sign::Risk }
+    }
+
+    /// Whether the report lists no error or warning for this swarm.
+    pub(super) fn has_no_findings(&self) -> bool {
+        self.rejected.is_empty() && self.concerns.is_empty() && self.plan.problems().is_empty()
+    }
+
+    /// Returns the labels of the stacks that have a finding of this rule at this location.
+    pub(super) fn stacks_with(&self, rule: &str, location: &FindingLocation) -> Vec<String> {
+        let is_same = |it: &ReportedFinding| {
+            (it.rule, &it.path, it.line) == (rule, &location.path, location.line)
+        };
+        let stacks = self.labels.iter().zip(self.concerns_by_stack);
+        let stacks = stacks.filter(|(_, (_, concerns))| concerns.iter().any(is_same));
+        stacks.map(|(label, _)| (*label).to_owned()).collect()
     }
 
     /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.

@@ -272,7 +272,7 @@ pub(super) fn cluster_ports(ports: &SwarmPorts) -> Option<String> {
     let inner = groups.iter().filter(|it| it.purpose.is_inner());
     let inner = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
     Some(if ports.has_assumed_nodes() {
-        format!("Open {inner} only between nodes, and only if you have several.")
+        format!("If your swarm has several nodes, allow {inner} only between them.")
     } else {
         format!("With one node, keep {inner} closed. Swarm only uses them between nodes.")
     })

@@ -29,6 +29,13 @@ impl SwarmDeploys {
     pub(crate) fn name(&self) -> String {
         few(&self.chosen().map(StackDeploy::label).collect::<Vec<_>>())
     }
+
+    /// Returns the last file of the only chosen stack, if other stacks share its name and its label lacks that file.
+    pub(crate) fn telling_file(&self) -> Option<String> {
+        let [deploy] = self.chosen().collect::<Vec<_>>()[..] else { return None };
+        let file = deploy.files.last()?.display().to_string();
+        (deploy.qualifier.is_some() && !deploy.label().contains(&file)).then_some(file)
+    }
 }
 
 /// A chosen stack that Docker accepts.

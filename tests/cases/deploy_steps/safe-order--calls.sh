@@ -8,7 +8,7 @@ services:
   migrate: {image: "example/schema:1", environment: {DB_HOST: db}, deploy: {mode: replicated-job}}
   db: {image: "example/db:1"}
 END
-run plan -c stack.yml shop; says 'in parallel.* \(1\) db; \(2\) migrate; \(3\) api and worker; \(4\) web'
+run plan -c stack.yml shop; says 'first deploy db, then migrate, then api and worker, then web'
 run plan -c stack.yml shop --show updates; says 'shop_api\.1 ░[^ ]+ shop_db:'
 run plan -c stack.yml shop --format json
 holds 'report["safe_order"] == [["shop_db"], ["shop_migrate"], ["shop_api", "shop_worker"], ["shop_web"]]'

@@ -9,7 +9,7 @@ END
 echo TAG=1.4 > prod.env
 echo 'set -a; . ./prod.env; docker stack deploy -c stack.yml shop' > deploy.sh
 commit
-run plan; says 'If you change both store and api, deploy store first\.'
+run plan; says 'Deploy store before api if both change\.'
 echo TAG=1.5 > prod.env
 run diff HEAD --show steps; says 'only one step'; lacks 'only api'
 sed -i 's/2\.1/2.2/' stack.yml

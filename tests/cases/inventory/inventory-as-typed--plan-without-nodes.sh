@@ -7,7 +7,8 @@ networks:
   proxy: {external: true}
 END
 echo 'networks: [proxy]' > nodes.yml
-run plan; exits 0; says 'can run.*assumes one node'; says 'your real nodes.*list them in nodes.yml'; lacks 'external network'
-run ports; exits 0; says 'assumes one node'
+run plan; exits 0; says 'nodes are not known .*list them in nodes.yml'
+run plan -v; says 'assumes one node.*can run'; lacks 'external network'
+run ports; exits 0; says 'nodes are not known'
 echo 'networks: [edge]' > nodes.yml
 run plan; exits 1; says proxy

@@ -8,4 +8,4 @@ services:
 END
 echo 'nodes: {m1: {role: manager, arch: arm64, os: Linux, zone: 1, labels: {rack: 010}}}' > nodes.yml
 run check --format json; holds 'not errors and not warnings'
-run plan; says '^✓'; lacks 'swarm-plan:'
+run plan; verdict ✓; lacks 'swarm-plan:'

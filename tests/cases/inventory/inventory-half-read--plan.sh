@@ -21,7 +21,7 @@ services:
 volumes: {data: {}}
 END
 run plan --maintenance; exits 0; lacks '✗|✓'; says 'unknown keys of the inventory'
-run plan --maintenance --format markdown; lacks '⛔|✅'
+run plan --maintenance --format markdown; lacks '❌|✅'
 sed -i 's/tags/x-tags/' nodes.yml
 run plan --maintenance; exits 1
 

@@ -6,5 +6,5 @@ commit
 run check; says 'disk'
 echo 'nodes: {a: {ip: 192.168.1.1, user: deploy, ssh_port: 22}}' > nodes.yml
 run check; exits 0; says 'nodes.yml skipped'
-run plan; exits 0; says 'nodes.yml skipped'
+run plan; exits 0; says 'nodes.yml.* another tool'
 attempt nodes check; exits 2; says 'skipped nodes.yml'

@@ -54,6 +54,10 @@ pub(super) fn write_swarm(
         remarks.extend(words::about_nodes(planned));
     }
     remarks.extend(words::suggested_order(planned, shows_updates));
+    // The chart has its own advice, and a finding matters more.
+    if planned.hides_nodes() && !shows_updates && planned.has_no_findings() {
+        remarks.extend(words::availability_advice(planned));
+    }
     remarks.extend(words::after_deploy(plan));
     remarks.extend(words::resumed(plan));
     if planned.can_run() {

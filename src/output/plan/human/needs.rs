@@ -11,7 +11,10 @@ use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words::{self, NeedsRow};
 
 /// The maximum number of rows. With more services, those that differ only in their names share a row.
-const MAX_ROWS: usize = 15;
+const MAX_ROWS: usize = 12;
+
+/// Like `MAX_ROWS`, if no table fits the width and each service takes several lines.
+const MAX_BLOCKS: usize = 6;
 
 /// The width beyond which a row is hard to follow, also in a wide terminal.
 const MAX_WIDTH: usize = 130;
@@ -25,21 +28,18 @@ pub(super) fn write(planned: &SwarmPlan, whole: bool, page: &mut TerminalPage) -
     if rows.is_empty() {
         return Ok(());
     }
-    let (shown, omitted) =
-        if whole || rows.len() <= MAX_ROWS { (each(&rows), 0) } else { folded(&rows) };
+    let limited = |most| at_most(if whole { usize::MAX } else { most }, &rows);
 
     page.blank()?;
-    let wide = table(&shown, |needs| vec![needs.join(", ")]);
-    let narrow = table(&shown, <[String]>::to_vec);
-    if wide.width() <= page.width.min(MAX_WIDTH) {
-        page.columns(&wide)?;
-    } else if narrow.width() <= page.width {
-        page.columns(&narrow)?;
+    let (shown, omitted) = limited(MAX_ROWS);
+    let omitted = if let Some(fitting) = fitting_table(&shown, page.width) {
+        page.columns(&fitting)?;
+        omitted
     } else {
-        let mut wrapped = narrow;
-        wrapped.wrap_last_column(page.width);
-        page.table(if wrapped.width() <= page.width { &wrapped } else { &wide })?;
-    }
+        let (shown, omitted) = limited(MAX_BLOCKS);
+        page.table(&table(&shown, one_line))?;
+        omitted
+    };
 
     if omitted > 0 {
         page.line(0, &format!("and {} (-v lists them all)", count(omitted, "more service")))?;
@@ -49,15 +49,36 @@ pub(super) fn write(planned: &SwarmPlan, whole: bool, page: &mut TerminalPage) -
 
 /// Returns the table of all services, without a limit on its width.
 pub(super) fn services(planned: &SwarmPlan) -> ColumnTable {
-    table(&each(&words::needs_rows(planned)), |needs| vec![needs.join(", ")])
+    table(&each(&words::needs_rows(planned)), one_line)
+}
+
+/// Returns the table with the fewest lines that fits in `width` columns.
+fn fitting_table(rows: &[NamedRow], width: usize) -> Option<ColumnTable> {
+    let wide = table(rows, one_line);
+    if wide.width() <= width.min(MAX_WIDTH) {
+        return Some(wide);
+    }
+
+    let mut narrow = table(rows, <[String]>::to_vec);
+    narrow.wrap_last_column(width);
+    (narrow.width() <= width).then_some(narrow)
+}
+
+fn one_line(needs: &[String]) -> Vec<String> {
+    vec![needs.join(", ")]
 }
 
 fn each<'r>(rows: &'r [NeedsRow<'r>]) -> Vec<NamedRow<'r>> {
     rows.iter().map(|it| (it.name.to_owned(), it)).collect()
 }
 
-/// Joins equal rows, and keeps those whose updates are the most disruptive. Also returns the number of the other services.
-fn folded<'r>(rows: &'r [NeedsRow<'r>]) -> (Vec<NamedRow<'r>>, usize) {
+/// Shortens the rows by joining equal ones, and then by keeping those whose updates are the most disruptive. Also
+/// returns the number of the services that are left out.
+fn at_most<'r>(most: usize, rows: &'r [NeedsRow<'r>]) -> (Vec<NamedRow<'r>>, usize) {
+    if rows.len() <= most {
+        return (each(rows), 0);
+    }
+
     let mut groups: IndexMap<_, Vec<&NeedsRow>> = IndexMap::new();
     for row in rows {
         groups.entry((&row.tasks, &row.needs, &row.update.text)).or_default().push(row);
@@ -65,8 +86,8 @@ fn folded<'r>(rows: &'r [NeedsRow<'r>]) -> (Vec<NamedRow<'r>>, usize) {
     let mut groups: Vec<_> = groups.into_values().collect();
     groups.sort_by_key(|group| Reverse((group[0].impact, group.len())));
 
-    let omitted = groups.iter().skip(MAX_ROWS).map(Vec::len).sum();
-    let shown = groups.iter().take(MAX_ROWS).map(|group| match group.len() - 1 {
+    let omitted = groups.iter().skip(most).map(Vec::len).sum();
+    let shown = groups.iter().take(most).map(|group| match group.len() - 1 {
         0 => (group[0].name.to_owned(), group[0]),
         more => (format!("{} and {more} more", group[0].name), group[0]),
     });

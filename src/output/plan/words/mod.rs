@@ -34,7 +34,7 @@ pub(in crate::output) use lack::constraint;
 pub(super) use lack::{lack, lacks, needs};
 pub(super) use loss::{is_harmless, is_worth_listing, summary};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
-pub(super) use needs::{NeedsRow, needs_rows};
+pub(super) use needs::{NeedsRow, availability_advice, needs_rows};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, order};
 pub(in crate::output) use problem::{add_simulation, simulated_problems};

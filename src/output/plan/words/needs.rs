@@ -5,17 +5,18 @@ use swarm_plan_core::plan::{Service, Update};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::analysis::requests::{Entrances, RequestPath};
+use crate::analysis::requests::{Entrances, RequestPath, can_overlap, stops_all_tasks};
 use crate::output::downtime::Downtime;
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::page::TableCell;
-use crate::output::plan::words::{SEE_ERROR, constraint};
+use crate::output::plan::words::{SEE_ERROR, capitalized, constraint};
 use crate::output::status_symbols::Sign;
-use crate::output::text::few;
+use crate::output::text::{few, shortened};
 
 /// The row of one service.
 pub(in crate::output::plan) struct NeedsRow<'a> {
     pub name: &'a str,
+    spec: &'a ServiceSpec,
     /// The number of replicas, or `per node`.
     pub tasks: String,
     pub needs: Vec<String>,
@@ -58,7 +59,7 @@ pub(super) fn updatable(swarms: &[&SwarmPlan]) -> String {
     for (impact, noun) in impacts {
         match rows.iter().filter(|it| it.impact == impact).count() {
             0 => {}
-            all if all == rows.len() => return format!("{services} can be updated, with {noun}"),
+            all if all == rows.len() => return format!("{services} can be updated (with {noun})"),
             some => parts.push(format!("{some} with {noun}")),
         }
     }
@@ -70,17 +71,45 @@ pub(super) fn updatable(swarms: &[&SwarmPlan]) -> String {
     }
 }
 
+/// Returns a sentence for each edit that keeps services available during their updates.
+pub(in crate::output::plan) fn availability_advice(planned: &SwarmPlan) -> Vec<String> {
+    let rows = needs_rows(planned);
+    let with_impact = |impact| rows.iter().filter(move |it| it.impact == impact);
+
+    // A service without clients can be a worker or a scheduler, which must not run twice.
+    let dependents = planned.connections.dependents();
+    let has_clients = |row: &NeedsRow| {
+        planned.entrances.of(row.spec).way != RequestPath::None
+            || dependents.of(row.name).sentence().is_some()
+    };
+    let avoidable = with_impact(UpdateImpact::Downtime)
+        .filter(|it| stops_all_tasks(it.spec) && can_overlap(it.spec) && has_clients(it));
+    let names: Vec<_> = avoidable.map(|it| it.name).collect();
+
+    let mut advice = Vec::new();
+    if !names.is_empty() {
+        advice.push(format!(
+            "To reduce the downtime of {}, use `order: start-first` and a health check.",
+            few(&names)
+        ));
+    }
+    let edits =
+        planned.entrances.advice(with_impact(UpdateImpact::FailedRequests).map(|it| it.spec));
+    advice.extend(edits.iter().flat_map(|it| it.lines()).map(|it| format!("{}.", capitalized(it))));
+    advice
+}
+
 fn row<'a>(planned: &SwarmPlan, at: usize, service: &Service<'a>) -> NeedsRow<'a> {
     let mut needs = node_needs(service.spec);
     let unknown = planned.unknown_placement.get(service.name);
-    needs.extend(unknown.map(|it| format!("depends on {}", few(it))));
+    needs.extend(unknown.map(|it| format!("depends on {}", shortened(it, 1, "and"))));
 
     let tasks = match &service.spec.mode {
         Mode::Global(_) | Mode::GlobalJob(_) => "per node".to_owned(),
         Mode::Replicated(_) | Mode::ReplicatedJob(_) => service.wanted().to_string(),
     };
     let (impact, update) = update(planned, at, service);
-    NeedsRow { name: service.name, tasks, needs, update, impact }
+    NeedsRow { name: service.name, spec: service.spec, tasks, needs, update, impact }
 }
 
 /// Lists what a node must offer a task: its constraints, its reservations, and its ports in host mode.
@@ -146,14 +175,12 @@ fn rolling_update(entrances: &Entrances, service: &Service) -> (UpdateImpact, St
     let spec = service.spec;
     let at_once = spec.update_config.as_ref().map_or(1, |it| it.parallelism);
     let replicas = (!spec.mode.is_per_node()).then(|| service.wanted());
-    let stops_all =
-        !spec.starts_first() && (at_once == 0 || replicas.is_some_and(|it| it <= at_once));
     let entrance = entrances.of(spec);
     let fails = |text: &str| (UpdateImpact::FailedRequests, text.to_owned());
 
     match entrances.downtime_without_plan(spec) {
         Some(downtime @ Downtime::Whole(_)) => (UpdateImpact::Downtime, downtime.to_string()),
-        _ if stops_all => {
+        _ if stops_all_tasks(spec) => {
             let tasks = if replicas == Some(1) { "task starts" } else { "tasks start" };
             (UpdateImpact::Downtime, format!("down until the new {tasks}"))
         }
@@ -165,7 +192,7 @@ fn rolling_update(entrances: &Entrances, service: &Service) -> (UpdateImpact, St
         }
         None if spec.starts_first() => (UpdateImpact::None, entrances.no_downtime(spec).to_owned()),
         None => {
-            let text = match replicas.map(|all| (all - at_once, all)) {
+            let text = match replicas.map(|all| (all.saturating_sub(at_once), all)) {
                 Some((1, all)) => format!("1 of {all} stays up"),
                 Some((left, all)) => format!("{left} of {all} stay up"),
                 None if at_once == 1 => "one node at a time".to_owned(),

@@ -86,8 +86,12 @@ pub(in crate::output::plan) fn problems(planned: &SwarmPlan) -> Vec<FindingBlock
     concerns.sort_by_key(|it| !it.breaks);
 
     let mut blocks: Vec<_> = concerns.iter().map(|it| it.block()).collect();
-    let findings = concerns.into_iter().zip(&mut blocks).collect();
-    let others = add_simulation(findings, simulated_problems(planned));
+    let mut simulated = simulated_problems(planned);
+    if planned.hides_nodes() {
+        // Without nodes, the simulation knows no more than a rule.
+        simulated.retain(|problem| !concerns.iter().any(|it| problem.is_reported_by(it)));
+    }
+    let others = add_simulation(concerns.into_iter().zip(&mut blocks).collect(), simulated);
 
     blocks.extend(others);
     blocks.sort_by_key(|it| Reverse(it.severity));

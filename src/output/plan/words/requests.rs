@@ -9,6 +9,12 @@ use crate::output::downtime::Downtime;
 use crate::output::plan::words::replaces;
 use crate::output::text::few;
 
+/// Whether a service has several tasks, and some of them run throughout its update. Requests can still fail, but to
+/// call it down would contradict its number of running tasks.
+fn keeps_some_of_several(update: &Update) -> bool {
+    update.course.initial_running > 1 && update.course.min_running > 0
+}
+
 impl Entrances {
     /// Says which requests from the outside fail, such as `down for 15s`. Returns `None` if none is
     /// known to.
@@ -55,7 +61,7 @@ impl Entrances {
             return None;
         }
 
-        let is_down = all > 0 && update.course.min_running == 0;
+        let is_down = all > 0 && !keeps_some_of_several(update);
         let lasts = time(if is_down { all } else { some });
         // Without a health check, a new task gets requests before it listens.
         let is_only_unready = entrance.has_health_check == Some(false)
@@ -98,7 +104,10 @@ impl Entrances {
     pub(in crate::output) fn is_down(&self, plan: &Plan, update: &Update) -> bool {
         let entrance = self.of(plan.services[update.service].spec);
         update.course.min_running == 0
-            || !update.never_ends() && entrance.outage(update, plan.assumptions).is_none()
+            || !update.never_ends()
+                && entrance
+                    .outage(update, plan.assumptions)
+                    .is_none_or(|it| it.all > 0 && !keeps_some_of_several(update))
     }
 
     /// Describes an update in which no task is missing, and no request is known to fail.

@@ -15,11 +15,17 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 
-/// Returns the result of the swarm with the worst problem, or else that of all swarms together.
+/// Returns the result of the swarm with the worst problem, or else that of all swarms together. Returns `None` if the
+/// rejected stacks are all that the verdict has to mention.
 pub(in crate::output::plan) fn result(swarms: &Swarms<SwarmPlan>) -> Option<SwarmResult> {
     let all: Vec<_> = swarms.contents().collect();
-    if all.len() > 1 && all.iter().all(|it| it.status == DeployStatus::Works) {
-        let subject = swarms.rejections().next().is_none().then(|| count(all.len(), "swarm"));
+    let all_work = all.iter().all(|it| it.status == DeployStatus::Works);
+    let has_rejections = swarms.rejections().next().is_some();
+    if all_work && has_rejections && all.iter().all(|it| it.plan.what_if.is_none()) {
+        return None;
+    }
+    if all_work && all.len() > 1 {
+        let subject = (!has_rejections).then(|| count(all.len(), "swarm"));
         return Some(SwarmResult { subject, text: success(&all) });
     }
 

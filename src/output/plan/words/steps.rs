@@ -12,8 +12,9 @@ use crate::rules::shared::order::Dependencies;
 const MAX_STEPS: usize = 12;
 const MAX_NAMES: usize = 4;
 
-/// An order of more services than this is shown only on request.
+/// An order of more services than this is shown only on request. That of several stacks mixes unrelated services.
 const MAX_SERVICES: usize = 8;
+const MAX_SERVICES_OF_SEVERAL_STACKS: usize = 3;
 
 /// Returns a safe order for the update that the plan shows, or nothing if no order is needed.
 pub(in crate::output::plan) fn safe_order<'a>(planned: &SwarmPlan<'a>) -> Vec<Vec<&'a str>> {
@@ -42,7 +43,9 @@ pub(in crate::output::plan) fn suggested_order(
     shows_updates: bool,
 ) -> Option<String> {
     let steps = planned.connections.dependencies.without_independent(&safe_order(planned));
-    let is_short = steps.iter().flatten().count() <= MAX_SERVICES;
+    let most =
+        if planned.stacks.is_empty() { MAX_SERVICES } else { MAX_SERVICES_OF_SEVERAL_STACKS };
+    let is_short = steps.iter().flatten().count() <= most;
     let is_wanted = is_short || shows_updates || replaces(planned.plan);
     if is_wanted && planned.plan.what_if.is_none() { no_waiting(planned) } else { None }
 }

@@ -51,7 +51,13 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
 
     let unknown = planned.unknown_names();
     if !unknown.is_empty() {
-        let text = format!("this depends on an assumption about {}", few(&unknown));
+        // The table of needs has the names.
+        let text = match unknown.len() {
+            several @ 2.. if planned.hides_nodes() => {
+                format!("their placement depends on {several} unknown values")
+            }
+            _ => format!("this depends on an assumption about {}", few(&unknown)),
+        };
         all.push((Cause::NotRunning, text));
     }
 

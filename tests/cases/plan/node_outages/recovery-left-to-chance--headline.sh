@@ -19,4 +19,4 @@ tasks:
   - {service: shop_small, node: ash}
 YAML
 run plan --drain ash; exits 0
-says '^! shop: whether all tasks will recover if ash is drained depends on chance'; says 'left pending'
+verdict '!'; says '! shop: whether all tasks will recover if ash is drained depends on chance'; says 'left pending'

@@ -9,4 +9,4 @@ services:
     deploy: {placement: {constraints: [node.role == worker]}}
 END
 run check --format json; holds '[it["path"] for it in warnings] == ["production/stack.yml"]'
-run plan staging; says 'one node'
+run plan staging --show nodes; says 'one node'

@@ -8,4 +8,5 @@ for name in db-1 db-2; do cat >> stack.yml <<END
     deploy: {placement: {constraints: [node.labels.$name == true]}}
 END
 done
-run plan; exits 0; says 'db-1 1/1'; says 'db-2 1/1'
+run plan; verdict ✓
+run plan --show nodes; exits 0; says 'db-1 1/1'; says 'db-2 1/1'

@@ -13,11 +13,12 @@ services:
 YAML
 for options in "" "--show all" "--down manager-1"; do
     for format in human markdown json; do
-        run plan $options --format $format; exits 0; lacks '✗|⛔|❌|"bad"'
+        run plan $options --format $format; exits 0; lacks '✗|❌|"bad"'
     done
 done
-run plan; says '1/2 !'; says '! cannot finish'
-run plan --format markdown; lacks 'if one node fails|will lose its quorum if'; says 'This plan assumes one node. Use --live'
+run plan; verdict '!'; says 'shop_web will stay pending if too few nodes are suitable'; says '! needs a spare node'
+run plan --show nodes; says '1/2 !'; says '! cannot finish'
+run plan --format markdown; lacks 'if one node fails|will lose its quorum if'; says 'your nodes are not known'
 
 echo 'nodes: {m1: {role: manager}}' | put nodes.yml
 run plan; exits 1; says '1/2 ✗'; says '✗ cannot finish'

@@ -17,6 +17,7 @@ services:
         traefik.http.services.web.loadbalancer.server.port: "8080"
 networks: {public: {}, inner: {}}
 END
+echo 'nodes: {m1: {role: manager}}' | put nodes.yml
 run plan; says shop_web; lacks 'while Traefik switches tasks'
 sed -i 's/\[inner\]/[public]/' stack.yml
 run plan; says 'while Traefik switches tasks'

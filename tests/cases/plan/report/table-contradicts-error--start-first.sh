@@ -1,4 +1,4 @@
-# The table must not promise what the error above it rules out.
+# The table must not promise what its error rules out.
 . "$LIB/lib.sh"
 put stack.yml <<'YAML'
 services:
@@ -11,7 +11,7 @@ YAML
 for options in "" "--show updates" "--format markdown"; do
     run plan $options; exits 1; says '2 copies'; says '✗ see the error'; lacks 'no downtime'
 done
-run plan; says 'shop_db 1/1'
+run plan --show nodes; says 'shop_db 1/1'
 
 sed -i 's/postgres:16/postgres:18/; s/start-first/stop-first/' stack.yml
-run plan; exits 1; says 'will not start'; says 'shop_db \?/1 ✗ see the error'
+run plan --show nodes; exits 1; says 'will not start'; says 'shop_db \?/1 ✗ see the error'

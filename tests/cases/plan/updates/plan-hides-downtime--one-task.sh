@@ -1,5 +1,6 @@
 # Each service has its downtime in its own row, also if others have the same.
 . "$LIB/lib.sh"
+echo 'nodes: {m1: {role: manager}}' | put nodes.yml
 put stack.yml <<'YAML'
 services:
   api: {image: "example/api:1.0"}
