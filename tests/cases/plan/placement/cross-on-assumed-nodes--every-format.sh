@@ -16,7 +16,7 @@ for options in "" "--show all" "--down manager-1"; do
         run plan $options --format $format; exits 0; lacks '✗|❌|"bad"'
     done
 done
-run plan; verdict '!'; says 'shop_web will stay pending if too few nodes are suitable'; says '! needs a spare node'
+run plan; verdict '!'; says 'your nodes might not be enough for shop_web'; says '! needs a spare node'
 run plan --show nodes; says '1/2 !'; says '! cannot finish'
 run plan --format markdown; lacks 'if one node fails|will lose its quorum if'; says 'your nodes are not known'
 
