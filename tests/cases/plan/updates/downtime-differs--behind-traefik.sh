@@ -11,6 +11,6 @@ mv "$HOME/nodes.yml" .
 sed -i 's/replicas: 2/replicas: 1/' stack.yml
 commit
 sed -i s/1.29/1.30/ stack.yml
-words='down for up to 30s while Traefik switches tasks'
+words='down for up to 23s while Traefik switches tasks'
 for format in human markdown html; do run diff HEAD --format $format; says "and be $words"; done
 run plan wiki --format markdown; says "$words"
