@@ -264,6 +264,11 @@ impl DeployStatus {
     /// The sign of a stack whose files Docker refuses.
     pub(crate) const REFUSED: Self = Self::Fails;
 
+    /// Returns the sign of a swarm whose accepted stacks have this sign. It fails if Docker refuses another stack.
+    pub(crate) fn with_rejections(self, has_rejections: bool) -> Self {
+        if has_rejections { Self::REFUSED } else { self }
+    }
+
     /// The sign of a step of maintenance during which the managers keep their quorum, or lose it.
     pub(crate) fn of_quorum(is_kept: bool) -> Self {
         if is_kept { Self::Works } else { Self::Risk }

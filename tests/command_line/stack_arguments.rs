@@ -39,10 +39,12 @@ fn dockers_error_includes_its_location_and_suggests_check() {
             "stack.yml:4:16 (service web)  rule: undefined-network\n"
         };
         assert_eq!(code(&output), 1);
-        assert!(err(&output).contains(expected), "{args:?}: {}", err(&output));
+        // A command with a report includes the error in it.
+        let printed = if args[0] == "specs" { err(&output) } else { out(&output) };
+        assert!(printed.contains(expected), "{args:?}: {printed}");
         let nodes = if args.contains(&"-n") { " -n nodes.yml" } else { "" };
-        let check = format!("run `swarm-plan check -c stack.yml{nodes}` to see");
-        assert!(err(&output).contains(&check), "{}", err(&output));
+        let check = format!("`swarm-plan check -c stack.yml{nodes}` to see");
+        assert!(printed.contains(&check), "{printed}");
     }
 }
 

@@ -117,7 +117,7 @@ impl<'a> SwarmPlan<'a> {
 
     /// Returns the status of the whole swarm, including the stacks that Docker rejects.
     pub(super) fn status_with_rejected(&self) -> DeployStatus {
-        if self.rejected.is_empty() { self.status } else { DeployStatus::REFUSED }
+        self.status.with_rejections(!self.rejected.is_empty())
     }
 
     /// Returns the label of the only deploy, or else the title of the plan.

@@ -79,9 +79,8 @@ impl<'a> SwarmPorts<'a> {
 impl PortsReport<'_> {
     /// Returns the status of the command.
     pub(crate) fn status(&self) -> DeployStatus {
-        let rejected = self.swarms.rejections().map(|_| DeployStatus::REFUSED);
         let listed = self.swarms.contents().map(|it| it.outcome().status());
-        rejected.chain(listed).max().unwrap_or_default()
+        listed.max().unwrap_or_default().with_rejections(self.swarms.rejections().next().is_some())
     }
 
     pub(crate) fn write(&self, format: PortsFormat, out: &mut dyn WriteColor) -> io::Result<()> {

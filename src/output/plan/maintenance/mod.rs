@@ -137,7 +137,7 @@ impl<'a> SwarmMaintenance<'a> {
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
         let start = planned.status.unless(is_resumed && !maintenance.has_pending);
-        let start = if planned.rejected.is_empty() { start } else { DeployStatus::REFUSED };
+        let start = start.with_rejections(!planned.rejected.is_empty());
         let deploy_fails = start == DeployStatus::Fails;
 
         // With an inventory that was only half understood, no step fails for certain.
