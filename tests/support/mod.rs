@@ -41,7 +41,11 @@ pub use sweep::Sweep;
 pub fn verdict(report: &str) -> String {
     let has_sign = |text: &&str| text.starts_with(['✓', '?', '!', '✗']);
     let first = report.lines().next().filter(has_sign);
-    let last = report.trim_end().rsplit("\n\n").next().filter(has_sign);
+    let report = report.trim_end();
+    // A long verdict continues in indented lines.
+    let starts = report.rmatch_indices('\n').map(|(at, _)| &report[at + 1..]);
+    let last_statement = starts.chain([report]).find(|it| !it.starts_with(' '));
+    let last = report.rsplit("\n\n").next().filter(has_sign).or(last_statement.filter(has_sign));
     last.or(first).unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
