@@ -437,7 +437,7 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { db, ...Object.fromEntries(others) }, volumes: { data: {} } }));
     const { page, done } = await open("order", plan(folder, "html"));
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
-    assert.deepEqual(order.slice(0, 5), ["header", "div", "map", "problems", "services"]);
+    assert.deepEqual(order.slice(0, 5), ["result", "div", "map", "problems", "services"]);
     assert.ok((await page.locator(".map").boundingBox()).y < 400);
     assert.match(await page.locator("#services").innerText(), /in this order: \(1\) db; \(2\) web0/);
     assert.equal(await page.locator("#together .lane").count(), 21);
