@@ -439,7 +439,7 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 5), ["result", "div", "map", "problems", "services"]);
     assert.ok((await page.locator(".map").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /in this order: \(1\) db; \(2\) web0/);
+    assert.match(await page.locator("#services").innerText(), /first deploy db, then web0/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
     await page.evaluate(() => { location.hash = "without=m1"; });
