@@ -180,11 +180,6 @@ impl FindingBlock {
         }
     }
 
-    /// Returns the first line, such as `error: MESSAGE`.
-    pub(crate) fn title(&self) -> String {
-        format!("{}: {}", self.severity, self.message)
-    }
-
     /// Lists the locations, if there are any.
     pub(crate) fn location_text(&self) -> Option<String> {
         (!self.locations.is_empty()).then(|| self.list_locations(ToString::to_string))

@@ -5,11 +5,11 @@ use std::path::Path;
 
 use termcolor::{Color, ColorSpec, WriteColor};
 
+use crate::output::escaped;
 use crate::output::finding::{ALSO, FindingBlock, FindingLocation, RemarkLine, Snippet};
 use crate::output::style::Style;
 use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
 use crate::output::uri::encoded;
-use crate::output::{Sign, escaped};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -20,21 +20,6 @@ impl FindingBlock {
     /// Writes the compact form. A `width` of `usize::MAX` turns wrapping off.
     pub(crate) fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         self.write_title(width, out)?;
-        self.write_details(width, out)
-    }
-
-    /// Writes the compact form as the first lines of a report, after the status and the `label` of the stack.
-    pub(crate) fn write_as_verdict(
-        &self,
-        status: Sign,
-        label: Option<&str>,
-        width: usize,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        let text = label.map(|it| format!("{it}: ")).unwrap_or_default() + &self.title();
-        status.write(out)?;
-        write!(out, " ")?;
-        Style::Strong.write_line(&wrap_to(&escaped(&text), 2, 2, prose_width(width)), out)?;
         self.write_details(width, out)
     }
 
