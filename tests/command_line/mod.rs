@@ -285,7 +285,7 @@ fn shell_variables_take_precedence_over_env_files() {
     let output = command.env("TAG", "1.27").output().unwrap();
     assert_eq!(
         (code(&output), crate::support::verdict(out(&output))),
-        (0, "✓ no problems found in stack.yml")
+        (0, "✓ no problems found in stack.yml".to_owned())
     );
     fs::write(dir.path().join("a.env"), "A=1\nno equals sign\n").unwrap();
     let output = run(dir.path(), &["check", "stack.yml", "--env-file", "a.env"]);

@@ -529,11 +529,6 @@ pub fn expect_file(path: &str, actual: &str) {
     assert!(actual == expected, "{path} differs; run `UPDATE=1 cargo test` and review\n{actual}");
 }
 
-/// Returns the last line of a report.
-pub fn verdict(report: &str) -> &str {
-    report.lines().next_back().unwrap_or_default()
-}
-
 /// Returns a report without its final "Not checked" section.
 pub fn answer(report: &str) -> &str {
     report.split_once("\nNot checked:\n").map_or(report, |it| it.0)
