@@ -237,8 +237,8 @@ impl SwarmResult {
         let (_, mut first) = results.into_iter().find(|(status, _)| *status == worst)?;
         if troubled > 1 {
             let verb = if troubled == 2 { "needs" } else { "need" };
-            first.text +=
-                &format!("; {} also {verb} attention", count(troubled - 1, "other swarm"));
+            let others = count(troubled - 1, "other swarm");
+            first.text = format!("{}; {others} also {verb} attention", first.text);
         }
         Some(first)
     }
