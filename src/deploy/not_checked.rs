@@ -81,7 +81,7 @@ impl DeployInputs {
 
         match &self.deploy.nodes {
             Some(inventory) => {
-                gaps.add(GapKind::RequiredPorts, [self.shown_path(inventory.clone())])
+                gaps.add(GapKind::RequiredPorts, [self.shown_path(inventory.clone())]);
             }
             None if levels.is_selected(rule) => gaps.add(GapKind::RequiredPorts, [rule.id]),
             None => {}

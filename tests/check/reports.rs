@@ -57,11 +57,12 @@ fn json_report() {
 fn repeated_findings_are_grouped() {
     let text = "services:\n  a: {image: x/a, tmpfs: /t}\n  b: {image: x/b, tmpfs: /t}\n  c: {image: x/c, tmpfs: /t}\n";
     let printed = Case::of(text).check().report(CheckFormat::Human);
-    assert!(printed.contains(" = the same problem is also in lines 3 and 4\n"), "{printed}");
-    assert!(
-        printed.contains(" = the same problem is also in lines 3 (`x/b`) and 4 (`x/c`)\n"),
-        "{printed}"
-    );
+    for others in [
+        "stack.yml:3 (b)\n           stack.yml:4 (c)",
+        "stack.yml:3 (x/b)\n           stack.yml:4 (x/c)",
+    ] {
+        assert!(printed.contains(&format!(" = also: {others}\n")), "{printed}");
+    }
     assert_eq!(printed.matches("-->").count(), 2, "{printed}");
     assert!(
         printed.ends_with("\n\n! 3 warnings and 3 info-level findings in stack.yml\n"),
@@ -75,10 +76,7 @@ fn repeated_findings_are_grouped() {
 fn findings_are_grouped_only_if_their_help_matches() {
     let text = "services:\n  a: {image: 'x/a:latest'}\n  b: {image: 'x/b:latest'}\n";
     let printed = Case::of(text).check().report(CheckFormat::Human);
-    assert!(
-        printed.contains(" = the same problem is also in line 3 (`x/b:latest`)\n"),
-        "{printed}"
-    );
+    assert!(printed.contains(" = also: stack.yml:3 (b)\n"), "{printed}");
     let text = "services:\n  a: {image: 'x/a:1', prots: []}\n  b: {image: 'x/b:1', vloumes: []}\n";
     let printed = Case::of(text).check().report(CheckFormat::Human);
     assert!(
@@ -121,7 +119,7 @@ fn default_output_fits_on_a_screen() {
         let directory = copied(folder);
         let output =
             command(directory.path(), &[name]).args(*args).env("COLUMNS", "80").output().unwrap();
-        let lines = crate::support::answer(out(&output)).lines().count();
+        let lines = out(&output).lines().count();
         assert!((1..=*most).contains(&lines), "{lines} of {most} lines:\n{}", out(&output));
     }
 }
@@ -131,9 +129,7 @@ fn report_lists_info_only_on_request() {
     let directory = copied("output/logs");
     let output = run(directory.path(), &["check", "stack.yml"]);
     expect_file("fixtures/output/logs.txt", out(&output));
-    assert!(
-        out(&output).contains("\n✗ 3 errors and 2 warnings in stack.yml\n  3 info-level findings")
-    );
+    assert!(out(&output).ends_with("\n✗ 3 errors and 2 warnings in stack.yml\n"));
     let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);
     assert!(out(&info).contains("\ninfo: "), "{}", out(&info));
     let all = run(directory.path(), &["check", "stack.yml", "--show", "all"]);
@@ -141,14 +137,15 @@ fn report_lists_info_only_on_request() {
 }
 
 #[test]
-fn many_stacks_are_summarized_by_rule() {
+fn the_findings_of_many_stacks_share_blocks() {
     let directory = copied("output/many");
     let output = run(directory.path(), &["check"]);
     expect_file("fixtures/output/many.txt", out(&output));
     let all = run(directory.path(), &["check", "--format", "short"]);
     assert!(out(&all).lines().count() > 150);
     let rows = run(directory.path(), &["check", "--show", "stacks"]);
-    assert_eq!(out(&rows).lines().count(), out(&output).lines().count() + 25);
+    // A line for each of the 36 stacks, and an empty one.
+    assert_eq!(out(&rows).lines().count(), out(&output).lines().count() + 37);
     let whole = run(directory.path(), &["check", "--show", "all"]);
     assert!(out(&whole).matches("  --> ").count() > 150, "{}", out(&whole));
 }
@@ -165,7 +162,7 @@ fn suggested_commands_run_as_pasted() {
         let output = run(&path, &[&["-v"], args].concat());
         let commands: Vec<_> = out(&output)
             .lines()
-            .filter_map(|it| it.strip_prefix("  Run `")?.split('`').next())
+            .filter_map(|it| it.strip_prefix("Run `")?.split('`').next())
             .collect();
         assert!(commands.len() > 1, "{}", out(&output));
         for command in commands {

@@ -84,7 +84,7 @@ fn every_command_accepts_a_stack_from_the_settings() {
     let output = run(dir.path(), &["config", "-s", "shop"]);
     assert!(out(&output).contains("image: nginx:1.27"), "{}", err(&output));
     let output = run(dir.path(), &["check", "-s", "shop"]);
-    let expected = "✓ no problems found in base.yml and above.yml";
+    let expected = "✓ no errors or warnings in base.yml and above.yml (1 suggestion: --show info)";
     assert_eq!(out(&output).lines().next_back(), Some(expected), "{}", err(&output));
     assert_eq!(code(&run(dir.path(), &["specs", "-s", "other"])), 2);
 }

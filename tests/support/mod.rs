@@ -528,8 +528,3 @@ pub fn expect_file(path: &str, actual: &str) {
     let expected = fs::read_to_string(&file).unwrap_or_default();
     assert!(actual == expected, "{path} differs; run `UPDATE=1 cargo test` and review\n{actual}");
 }
-
-/// Returns a report without its final "Not checked" section.
-pub fn answer(report: &str) -> &str {
-    report.split_once("\nNot checked:\n").map_or(report, |it| it.0)
-}

@@ -82,6 +82,9 @@ fn suspect_rows(file: &SuspectFile, findings: &[Finding], stack: &Stack) -> Vec<
         let can_be_misplaced = if finding.rule == id::IMAGE_MISSING {
             // The service is really a key such as `deploy` or `networks`.
             file.rows[at].key.is_some_and(|it| !places(it, NEWEST).is_empty())
+        } else if has_word_below(file, at) {
+            // The word is probably an unfinished key, but any mapping of free names would accept it as a value.
+            false
         } else {
             !rules::is_misspelled_key(finding.span, stack)
         };
@@ -93,6 +96,12 @@ fn suspect_rows(file: &SuspectFile, findings: &[Finding], stack: &Stack) -> Vec<
     rows.sort_unstable();
     rows.dedup();
     rows
+}
+
+/// Whether the key of a row has a plain value that starts on the next line.
+fn has_word_below(file: &SuspectFile, at: usize) -> bool {
+    let row = &file.rows[at];
+    row.last_line > row.line && file.lines[row.line].trim_end().ends_with(':')
 }
 
 /// Returns the row of a section such as `volumes` that is not at the top level, but is followed by an undeclared name.

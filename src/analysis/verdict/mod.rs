@@ -217,8 +217,8 @@ impl Verdict {
 /// Returns the reason that matters most to the author of a change. `failing` has the deploys that fail the command.
 fn reason_to_fail(entries: &[Entry], failing: &[&Entry], policy: Policy) -> Option<Reason> {
     let deploy = worst_failure(failing);
-    let threshold =
-        policy.fail_on.filter(|_| entries.iter().any(|it| policy.reaches_threshold(it.weight)));
+    let is_reached = entries.iter().any(|it| policy.reaches_threshold(it.weight));
+    let threshold = if is_reached { policy.fail_on } else { None };
 
     match (deploy, threshold) {
         (Some(deploy), _) if deploy.blame >= Blame::Past => Some(Reason::Deploy(deploy)),

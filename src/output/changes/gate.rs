@@ -226,8 +226,10 @@ impl GateReport {
 
     /// Returns the sentences about what the job leaves out.
     fn notes(&self, has_base: bool) -> Vec<String> {
-        let why = self.why_no_base.iter().filter(|_| !has_base);
-        let mut notes: Vec<_> = why.map(|it| format!("The job {it}.")).collect();
+        let mut notes = Vec::new();
+        if !has_base && let Some(why) = &self.why_no_base {
+            notes.push(format!("The job {why}."));
+        }
         if !self.old_errors.is_empty() {
             notes.push(existing_findings(self.old_errors.iter().copied()));
         }

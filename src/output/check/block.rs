@@ -20,9 +20,7 @@ impl ListedFinding<'_> {
         block.help = finding.help_lines().map(HelpLine::new).collect();
 
         // The usual note says what Docker will do, which is no longer certain once the error is lowered.
-        let is_doubted_rejection = self.severity < Severity::Error
-            && !facts.docker_notes.is_empty()
-            && !facts.assumptions.is_empty();
+        let is_doubted_rejection = self.is_doubted_rejection();
         if is_doubted_rejection {
             block.notes.push("Docker would reject the stack as it is written.".to_owned());
         }
@@ -43,7 +41,7 @@ impl ListedFinding<'_> {
                 NoteRole::Background => block.notes.push(note.clone()),
                 NoteRole::DockerError if !report.options.shows_all => {}
                 NoteRole::Essential | NoteRole::DockerError => {
-                    block.pinned_notes.push(note.clone())
+                    block.pinned_notes.push(note.clone());
                 }
             }
         }
@@ -69,6 +67,14 @@ impl ListedFinding<'_> {
     /// Returns the keys that lead to a `span` of the finding. This reads the whole file.
     pub(in crate::output) fn keys_at(self, span: Span) -> Vec<String> {
         Outlines::of(&self.stack.masked()).keys(span)
+    }
+
+    /// Whether Docker rejects the files as they are, but the deploy might pass it something else.
+    pub(in crate::output) fn is_doubted_rejection(self) -> bool {
+        let facts = &self.mark.facts;
+        self.severity < Severity::Error
+            && !facts.docker_notes.is_empty()
+            && !facts.assumptions.is_empty()
     }
 
     /// Whether the finding fails this command, or will fail a CI job.

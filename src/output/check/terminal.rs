@@ -21,7 +21,9 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     if options.shows_stacks && (report.stacks.len() > 1 || !options.shows_all) {
         write_counts_by_stack(report, out)?;
     }
-    if let Some(gaps) = report.not_checked.as_ref().filter(|_| options.shows_all) {
+    if options.shows_all
+        && let Some(gaps) = &report.not_checked
+    {
         not_checked::table_with_all_names(gaps, options.width, out)?;
     }
 

@@ -45,18 +45,15 @@ impl OwnNames {
         })
     }
 
-    /// Returns what tells the finding with these names and this `message` from the `first` of its group: the text that
-    /// it quotes, its key if that has the same role, as two variables do, its service, or the key that it is under.
+    /// Returns what tells the finding with these names and this `message` from the `first` of its group: its text or
+    /// its key if the message quotes that, or else its service, or the key that it is under.
     pub(super) fn difference_from(&self, first: &Self, message: &str) -> Option<String> {
-        let is_quoted = |text: &&String| message.contains(&format!("`{text}`"));
-        let quoted = self.text.as_ref().filter(is_quoted).filter(|_| self.text != first.text);
+        let is_quoted = |name: &&String| message.contains(&format!("`{name}`"));
+        let text = self.text.as_ref().filter(|it| first.text.as_ref() != Some(*it));
+        let key = self.keys.last().filter(|it| first.keys.last() != Some(*it));
 
         let mut keys = self.keys.iter().rev().zip(first.keys.iter().rev());
-        let key = keys.clone().next().filter(|(own, other)| own != other);
-        let has_same_parent = self.keys.iter().rev().nth(1) == first.keys.iter().rev().nth(1);
-        let sibling = if has_same_parent { key.map(|(own, _)| own) } else { None };
         let enclosing = keys.find(|(own, other)| own != other).map(|(own, _)| own);
-
-        quoted.or(sibling).or(self.subject.as_ref()).or(enclosing).cloned()
+        text.into_iter().chain(key).find(is_quoted).or(self.subject.as_ref()).or(enclosing).cloned()
     }
 }

@@ -55,7 +55,7 @@ pub(in crate::output) fn placement_table(
     broken: &BTreeMap<String, DisprovedPart>,
 ) -> ColumnTable {
     let simulation = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);
-    human::services(&SwarmPlan { entrances, broken, ..simulation })
+    human::services(&SwarmPlan { broken, entrances, ..simulation })
 }
 
 /// Names the nodes that are down, if a manager is among them and the quorum still holds.

@@ -229,10 +229,17 @@ impl ColumnTable {
         let last = self.heads.len() - 1;
         let room = width.saturating_sub(self.width() - self.widths()[last]);
         let mut rows = Vec::new();
-        for row in &self.rows {
-            for (index, line) in wrap_to(&row[last].text, 0, 2, room).lines().enumerate() {
+        let mut remaining = self.rows.iter().peekable();
+        while let Some(row) = remaining.next() {
+            for (index, line) in wrap_to(&row[last].text, 0, 2, room).split('\n').enumerate() {
+                // A row without text in this column continues the one above, so it has room for a wrapped line.
+                let own = if index == 0 {
+                    Some(row)
+                } else {
+                    remaining.next_if(|it| it[last].text.is_empty())
+                };
                 let mut cells =
-                    if index == 0 { row.clone() } else { vec![TableCell::from(""); row.len()] };
+                    own.cloned().unwrap_or_else(|| vec![TableCell::from(""); row.len()]);
                 line.clone_into(&mut cells[last].text);
                 rows.push(cells);
             }

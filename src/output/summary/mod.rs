@@ -97,20 +97,29 @@ fn verdict_on_all(report: &CheckReport, doubts: &Doubts) -> String {
         .join("; ")
 }
 
-/// Returns the part of the verdict that names the stacks which Docker rejects.
+/// Returns the part of the verdict that names the stacks which Docker rejects, or else those which it might reject.
 fn rejections(report: &CheckReport) -> Option<String> {
-    let is_rejection = |it: &ListedFinding| {
+    let is_certain = |it: &ListedFinding| {
         Weight::of_listed(it.unmasked(), Some(&it.mark.facts)).effect() == Effect::Rejects
     };
-    let rejections = report.findings().filter(is_rejection);
-    let labels: IndexSet<_> = rejections.flat_map(|it| &it.mark.listing.labels).collect();
+    let is_possible =
+        |it: &ListedFinding| it.severity == Severity::Warning && it.is_doubted_rejection();
+
+    let certain = stacks_with(report, is_certain).map(|it| format!("Docker will reject {it}"));
+    certain.or_else(|| {
+        let stacks = stacks_with(report, is_possible)?;
+        Some(format!("Docker might reject {stacks}"))
+    })
+}
+
+/// Names the stacks that have a finding for which `is_wanted` holds.
+fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool) -> Option<String> {
+    let labels: IndexSet<_> =
+        report.findings().filter(is_wanted).flat_map(|it| &it.mark.listing.labels).collect();
     match (labels.len(), report.stacks.len()) {
         (0, _) => None,
-        (_, 1) => Some("Docker will reject the stack".to_owned()),
-        _ => {
-            let names = shortened(&Vec::from_iter(labels), MAX_REJECTED, "and");
-            Some(format!("Docker will reject {names}"))
-        }
+        (_, 1) => Some("the stack".to_owned()),
+        _ => Some(shortened(&Vec::from_iter(labels), MAX_REJECTED, "and")),
     }
 }
 

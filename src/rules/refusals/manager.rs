@@ -46,7 +46,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                 let name = found.text(problem.span);
                 let is_undeclared = name.is_empty() && lacks_network(found);
                 (!is_undeclared).then(|| object_name(name, *object, *fault))
-            })
+            });
         }
         Refused::NameTaken { .. } => reporter.emit_with(&table::NAME_CONFLICT, |_| name_taken()),
 

@@ -49,7 +49,7 @@ impl SwarmPage {
         entrances: &Entrances,
         broken: &BTreeMap<String, DisprovedPart>,
     ) -> io::Result<Value> {
-        let planned = SwarmPlan { entrances, broken, ..SwarmPlan::of_simulation(plan, swarm) };
+        let planned = SwarmPlan { broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
         Ok(json!({ "plan": document, "answer": answer(&planned, None) }))
     }
@@ -80,7 +80,7 @@ pub(super) fn write(report: &PlanReport, out: &mut dyn WriteColor) -> io::Result
         human::write_swarm(&planned.showing_nodes(), ShownSections::ALL, page)
     })?;
 
-    let rejections = swarms.rejections().flat_map(|it| it.errors.first());
+    let rejections = swarms.rejections().filter_map(|it| it.errors.first());
     let summary = json!({
         "verdict": verdict_word(conclusion.status.into()),
         "text": conclusion.verdict,

@@ -10,7 +10,7 @@ use crate::output::plan::SwarmPlan;
 use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
 use crate::output::plan::words::{self, NeedsRow};
 
-/// The maximum number of rows. With more services, those that differ only in their names share a row.
+/// The maximum number of rows. With more services, those with the same constraints and updates share a row.
 const MAX_ROWS: usize = 12;
 
 /// Like `MAX_ROWS`, if no table fits the width and each service takes several lines.
@@ -19,8 +19,21 @@ const MAX_BLOCKS: usize = 6;
 /// The width beyond which a row is hard to follow, also in a wide terminal.
 const MAX_WIDTH: usize = 130;
 
-/// A row of the table, and its first cell.
-type NamedRow<'r> = (String, &'r NeedsRow<'r>);
+/// A row of the table, which can stand for several services.
+struct SharedRow<'r> {
+    first: &'r NeedsRow<'r>,
+    /// The number of the other services.
+    more: usize,
+    /// What all of them need.
+    needs: &'r [String],
+}
+
+/// How the parts of a cell are arranged.
+#[derive(Clone, Copy)]
+enum CellLayout {
+    OneLine,
+    Stacked,
+}
 
 /// Writes the table. With `whole`, each service gets its own row.
 pub(super) fn write(planned: &SwarmPlan, whole: bool, page: &mut TerminalPage) -> io::Result<()> {
@@ -37,7 +50,7 @@ pub(super) fn write(planned: &SwarmPlan, whole: bool, page: &mut TerminalPage) -
         omitted
     } else {
         let (shown, omitted) = limited(MAX_BLOCKS);
-        page.table(&table(&shown, one_line))?;
+        page.table(&table(&shown, CellLayout::OneLine))?;
         omitted
     };
 
@@ -49,68 +62,80 @@ pub(super) fn write(planned: &SwarmPlan, whole: bool, page: &mut TerminalPage) -
 
 /// Returns the table of all services, without a limit on its width.
 pub(super) fn services(planned: &SwarmPlan) -> ColumnTable {
-    table(&each(&words::needs_rows(planned)), one_line)
+    table(&each(&words::needs_rows(planned)), CellLayout::OneLine)
 }
 
 /// Returns the table with the fewest lines that fits in `width` columns.
-fn fitting_table(rows: &[NamedRow], width: usize) -> Option<ColumnTable> {
-    let wide = table(rows, one_line);
+fn fitting_table(rows: &[SharedRow], width: usize) -> Option<ColumnTable> {
+    let wide = table(rows, CellLayout::OneLine);
     if wide.width() <= width.min(MAX_WIDTH) {
         return Some(wide);
     }
 
-    let mut narrow = table(rows, <[String]>::to_vec);
+    let mut narrow = table(rows, CellLayout::Stacked);
     narrow.wrap_last_column(width);
     (narrow.width() <= width).then_some(narrow)
 }
 
-fn one_line(needs: &[String]) -> Vec<String> {
-    vec![needs.join(", ")]
+fn each<'r>(rows: &'r [NeedsRow<'r>]) -> Vec<SharedRow<'r>> {
+    rows.iter().map(|first| SharedRow { first, more: 0, needs: &first.needs }).collect()
 }
 
-fn each<'r>(rows: &'r [NeedsRow<'r>]) -> Vec<NamedRow<'r>> {
-    rows.iter().map(|it| (it.name.to_owned(), it)).collect()
-}
-
-/// Shortens the rows by joining equal ones, and then by keeping those whose updates are the most disruptive. Also
+/// Shortens the rows by joining similar ones, and then by keeping those whose updates are the most disruptive. Also
 /// returns the number of the services that are left out.
-fn at_most<'r>(most: usize, rows: &'r [NeedsRow<'r>]) -> (Vec<NamedRow<'r>>, usize) {
+fn at_most<'r>(most: usize, rows: &'r [NeedsRow<'r>]) -> (Vec<SharedRow<'r>>, usize) {
     if rows.len() <= most {
         return (each(rows), 0);
     }
 
     let mut groups: IndexMap<_, Vec<&NeedsRow>> = IndexMap::new();
     for row in rows {
-        groups.entry((&row.tasks, &row.needs, &row.update.text)).or_default().push(row);
+        groups.entry((&row.tasks, row.constraints(), &row.update.text)).or_default().push(row);
     }
     let mut groups: Vec<_> = groups.into_values().collect();
     groups.sort_by_key(|group| Reverse((group[0].impact, group.len())));
 
     let omitted = groups.iter().skip(most).map(Vec::len).sum();
-    let shown = groups.iter().take(most).map(|group| match group.len() - 1 {
-        0 => (group[0].name.to_owned(), group[0]),
-        more => (format!("{} and {more} more", group[0].name), group[0]),
+    let shown = groups.iter().take(most).map(|group| {
+        let first = group[0];
+        let have_same_needs = group.iter().all(|it| it.needs == first.needs);
+        let needs = if have_same_needs { &first.needs[..] } else { first.constraints() };
+        SharedRow { first, more: group.len() - 1, needs }
     });
     (shown.collect(), omitted)
 }
 
-/// Builds the table. `lines` distributes the needs of a service over the lines of its row.
-fn table(rows: &[NamedRow], lines: impl Fn(&[String]) -> Vec<String>) -> ColumnTable {
-    let has_needs = rows.iter().any(|(_, row)| !row.needs.is_empty());
+fn table(rows: &[SharedRow], layout: CellLayout) -> ColumnTable {
+    let has_needs = rows.iter().any(|it| !it.needs.is_empty());
     let mut heads = vec!["SERVICE", "TASKS"];
     heads.extend(has_needs.then_some("NEEDS"));
     heads.push("DURING AN UPDATE");
 
     let mut table = ColumnTable::new(&heads, &[]);
-    for (name, row) in rows {
-        let lines = if row.needs.is_empty() { vec!["-".to_owned()] } else { lines(&row.needs) };
-        let mut lines = lines.iter().map(String::as_str);
+    for SharedRow { first, more, needs } in rows {
+        let mut names = vec![first.name.to_owned()];
+        names.extend((*more > 0).then(|| format!("and {more} more")));
+        let names = layout.lines(&names, " ");
+        let needs = if needs.is_empty() { vec!["-".to_owned()] } else { layout.lines(needs, ", ") };
 
-        let mut cells = vec![TableCell::from(name.as_str()), row.tasks.as_str().into()];
-        cells.extend(lines.next().filter(|_| has_needs).map(TableCell::from));
-        cells.push(row.update.clone());
-        table.rows.push(cells);
-        table.rows.extend(lines.map(|need| ["", "", need, ""].map(TableCell::from).to_vec()));
+        for line in 0..names.len().max(needs.len()) {
+            let cell =
+                |lines: &[String]| TableCell::from(lines.get(line).map_or("", String::as_str));
+            let mut cells = vec![cell(&names), cell(std::slice::from_ref(&first.tasks))];
+            cells.extend(has_needs.then(|| cell(&needs)));
+            cells.push(if line == 0 { first.update.clone() } else { "".into() });
+            table.rows.push(cells);
+        }
     }
     table
+}
+
+impl CellLayout {
+    /// Returns the lines of a cell with these `parts`.
+    fn lines(self, parts: &[String], separator: &str) -> Vec<String> {
+        match self {
+            Self::OneLine => vec![parts.join(separator)],
+            Self::Stacked => parts.to_vec(),
+        }
+    }
 }

@@ -5,6 +5,7 @@ use swarm_plan_core::plan::{Service, Update};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
+use crate::analysis::not_checked::GapKind;
 use crate::analysis::requests::{Entrances, RequestPath, can_overlap, stops_all_tasks};
 use crate::output::downtime::Downtime;
 use crate::output::plan::SwarmPlan;
@@ -34,6 +35,14 @@ pub(in crate::output::plan) enum UpdateImpact {
     Problem,
 }
 
+impl NeedsRow<'_> {
+    /// Returns the needs that are placement constraints, which come first.
+    pub(in crate::output::plan) fn constraints(&self) -> &[String] {
+        let placement = self.spec.task_template.placement.as_ref();
+        &self.needs[..placement.map_or(0, |it| it.constraints.len())]
+    }
+}
+
 /// Returns the rows of the stack's services, those with a problem first.
 pub(in crate::output::plan) fn needs_rows<'a>(planned: &SwarmPlan<'a>) -> Vec<NeedsRow<'a>> {
     let services = planned.plan.services.iter().enumerate();
@@ -47,6 +56,9 @@ pub(in crate::output::plan) fn needs_rows<'a>(planned: &SwarmPlan<'a>) -> Vec<Ne
 pub(super) fn updatable(swarms: &[&SwarmPlan]) -> String {
     let rows: Vec<_> = swarms.iter().flat_map(|it| needs_rows(it)).collect();
     let services = match rows.len() {
+        0 if swarms.iter().any(|it| is_partial(it)) => {
+            return "nothing was planned, because only parts of the services are known".to_owned();
+        }
         0 => return "no services to update".to_owned(),
         1 => "the only service".to_owned(),
         2 => "both services".to_owned(),
@@ -69,6 +81,11 @@ pub(super) fn updatable(swarms: &[&SwarmPlan]) -> String {
     } else {
         format!("{services} can be updated ({})", parts.join(", "))
     }
+}
+
+/// Whether the deploy adds files to a stack that were not found.
+fn is_partial(planned: &SwarmPlan) -> bool {
+    planned.not_checked.is_some_and(|it| it.iter().any(|(kind, _)| kind == GapKind::PartialStack))
 }
 
 /// Returns a sentence for each edit that keeps services available during their updates.
@@ -184,7 +201,7 @@ fn rolling_update(entrances: &Entrances, service: &Service) -> (UpdateImpact, St
             let tasks = if replicas == Some(1) { "task starts" } else { "tasks start" };
             (UpdateImpact::Downtime, format!("down until the new {tasks}"))
         }
-        Some(Downtime::OnEachNode(_)) => fails("down on each node in turn"),
+        Some(Downtime::OnEachNode(_)) => fails("requests fail on each node in turn"),
         Some(Downtime::Partial(_)) => fails("requests can fail until Traefik refreshes"),
         Some(downtime) => fails(&downtime.to_string()),
         None if entrance.has_health_check == Some(false) && entrance.way != RequestPath::None => {

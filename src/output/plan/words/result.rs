@@ -31,6 +31,8 @@ pub(in crate::output::plan) fn result(swarms: &Swarms<SwarmPlan>) -> Option<Swar
 
     let results = swarms.named().map(|(name, planned)| {
         let subject = match planned.labels {
+            // Without nodes, every problem is a finding, which has its own location.
+            [_, _, ..] if swarms.are_several() && planned.hides_nodes() => None,
             [_, _, ..] if swarms.are_several() => Some(name),
             [_, _, ..] if !planned.rejected.is_empty() => None,
             _ => Some(planned.title()),
@@ -96,10 +98,13 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
     }
 
     let result = success(&[planned]);
-    Some(if others.into_iter().any(might_stop_tasks) {
+    let risks: Vec<_> = others.into_iter().filter(|it| might_stop_tasks(it)).collect();
+    Some(if !risks.is_empty() {
+        let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
         match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
-            None => "some tasks might not start".to_owned(),
+            None if services.is_empty() => "some tasks might not start".to_owned(),
+            None => format!("the tasks of {} might not start", few(&Vec::from_iter(services))),
         }
     } else if missing.is_empty() {
         result
