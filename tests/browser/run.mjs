@@ -318,7 +318,7 @@ const tests = {
     assert.deepEqual(await page.locator(".node header b").allInnerTexts(), names);
     assert.deepEqual(await page.locator(".zone > header b").allInnerTexts(), names.map((_, at) => `zone "><i>${at}</i>`));
     assert.equal(await page.locator("img").count(), 0);
-    assert.equal(await page.locator("script").count(), 3);
+    assert.equal(await page.locator("script").count(), 4);
     await page.locator(".node").nth(2).click();
     assert.match(await page.locator("[data-lost]").innerText(), /Without <img src=x onerror=alert\(1\)>/);
     await done();
