@@ -100,7 +100,7 @@ async function terminal(name, directory, command, wanted = /^/) {
 }
 
 const pictures = {
-  check: () => terminal("check", join(here, "../.."), "check fixtures/readme/first/stack.yml", /`front`|amd64/),
+  check: () => terminal("check", join(here, "../.."), "check fixtures/readme/first/stack.yml", /`front`|amd64|✗/),
   diff: () => terminal("diff", upgrade(), "diff main"),
   async comment() {
     const { marked } = await import(load.resolve("marked"));
