@@ -38,7 +38,9 @@ pub(super) fn report(
     let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
 
     let rejections = swarms.iter().flat_map(|it| &it.rejections);
-    if format == PlanFormat::Json {
+    // Without a page, the editor keeps the last plan on the screen, and shows the error as a notification.
+    let is_page_empty = format == PlanFormat::Html && simulations.iter().all(Option::is_none);
+    if format == PlanFormat::Json || is_page_empty {
         rejections.clone().for_each(refusal::report_rejection);
     }
     let mut entries: Vec<_> = rejections.map(|it| Entry::of_rejection(&it.label)).collect();
@@ -69,7 +71,7 @@ pub(super) fn report(
     }
 
     let verdict = Verdict::of_command(&entries, Policy::DEPLOY);
-    if is_brief && !verdict.fails() {
+    if is_page_empty || is_brief && !verdict.fails() {
         return Ok(verdict);
     }
 
