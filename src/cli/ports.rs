@@ -153,7 +153,7 @@ fn command_for_rules(args: &Arguments) -> String {
 struct Published {
     /// The labels of the chosen stacks, as one phrase.
     name: String,
-    /// The file that tells its only stack from others with the same name.
+    /// The stack file, if the swarm has one stack and another stack has the same name.
     file: Option<String>,
     planned: PlannedSwarm,
     source: NodeSource,

@@ -32,7 +32,7 @@ pub(crate) struct Rejection {
 pub(crate) struct SwarmSection<T> {
     /// The labels of its stacks, as one phrase.
     pub name: String,
-    /// The file that tells its only stack from others with the same name.
+    /// The stack file, if the swarm has one stack and another stack has the same name.
     pub file: Option<String>,
     /// `None` if Docker rejects all of its stacks.
     pub content: Option<T>,

@@ -1,4 +1,4 @@
-//! Finds the faults that wrong indentation can cause in a file, to tell whether a shift corrects it.
+//! Finds the errors that wrong indentation can cause. Comparing them before and after a shift shows whether it helps.
 
 use std::collections::BTreeSet;
 
@@ -78,7 +78,7 @@ pub(super) fn line_at(text: &str, offset: usize) -> usize {
     memchr::memchr_iter(b'\n', &text.as_bytes()[..offset.min(text.len())]).count()
 }
 
-/// Whether a key or a value is in the wrong place. A scalar of the wrong type can be a variable, and is no such fault.
+/// Whether a key or a value is in the wrong place. A scalar of the wrong type doesn't count, because it might be a variable.
 fn is_of_structure(violation: &Violation) -> bool {
     let is_collection = |it: &Type| matches!(it, Type::Mapping | Type::List | Type::Null);
     match &violation.kind {

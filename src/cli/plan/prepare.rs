@@ -25,7 +25,7 @@ use crate::repository::phase::Phase;
 pub(super) struct PreparedSwarm {
     /// The labels of its chosen stacks, as one phrase.
     pub name: String,
-    /// The file that tells its only stack from others with the same name.
+    /// The stack file, if the swarm has one stack and another stack has the same name.
     pub file: Option<String>,
     /// The name of its only stack, or the number of several.
     pub title: String,

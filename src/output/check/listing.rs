@@ -32,7 +32,7 @@ type FindingGroup<'a> = (ListedFinding<'a>, Vec<ListedFinding<'a>>);
 pub(super) struct Listing<'a> {
     /// Each block with the finding that it shows in full, the most serious first.
     pub blocks: Vec<(FindingBlock, ListedFinding<'a>)>,
-    /// The findings for which there is no room.
+    /// The findings that the report only counts, because it would otherwise be too long.
     omitted: Vec<ListedFinding<'a>>,
 }
 

@@ -65,7 +65,7 @@ pub(crate) trait Secrets: Sync {
     fn locate(&self) -> &Hidden;
 }
 
-/// A stack in a report. The texts of its findings are available from [`Self::masked`].
+/// A stack in a report. To print its findings without secrets, get them from [`Self::masked`].
 pub(crate) struct ReportedStack<'a> {
     pub about: Option<&'a About>,
     /// `None` if the findings do not come from the analysis of a deploy.

@@ -8,4 +8,4 @@ configs:
   one: {file: ./one}
   two: {file: ./two}
 END
-run check; says 'does not exist'; says 'is a directory'; lacks 'also in'
+run check; says 'does not exist'; says 'is a directory'; lacks '\(two\)'

@@ -16,7 +16,7 @@ stack 'networks: [host], deploy: {replicas: 1}' 'networks: {host: {external: tru
 run ports; says 'shop_app, on the host network'; lacks '✓|cluster management'
 
 stack 'deploy: {replicas: 2}'
-run check; lacks inferred
+run check --show all; lacks inferred
 run check -s shop.example --format json; holds '[it["rule"] for it in errors] == ["service-name-invalid"]'
 echo 'nodes: {alder: manager, birch: worker}' > two.yml
 run plan -n two.yml --show updates; says 'shop_app.[12] birch'

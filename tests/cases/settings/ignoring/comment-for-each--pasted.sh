@@ -18,7 +18,7 @@ COLUMNS='' PRE_COMMIT=1 hook stack.yml; exits 0
 ! grep -E '.{81}' <<< "$out" || fail 'a line is wider than 80 columns'
 says 'report this as an error'; lacks 'as an error.*as an error'
 says 'service rm shop_mailer'; says 'shop_worker'; once 'swarm-plan: ignore'
-lacks '\| services:|swarm-plan rules|info-level'
+lacks '\| services:|swarm-plan rules|info-level|suggestion'
 
 # A finding that fails the hook has its comment too. Paste each above the line that the report names.
 hook --fail-on warning stack.yml; exits 1
