@@ -85,6 +85,7 @@ pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect,
 };
 pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
+pub(crate) use rollout::restarts::SEE_STEPS;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
 pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};

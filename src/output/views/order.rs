@@ -46,6 +46,8 @@ pub(crate) struct SafeDeployOrder {
     pub timeline: Option<UpdateChart>,
     /// The content of the other sections.
     pub listings: Vec<CaptionedLines>,
+    /// Whether the `listings` have the steps, or say why there are none.
+    pub shows_steps: bool,
 }
 
 impl SafeDeployOrder {
@@ -81,7 +83,8 @@ impl SafeDeployOrder {
             order.timeline = timeline(comparison, review, prepared, options);
         }
 
-        if sections.steps || shows_both {
+        order.shows_steps = sections.steps || shows_both;
+        if order.shows_steps {
             let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
             order.listings = if let Some(reason) = hazard(&updated, diff, dependencies, &swarm) {
                 let label = inputs.deploy.label();

@@ -135,7 +135,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             format!("{name} will restart while {database} is down; if it exits then, {harm}");
         let finding = found.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
-        finding.help(format!("deploy {database} first; {SEE_STEPS}"));
+        finding.help(format!("deploy {database} first\n{SEE_STEPS}"));
 
         let more: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
         if !more.is_empty() {

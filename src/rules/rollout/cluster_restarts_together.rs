@@ -95,6 +95,6 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         );
         let finding = found.report(&down[0].name, message);
         finding.service = Some(down[0].name.value.clone());
-        finding.help(format!("deploy them one by one; {SEE_STEPS}"));
+        finding.help(format!("deploy them one by one\n{SEE_STEPS}"));
     }
 }

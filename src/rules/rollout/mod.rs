@@ -25,7 +25,7 @@ mod prospect;
 pub(super) mod quorum_update_without_pause;
 pub(super) mod restart_max_attempts;
 pub(super) mod restart_none_long_running;
-mod restarts;
+pub(super) mod restarts;
 pub(super) mod rollback_config_missing;
 pub(super) mod scale_overwritten;
 pub(super) mod scheduler_many_replicas;

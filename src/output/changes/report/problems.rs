@@ -10,6 +10,7 @@ use crate::output::few;
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::{SwarmPlan, add_simulation, causes, simulated_problems};
 use crate::output::reported_finding::ReportedFinding;
+use crate::rules::SEE_STEPS;
 use crate::rules::framework::diagnostic::docker_note;
 use crate::rules::framework::finding::FindingOrigin;
 use crate::rules::framework::rule::Stops;
@@ -60,6 +61,11 @@ pub(super) fn of_comparison(
     let findings = reviewed.review.concerns.iter();
     let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.concern(it))).collect();
     let simulated = add_plan(&mut problems, reviewed);
+    if reviewed.review.order.shows_steps {
+        for problem in &mut problems {
+            problem.block.help.retain(|it| it.text != SEE_STEPS);
+        }
+    }
 
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let rejected = changes.filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
