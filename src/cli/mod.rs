@@ -22,6 +22,7 @@ mod lsp;
 mod maintenance;
 mod nodes;
 mod outcome;
+mod page_origin;
 mod plan;
 mod ports;
 mod project;

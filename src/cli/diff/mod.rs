@@ -47,7 +47,7 @@ pub(super) fn run(
         saved::use_saved_names(path, &mut sides.pairs);
     }
 
-    let outcome = run::report(sides, &args, global, terminal)?;
+    let outcome = run::report(sides, &projects.texts.checkout, &args, global, terminal)?;
     if let Some(tip) = saved::tip_for_report(&args) {
         // Above a long report, the tip would scroll out of sight.
         terminal.finish()?;

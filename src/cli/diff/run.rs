@@ -10,11 +10,13 @@ use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::diff::sides::Sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
+use crate::cli::page_origin;
 use crate::cli::terminal::Terminal;
 use crate::output::views::status_findings;
 use crate::output::{
     ComparedChange, ComparedStack, JsonShape, PlanFormat, Problem, ReportOptions, StackState,
 };
+use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
 
 /// The result of comparing all stacks.
@@ -29,12 +31,16 @@ pub(super) struct Compared {
 /// Prints the report about the `sides`. Fails if one cannot be read.
 pub(super) fn report(
     sides: Sides,
+    new_side: &Checkout,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut options = args.report_options(global, terminal.room());
-    let Compared { change, saved, has_differences } = compare_all(sides, args, global, options)?;
+    let Compared { mut change, saved, has_differences } =
+        compare_all(sides, args, global, options)?;
+    change.origin =
+        (options.format == PlanFormat::Html).then(|| page_origin::describe("compared", new_side));
 
     let objection = if args.is_saved() && !saved::check_and_save(args, saved, change.shape)? {
         Some(Objection::OtherChanges)

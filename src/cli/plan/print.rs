@@ -1,7 +1,5 @@
 //! Decides the verdict on all swarms, and prints their plans or the steps of `--maintenance`.
 
-use std::path::Path;
-
 use termcolor::WriteColor;
 
 use crate::analysis::verdict::{Entry, Policy, Verdict};
@@ -11,11 +9,11 @@ use crate::cli::plan::arguments::Arguments;
 use crate::cli::plan::prepare::PreparedSwarm;
 use crate::cli::plan::simulate::{SimulatedSwarm, simulation_entry};
 use crate::cli::terminal::Terminal;
-use crate::cli::{maintenance, refusal};
+use crate::cli::{maintenance, page_origin, refusal};
 use crate::output::{
     MaintenanceReport, PlanFormat, PlanReport, ShownSections, SwarmSection, Swarms,
 };
-use crate::repository::disk::{clock, history};
+use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
 
 /// Prints one report, and returns its verdict. `simulations` has an item for each of the `swarms`.
@@ -81,7 +79,8 @@ pub(super) fn report(
     if args.maintenance {
         MaintenanceReport { swarms: Swarms(maintenances), status, width }.write(format, out)?;
     } else {
-        let origin = (format == PlanFormat::Html).then(origin);
+        let origin = (format == PlanFormat::Html)
+            .then(|| page_origin::describe("planned", &Checkout::WorkTree));
         PlanReport { swarms: Swarms(plans), status, sections, width, origin }.write(format, out)?;
     }
     Ok(verdict)
@@ -93,14 +92,5 @@ fn section<T>(swarm: &PreparedSwarm, content: Option<T>) -> SwarmSection<T> {
         file: swarm.file.clone(),
         content,
         rejections: swarm.rejections.clone(),
-    }
-}
-
-/// Returns the date, and the commit that is checked out in the working directory.
-fn origin() -> String {
-    let date = clock::today();
-    match history::commit_of(Path::new("."), "HEAD") {
-        Some(commit) => format!("planned on {date} in the working tree of commit {commit:.8}"),
-        None => format!("planned on {date}"),
     }
 }

@@ -79,8 +79,8 @@ impl PlanData {
 }
 
 impl DiffReport<'_> {
-    /// Writes the page. `old_side` names the revision, the file or the swarm that the stacks are compared with.
-    pub(super) fn write_page(&self, old_side: &str, out: &mut dyn WriteColor) -> io::Result<()> {
+    /// Writes the page.
+    pub(super) fn write_page(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         let changed = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
         let labels: Vec<_> = changed.map(|it| &it.label).collect();
         let title =
@@ -94,7 +94,7 @@ impl DiffReport<'_> {
         let plans: Vec<_> =
             plans.flat_map(|it| &it.details.plan).map(|PlanData(it)| it.as_str()).collect();
         let mut main = String::new();
-        self.fill(old_side, !plans.is_empty(), &mut main).map_err(io::Error::other)?;
+        self.fill(!plans.is_empty(), &mut main).map_err(io::Error::other)?;
         write!(out, "{main}{}", not_checked::folded_html(&self.all_gaps))?;
 
         if !plans.is_empty() {
@@ -109,9 +109,9 @@ impl DiffReport<'_> {
     }
 
     /// Writes the `main` element.
-    fn fill(&self, old_side: &str, has_plan: bool, page: &mut String) -> fmt::Result {
+    fn fill(&self, has_plan: bool, page: &mut String) -> fmt::Result {
         writeln!(page, "<main class=\"changes\">")?;
-        self.banner(old_side, page)?;
+        self.banner(page)?;
         self.tiles(page)?;
         self.findings.iter().try_for_each(|it| finding(it, page))?;
         self.sections.iter().try_for_each(|it| section(it, page))?;
@@ -130,10 +130,14 @@ impl DiffReport<'_> {
         if has_plan {
             writeln!(page, "<div id=\"plans\"></div>")?;
         }
+        if let Some(origin) = self.origin {
+            let version = env!("CARGO_PKG_VERSION");
+            writeln!(page, "<footer>swarm-plan {version} · {}</footer>", shown(origin))?;
+        }
         writeln!(page, "</main>")
     }
 
-    fn banner(&self, old_side: &str, page: &mut String) -> fmt::Result {
+    fn banner(&self, page: &mut String) -> fmt::Result {
         let status = self.verdict.status();
         let class = match status {
             DeployStatus::Works => "good",
@@ -148,6 +152,7 @@ impl DiffReport<'_> {
         )?;
         writeln!(page, "<h1><span class=\"said\">{}</span></h1>", prose(&self.verdict_text))?;
 
+        let old_side = self.old_side;
         let compared = (!old_side.is_empty()).then(|| format!("Compared with {old_side}."));
         let notes = compared.iter().chain(&self.base_notes).map(String::as_str);
         writeln!(

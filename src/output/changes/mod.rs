@@ -66,7 +66,7 @@ impl ComparedChange {
             PlanFormat::Markdown => {
                 write!(out, "{}", report().markdown(WebLinks::default()).into_text())
             }
-            PlanFormat::Html => report().write_page(&self.old_side, out),
+            PlanFormat::Html => report().write_page(out),
         }
     }
 }

@@ -62,12 +62,18 @@ pub(crate) struct ComparedChange {
     pub troubles: Vec<Entry>,
     /// The revision, the file or the swarm that the stacks are compared with.
     pub old_side: String,
+    /// The date and the commit of the new side, for the footer of a page.
+    pub origin: Option<String>,
     pub shape: JsonShape,
     pub undeclared: UndeclaredObjects,
 }
 
 /// A report, in the order of its parts in a terminal. Its texts are masked, but not escaped.
 pub(crate) struct DiffReport<'a> {
+    /// See [`ComparedChange::old_side`].
+    pub(super) old_side: &'a str,
+    /// See [`ComparedChange::origin`].
+    pub(super) origin: Option<&'a str>,
     /// Sentences that name the compared commit.
     pub(super) base_notes: Vec<String>,
     pub(super) sections: Vec<Section>,
@@ -163,6 +169,8 @@ impl<'a> DiffReport<'a> {
 
         let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
         Self {
+            old_side: &change.old_side,
+            origin: change.origin.as_deref(),
             base_notes: base_notes(stacks),
             sections: sections::of(stacks, view),
             findings: blocks(&shown, stacks, options),
@@ -243,7 +251,9 @@ fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<Weight> {
             .clone()
             .unwrap_or_else(|| format!("{:?} {:?}", block.rule, block.locations));
         let message = if block.rule.is_none() { &block.message[..] } else { "" };
-        if counts && seen.insert((key, message)) {
+        // All removed services have the same location.
+        let subject = block.names.subject.as_ref().filter(|_| block.conflict.is_none());
+        if counts && seen.insert((key, subject, message)) {
             weights.push(*weight);
         }
     }
