@@ -125,7 +125,7 @@ impl<T> Swarms<T> {
         page.findings(&conclusion.findings)?;
         page.blank()?;
         conclusion.closing.iter().try_for_each(|it| page.line(0, it))?;
-        not_checked::human(&conclusion.gaps, width, page.out)?;
+        not_checked::human(&conclusion.gaps, conclusion.main_limit.as_deref(), width, page.out)?;
         page.verdict(conclusion.status.into(), &conclusion.verdict)
     }
 
@@ -153,7 +153,7 @@ impl<T> Swarms<T> {
         }
 
         conclusion.closing.iter().try_for_each(|it| writeln!(out, "\n{}", with_code(it)))?;
-        write!(out, "{}", not_checked::markdown(&conclusion.gaps))
+        write!(out, "{}", not_checked::markdown(&conclusion.gaps, conclusion.main_limit.as_deref()))
     }
 
     /// Returns the findings of the report: those of the rejected stacks, and then those that `of_swarm` returns. Unless
@@ -249,6 +249,8 @@ pub(super) struct Conclusion {
     pub findings: Vec<FindingBlock>,
     /// The sentences that precede what was not checked.
     pub closing: Vec<String>,
+    /// What "Not checked" starts with: the part of the command's own question that it cannot answer.
+    pub main_limit: Option<String>,
     pub gaps: NotChecked,
     pub status: DeployStatus,
     pub verdict: String,

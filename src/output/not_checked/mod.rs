@@ -26,16 +26,20 @@ const MARGIN: usize = 2;
 /// Writes the sentences of the closing paragraph for a terminal of `width` columns.
 pub(super) fn human(
     not_checked: &NotChecked,
+    main_limit: Option<&str>,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    closing_sentences(not_checked).try_for_each(|it| {
+    closing_sentences(not_checked, main_limit).try_for_each(|it| {
         Style::Prose.write_line(&wrap_to(&it, 0, MARGIN, prose_width(width)), out)
     })
 }
 
-fn closing_sentences(not_checked: &NotChecked) -> impl Iterator<Item = String> {
-    unread_inputs(not_checked).into_iter().chain(offline_limits(not_checked))
+fn closing_sentences(
+    not_checked: &NotChecked,
+    main_limit: Option<&str>,
+) -> impl Iterator<Item = String> {
+    unread_inputs(not_checked).into_iter().chain(offline_limits(not_checked, main_limit))
 }
 
 /// Writes a table in which no name is left out, followed by an empty line.
@@ -110,8 +114,9 @@ fn write_table(
 }
 
 /// Returns the sentences of the closing paragraph as Markdown, each after an empty line.
-pub(super) fn markdown(not_checked: &NotChecked) -> String {
-    let paragraphs = closing_sentences(not_checked).map(|it| format!("\n{}\n", with_code(&it)));
+pub(super) fn markdown(not_checked: &NotChecked, main_limit: Option<&str>) -> String {
+    let paragraphs =
+        closing_sentences(not_checked, main_limit).map(|it| format!("\n{}\n", with_code(&it)));
     paragraphs.collect::<Vec<_>>().concat()
 }
 

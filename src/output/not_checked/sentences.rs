@@ -78,8 +78,11 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
-/// Returns the sentence about what an option or a setting would check.
-pub(in crate::output) fn offline_limits(gaps: &NotChecked) -> Option<String> {
+/// Returns the sentence about what an option or a setting would check. It starts with the `main_limit`.
+pub(in crate::output) fn offline_limits(
+    gaps: &NotChecked,
+    main_limit: Option<&str>,
+) -> Option<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
     let mut with_options = Vec::from_iter(swarm_subject(&topics).map(|it| (it, "--live")));
@@ -100,7 +103,9 @@ pub(in crate::output) fn offline_limits(gaps: &NotChecked) -> Option<String> {
         format!("{subject} ({}{option})", if index == 0 { "use " } else { "" })
     });
     let phrases: Vec<_> = phrases.chain(others).collect();
-    (!phrases.is_empty()).then(|| format!("Not checked: {}.", listed(&phrases)))
+    let rest = (!phrases.is_empty()).then(|| listed(&phrases));
+    let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
+    (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
 }
 
 /// Says what only the running swarm knows. Objects are named by their kinds if nothing else about it is open.

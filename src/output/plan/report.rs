@@ -48,13 +48,13 @@ impl PlanReport<'_> {
 
     /// Returns the findings, the closing paragraph and the verdict.
     pub(super) fn conclusion(&self) -> Conclusion {
-        let mut closing = Vec::from_iter(self.swarms.check_advice());
+        let closing = Vec::from_iter(self.swarms.check_advice());
         let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
-        closing.extend(assumed.map(words::unknown_nodes));
 
         Conclusion {
             findings: self.swarms.findings(self.sections.is_whole(), findings),
             closing,
+            main_limit: assumed.map(words::unknown_nodes),
             gaps: self.swarms.contents().map(gaps).collect::<Vec<_>>().iter().collect(),
             status: self.status,
             verdict: self.swarms.verdict(words::result(&self.swarms)),

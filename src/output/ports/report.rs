@@ -101,13 +101,13 @@ impl PortsReport<'_> {
         let rules = rules.map(|it| format!("Run `{it}` to generate firewall rules."));
         let mut closing = Vec::from_iter(self.swarms.contents().find_map(words::cluster_ports));
         closing.extend(self.swarms.check_advice().or(rules));
-        closing.extend(self.swarms.contents().find_map(words::unknown_firewall));
+        let main_limit = self.swarms.contents().find_map(words::unknown_firewall);
 
         // The verdict names the rejected stacks.
         let mut gaps: NotChecked = self.swarms.contents().map(|it| &it.gaps).collect();
         gaps.remove(GapKind::RefusedStacks);
 
         let verdict = self.swarms.verdict(verdict::result(&self.swarms));
-        Conclusion { findings, closing, gaps, status: self.status(), verdict }
+        Conclusion { findings, closing, main_limit, gaps, status: self.status(), verdict }
     }
 }

@@ -253,14 +253,14 @@ pub(super) fn blocked_findings(matrix: &Matrix) -> Vec<FindingBlock> {
     findings.collect()
 }
 
-/// Says that no firewall was checked, if the inventory describes none.
+/// Returns the phrase after "Not checked" about the firewall, if the inventory describes none.
 pub(super) fn unknown_firewall(ports: &SwarmPorts) -> Option<String> {
     let reason = match &ports.nodes {
         _ if ports.matrix.cluster.nodes.iter().any(|it| it.firewall.is_some()) => return None,
         PortsNodes::Known(source) => format!("{source} does not describe it"),
         PortsNodes::Assumed => "your nodes are not known (use `swarm-plan init`)".to_owned(),
     };
-    Some(format!("Not checked: your firewall, because {reason}."))
+    Some(format!("your firewall, because {reason}"))
 }
 
 /// Names the ports between nodes, if the table leaves them out because one node is enough.

@@ -132,7 +132,7 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
         sentences.extend(not_checked::unread_inputs(gaps));
         // A hook would repeat the limits at every commit.
         if matches!(report.scope, CheckScope::All) {
-            sentences.extend(not_checked::offline_limits(gaps));
+            sentences.extend(not_checked::offline_limits(gaps, None));
         }
     }
     sentences

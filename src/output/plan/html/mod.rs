@@ -146,7 +146,8 @@ fn answer(planned: &SwarmPlan, map: Option<&ServiceMap>) -> Value {
     let row = |it: &Vec<TableCell>| it.iter().map(cell).collect::<Value>();
 
     let has_risks = plan.succeeds() && plan.what_if.is_none() && planned.assumed_nodes.is_none();
-    let about_nodes = planned.assumed_nodes.map(words::unknown_nodes);
+    let about_nodes =
+        planned.assumed_nodes.map(|it| format!("Not checked: {}.", words::unknown_nodes(it)));
 
     json!({
         "fault": verdict_word(planned.fault()),

@@ -24,8 +24,8 @@ struct SharedRow<'r> {
     first: &'r NeedsRow<'r>,
     /// The number of the other services.
     more: usize,
-    /// What all of them need.
-    needs: &'r [String],
+    /// What all of them need, followed by a remark if some need more.
+    needs: Vec<String>,
 }
 
 /// How the parts of a cell are arranged.
@@ -78,7 +78,7 @@ fn fitting_table(rows: &[SharedRow], width: usize) -> Option<ColumnTable> {
 }
 
 fn each<'r>(rows: &'r [NeedsRow<'r>]) -> Vec<SharedRow<'r>> {
-    rows.iter().map(|first| SharedRow { first, more: 0, needs: &first.needs }).collect()
+    rows.iter().map(|first| SharedRow { first, more: 0, needs: first.needs.clone() }).collect()
 }
 
 /// Shortens the rows by joining similar ones, and then by keeping those whose updates are the most disruptive. Also
@@ -99,7 +99,11 @@ fn at_most<'r>(most: usize, rows: &'r [NeedsRow<'r>]) -> (Vec<SharedRow<'r>>, us
     let shown = groups.iter().take(most).map(|group| {
         let first = group[0];
         let have_same_needs = group.iter().all(|it| it.needs == first.needs);
-        let needs = if have_same_needs { &first.needs[..] } else { first.constraints() };
+        let needs = if have_same_needs {
+            first.needs.clone()
+        } else {
+            [first.constraints(), &["varies (use -v)".to_owned()]].concat()
+        };
         SharedRow { first, more: group.len() - 1, needs }
     });
     (shown.collect(), omitted)

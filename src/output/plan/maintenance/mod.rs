@@ -61,6 +61,7 @@ impl MaintenanceReport<'_> {
         Conclusion {
             findings: self.swarms.findings(false, |_| Vec::new()),
             closing: Vec::from_iter(self.swarms.check_advice()),
+            main_limit: None,
             gaps: self.swarms.contents().map(|it| &it.not_checked).collect(),
             status: self.status,
             verdict: self.swarms.verdict(SwarmResult::worst(results.collect())),

@@ -32,14 +32,14 @@ pub(in crate::output::plan) fn assumed_nodes(planned: &SwarmPlan) -> Option<Stri
     Some(format!("This plan assumes {}.", planned.assumed_nodes?.count))
 }
 
-/// Says that the nodes are not known, and how to supply them.
+/// Returns the phrase after "Not checked" that says that the nodes are not known, and how to supply them.
 pub(in crate::output::plan) fn unknown_nodes(assumed: AssumedNodes) -> String {
     let advice = match (assumed.draft, assumed.inventory) {
         (Some(path), _) => format!("correct or confirm those in {path}"),
         (None, Some(path)) => format!("list them in {path}"),
         (None, None) => "`swarm-plan init`".to_owned(),
     };
-    format!("Not checked: placement, because your nodes are not known (use --live, or {advice}).")
+    format!("placement, because your nodes are not known (use --live, or {advice})")
 }
 
 /// Returns the line about the nodes that ends the plan of a swarm: the quorum, or why there is none to speak of.
