@@ -81,7 +81,7 @@ impl<'a> CheckPrinter<'a> {
         }
     }
 
-    /// Prints the findings, then the summary of the fixes, then the statistics. Fails if it cannot write.
+    /// Prints the summary of the fixes, then the findings, then the statistics. Fails if it cannot write.
     pub(super) fn print(
         &self,
         findings: &CheckResults,
@@ -93,8 +93,14 @@ impl<'a> CheckPrinter<'a> {
         let report = self.report(findings, verdict);
         let write = |out: &mut dyn WriteColor| self.format.print(&report, out);
 
+        // The fixes come first, so that the verdict is the last line.
+        let stdout = fixer.as_ref().map_or(StdoutContent::Findings, FixApplier::stdout);
+        if let Some(fixer) = fixer {
+            fixer.finish(terminal)?;
+        }
+
         if self.should_print(findings, verdict) {
-            match fixer.as_ref().map_or(StdoutContent::Findings, FixApplier::stdout) {
+            match stdout {
                 StdoutContent::Findings if self.is_for_people() => {
                     write(terminal.text())?;
                 }
@@ -107,9 +113,6 @@ impl<'a> CheckPrinter<'a> {
             }
         }
 
-        if let Some(fixer) = fixer {
-            fixer.finish(terminal)?;
-        }
         if self.global.verbose {
             let mut errors = terminal::errors(self.global.color);
             let stacks: Vec<_> = findings.stacks.iter().map(CheckedStack::summary_view).collect();
