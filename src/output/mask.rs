@@ -95,7 +95,7 @@ impl Mask {
         let mut masked = concern.clone();
         let Finding { diagnostic, effects, outages, docker_notes, doubt, .. } = &mut masked.finding;
         let texts = diagnostic.texts_mut().chain(effects).chain(outages).chain(docker_notes);
-        for text in texts.chain(&mut masked.accepted_by) {
+        for text in texts.chain(&mut masked.accepted_by).chain(&mut masked.names.subject) {
             *text = self.text(text);
         }
         *doubt = doubt.map_paths(|it| self.text(it));

@@ -57,7 +57,7 @@ impl ListedFinding<'_> {
         FindingBlock {
             rule: Some(finding.rule),
             locations: vec![FindingLocation::of(stack.sources, span)],
-            names: OwnNames::of(finding, facts, span, stack.sources),
+            names: OwnNames::of(finding, facts, span, &stack),
             services: Vec::from_iter(finding.service.clone()),
             named_services: facts.named_services.clone(),
             ..FindingBlock::new(finding.severity, &finding.message)

@@ -140,7 +140,7 @@ fn select<'a>(
 fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
     let (mark, facts) = (finding.mark, &finding.mark.facts);
     let diagnostic = finding.unmasked();
-    let names = OwnNames::of(diagnostic, facts, diagnostic.span, finding.stack.unmasked().sources);
+    let names = OwnNames::of(diagnostic, facts, diagnostic.span, &finding.stack.unmasked());
     let help = diagnostic.help.as_deref().unwrap_or_default();
     let remedy = Remedy::new(Some(finding.rule), finding.severity, help, &names);
     let context = (mark.listing.is_new, facts.is_error_in_diff, &mark.only_in);

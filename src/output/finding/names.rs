@@ -1,7 +1,8 @@
 //! The names that tell a finding from others of its rule.
 
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::source::Span;
 
+use crate::output::{Checked, masked};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
 
@@ -25,12 +26,14 @@ impl OwnNames {
         finding: &Diagnostic,
         facts: &Finding,
         span: Span,
-        sources: &Sources,
+        stack: &Checked,
     ) -> Self {
-        let text = sources.get(span.source).text.get(span.range());
+        let text = stack.sources.get(span.source).text.get(span.range());
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
+        // Unlike the diagnostic, the facts are not masked.
+        let removed_service = || facts.removed_service.as_ref().map(|it| masked(stack, it));
         Self {
-            subject: finding.service.clone().or_else(|| facts.removed_service.clone()),
+            subject: finding.service.clone().or_else(removed_service),
             keys: Vec::new(),
             text: text.map(str::to_owned),
         }

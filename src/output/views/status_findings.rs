@@ -100,7 +100,7 @@ pub(super) fn weighed(
     let stack = Checked { hidden: hidden.unwrap_or(stack.hidden), ..stack };
     let mut outlines = Outlines::of(&stack);
     let described = concerns.iter().zip(findings).map(|(&(original, weight), finding)| {
-        describe_one(original, weight, finding, outlines.keys(original.span), &sources)
+        describe_one(original, weight, finding, outlines.keys(original.span), &stack)
     });
     described.collect()
 }
@@ -111,8 +111,9 @@ fn describe_one(
     weight: Weight,
     mut masked: Diagnostic,
     keys: Vec<String>,
-    sources: &Sources,
+    stack: &Checked,
 ) -> ReportedFinding {
+    let sources = stack.sources;
     let mut finding = original.clone();
     finding.docker_notes.clear();
     for (index, note) in std::mem::take(&mut masked.notes).into_iter().enumerate() {
@@ -125,7 +126,7 @@ fn describe_one(
     finding.diagnostic = masked;
 
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
-    let mut names = OwnNames::of(&finding, original, finding.span, sources);
+    let mut names = OwnNames::of(&finding, original, finding.span, stack);
     names.keys = keys;
     ReportedFinding {
         finding,
