@@ -234,6 +234,7 @@ impl<'a> Trial<'a, '_> {
 
         let mut findings = found.into_vec();
         super::tool_findings::adjust_findings(&mut findings, stack);
+        super::tool_findings::name_deploy_command(&mut findings, prepared.context.command_location);
         self.add_assumptions(&mut findings, &unparsed, &uncertainty);
         if scope.rules == RulesToRun::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));

@@ -50,6 +50,8 @@ pub(crate) struct DeployContext<'a> {
     pub node_signs: NodeSigns,
     /// The tool that deploys.
     pub method: &'a DeployMethod,
+    /// The script and the one-based line of the deploy command, if the repository has one.
+    pub command_location: Option<(&'a str, usize)>,
     /// The swarm that suggested commands reach. `None` is the default swarm.
     pub swarm: Option<&'a Arc<SwarmSelection>>,
     /// Where the variables are set, if the deploy can have env files.
@@ -325,6 +327,7 @@ impl<'a> DeployContext<'a> {
             neighbors,
             shared_paths: &NO_PATHS,
             method: &DOCKER,
+            command_location: None,
             swarm: None,
             variable_origins: None,
             flags: DeployFlags::DOCKER,

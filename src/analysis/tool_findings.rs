@@ -26,6 +26,14 @@ pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
     }
 }
 
+/// Says where the deploy command is, in the findings that are fixed there and not in the stack file.
+pub(super) fn name_deploy_command(findings: &mut [Finding], location: Option<(&str, usize)>) {
+    let Some((script, line)) = location else { return };
+    for finding in findings.iter_mut().filter(|it| it.rule == id::COMPOSE_OUTPUT_REFUSED) {
+        finding.essential_note(format!("The deploy command is at {script}:{line}."));
+    }
+}
+
 /// Drops the findings that do not hold, or are reported twice, if Compose merges the files first.
 fn drop_findings_before_merge(findings: &mut Vec<Finding>, stack: &Stack) {
     let certain =

@@ -17,6 +17,7 @@ use crate::analysis::not_checked::UnreadFilePart;
 use crate::analysis::{self, Analysis, AnalyzedDeploy, ContentLoading, DeployContext, Request};
 use crate::deploy::{SharedFileSource, StackDeploy};
 use crate::masking::mask::stream;
+use crate::repository::discovery::Origin;
 use crate::repository::disk::{self, Disk, clean};
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
@@ -117,6 +118,10 @@ impl DeployInputs {
             neighbors: &deploy.neighbors,
             shared_paths: &deploy.shared_paths,
             method: &deploy.method,
+            command_location: match &deploy.from {
+                Some(Origin::Deployed { path, line }) => Some((path, *line)),
+                _ => None,
+            },
             swarm: deploy.swarm(),
             variable_origins: Some(self),
             flags: deploy.flags(),

@@ -214,6 +214,7 @@ pub(super) fn conditional_warning(finding: &Finding, condition: &str) -> Finding
     let mut warning = finding.clone();
     warning.diagnostic = Diagnostic::new(finding.rule, Severity::Warning, finding.span, message);
     warning.service.clone_from(&finding.service);
+    warning.docker_notes.clear();
     warning.is_certain = false;
     warning.is_error_in_diff = false;
     warning.stops = Stops::Nothing;
