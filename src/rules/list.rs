@@ -1,6 +1,6 @@
 //! Every rule, by id. The tests write the list: `UPDATE=1 cargo test conventions::`.
 
-use crate::rules::entry::RulePageSource;
+use crate::rules::page::RulePageSource;
 use crate::rules::{Entry, refusals};
 
 /// The entry of a rule whose page is the header of the file `GROUP/NAME.rs`.

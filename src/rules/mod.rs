@@ -52,9 +52,9 @@ mod yaml;
 
 mod causes;
 mod covered;
-mod entry;
 mod former;
 mod list;
+mod page;
 mod part;
 mod refusals;
 
@@ -67,10 +67,10 @@ use crate::rules::framework::rule::{Rule, Subjects, Traits};
 pub(crate) use crate::rules::shared::lifetime::ended_server;
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
-pub use entry::Entry;
 pub use former::{GONE, current, is_gone};
 pub use list::ALL;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
+pub use page::Entry;
 pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;

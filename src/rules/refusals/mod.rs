@@ -38,11 +38,11 @@ use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::subject::FindingSubject;
 use crate::models::words::code;
-use crate::rules::entry::RulePageSource;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
+use crate::rules::page::RulePageSource;
 use crate::rules::refusals::foreign_file::ForeignFile;
 use crate::rules::refusals::indentation::OverindentedEntries;
 use crate::rules::{self, Entry};

@@ -1,18 +1,18 @@
 //! Defines [`Rule`], a constant with a rule's metadata and check function, and runs rules.
 
 mod correction;
+mod definition;
 mod deployment;
 mod draft;
 mod group;
 mod refusal;
 mod subject;
-mod traits;
 
+pub(crate) use definition::{Impact, Stops, Traits};
 pub use deployment::Deployment;
 pub(crate) use deployment::SimulationView;
 pub use group::{Group, Preset};
 pub use subject::Subjects;
-pub(crate) use traits::{Impact, Stops, Traits};
 
 use std::fmt::Display;
 use std::ops::Range;
