@@ -139,7 +139,7 @@ mod models;
 
 pub mod rules;
 #[doc(inline)]
-pub use rules::framework::{diagnostic, edit, found, rule, suppression};
+pub use rules::framework::{diagnostic, edit, found, suppression};
 
 pub mod analysis;
 #[doc(inline)]
@@ -170,4 +170,4 @@ pub mod cli;
 
 mod compat;
 #[doc(inline)]
-pub use compat::side;
+pub use compat::{rule, side};

@@ -106,7 +106,7 @@ fn rules_are_listed_by_their_files() {
     }
     lines.sort();
     let mut list = read(&folder.join("list.rs"));
-    list.truncate(list.find("&[Entry] = &[\n").unwrap() + 14);
+    list.truncate(list.find("&[Rule] = &[\n").unwrap() + 13);
     for (_, line) in &lines {
         writeln!(list, "    {line},").unwrap();
     }

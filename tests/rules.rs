@@ -46,10 +46,7 @@ fn each_rule_declares_the_levels_of_its_findings() {
 
     let undeclared: BTreeSet<_> =
         all_findings().filter(|it| !is_declared(it)).map(|it| (it.rule, it.severity)).collect();
-    assert!(
-        undeclared.is_empty(),
-        "set `can_be_info` or `can_rise_to` in `TRAITS`: {undeclared:?}"
-    );
+    assert!(undeclared.is_empty(), "set `can_be_info` or `can_rise_to` in `RULE`: {undeclared:?}");
 }
 
 #[test]
@@ -239,7 +236,7 @@ fn rules_with_spelling_suggestions_are_listed_in_guessing() {
         all_findings().filter(|it| it.help.as_ref().is_some_and(|it| it.contains("did you mean")));
     let silent: BTreeSet<_> =
         guesses.map(|it| it.rule).filter(|it| !rules::GUESSING.contains(it)).collect();
-    assert!(silent.is_empty(), "set `suggests_spelling` in the traits of: {silent:?}");
+    assert!(silent.is_empty(), "set `suggests_spelling` in the `RULE` of: {silent:?}");
 }
 
 fn words(diagnostics: &[Diagnostic]) -> Vec<(&'static str, String)> {

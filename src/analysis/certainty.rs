@@ -77,7 +77,7 @@ impl<'a> Uncertainty<'a> {
         }
 
         for finding in findings {
-            let Some(rule) = rules::find(finding.rule).map(|it| it.rule) else {
+            let Some(rule) = rules::lookup(finding.rule) else {
                 if self.stack.is_unknown(finding.span) {
                     finding.assumptions.push(Assumption::StandIn);
                 }
@@ -103,7 +103,7 @@ impl<'a> Uncertainty<'a> {
         }
 
         (self.stack.surroundings.nodes.are_for_development()
-            && rules::traits(finding.rule).needs_visitors)
+            && rules::definition(finding.rule).needs_visitors)
             .then_some(Assumption::Reachable)
     }
 
@@ -118,13 +118,12 @@ impl<'a> Uncertainty<'a> {
             },
         };
 
-        let entry = rules::find(finding.rule)?;
+        let rule = rules::lookup(finding.rule)?;
         let is_of_file = finding.origin == FindingOrigin::State
             && finding.conflict().is_none()
-            && entry.rule.group != Group::Secrets
+            && rule.group != Group::Secrets
             && self.stack.files.iter().any(|it| it.source == finding.span.source);
-        let can_be_repaired =
-            entry.traits.stops == Stops::Deploy || rules::is_of_absence(entry.rule);
+        let can_be_repaired = rule.impact.stops() == Stops::Deploy || rule.reports_absence();
         let is_typo = self.typos.contains(&finding.span) || finding.has_spelling_fix();
         (is_of_file && can_be_repaired && !is_typo).then_some(assumption)
     }
@@ -192,10 +191,10 @@ impl<'a> Uncertainty<'a> {
             || !matches!(partial, PartialStack::SuppliedBy(_));
 
         // These would stay warnings, although the rest of the stack probably resolves them.
-        let is_probably_resolved = if rules::is_of_absence(rule) {
+        let is_probably_resolved = if rule.reports_absence() {
             !is_unseen && level == Severity::Warning
         } else {
-            let stops_deploy = rules::traits(rule.id).stops == Stops::Deploy;
+            let stops_deploy = rule.impact.stops() == Stops::Deploy;
             is_unseen && stops_deploy && self.stack.unknown.may_be_repaired()
         };
         if is_probably_resolved {

@@ -26,8 +26,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::found::Found;
-use crate::rules::framework::rule::{self, Deployment, Rule, SimulationView, Subjects};
+use crate::rules::framework::rule::{Deployment, Rule, SimulationView, Subjects};
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.
@@ -67,7 +66,7 @@ pub(super) fn run(
         found.change =
             Some(ChangeFacts { histories, ..change_facts(diff, stack, observer) }.into());
         let deployment = Deployment { diff: Some(diff), ..deployment };
-        runner.run(rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
+        runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
     }
 
     if let Some(in_swarm) = in_swarm {
@@ -148,9 +147,9 @@ impl Runner<'_> {
         let levels = context.request.levels;
         let view = view.map(|it| it as &dyn SimulationView);
 
-        for rule in selected.filter(|it| self.scope.includes(it) && !levels.is_off(it)) {
+        for rule in selected.filter(|it| self.scope.includes(it) && !levels.disables(it)) {
             let options = levels.options(rule.id);
-            rule.run_on_with(&deployment, view, calls, self.sources, options, found);
+            rule.check_deployment(&deployment, view, calls, self.sources, options, found);
         }
     }
 
@@ -161,7 +160,7 @@ impl Runner<'_> {
         found: &mut CollectedFindings,
     ) {
         let before = found.listed.len();
-        self.run(rules::about(Subjects::CLUSTER), deployment, view, found);
+        self.run(rules::checking(Subjects::CLUSTER), deployment, view, found);
 
         if self.prepared.context.is_inventory_half_read {
             for finding in found.listed.iter_mut().skip(before) {
@@ -207,8 +206,7 @@ impl Runner<'_> {
 
         let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
         let view = View::new(in_swarm, &last, deployment);
-        let capacity_rules =
-            rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);
+        let capacity_rules = rules::checking(Subjects::CLUSTER).filter(|it| it.depends_on_capacity);
         let mut more = CollectedFindings::for_swarm(context.swarm);
         self.run(capacity_rules, deployment, Some(&view), &mut more);
 
@@ -230,7 +228,7 @@ impl Runner<'_> {
 }
 
 fn is_of_pending(finding: &Finding) -> bool {
-    rules::traits(finding.rule).is_of_pending
+    rules::definition(finding.rule).is_of_pending
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
@@ -300,38 +298,29 @@ impl SimulationView for View<'_> {
     }
 }
 
-impl Rule {
-    /// Runs the rule's checks for changes if `deployment` has a diff, and its checks for the
-    /// cluster and for placement otherwise.
-    pub fn run_on(
-        &'static self,
-        deployment: &Deployment,
-        sources: &Sources,
-        options: &rule::Options,
-        out: &mut Found,
-    ) {
-        let Deployment { name, specs, stack, policy, cluster, .. } = *deployment;
-        let in_swarm = deployment.schedule.map(|_| {
-            let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
-            let member = SwarmMember {
-                name: name.to_owned(),
-                specs: specs.clone(),
-                uncertain: uncertain.map(|it| it.name.value.clone()).collect(),
-                survive: policy.survive.iter().map(|it| it.word().to_owned()).collect(),
-                min_available: policy.min_available.clone(),
-                ..SwarmMember::default()
-            };
-            let is_same_state = false;
-            StackInSwarm::of(member, cluster, None, is_same_state)
-        });
+/// Simulates a `deployment` on its own, and passes the result to `work`. There is none if it has no schedule.
+pub(crate) fn with_simulation(
+    deployment: &Deployment,
+    work: impl FnOnce(Option<&dyn SimulationView>),
+) {
+    let Deployment { name, specs, stack, policy, cluster, .. } = *deployment;
+    let in_swarm = deployment.schedule.map(|_| {
+        let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
+        let member = SwarmMember {
+            name: name.to_owned(),
+            specs: specs.clone(),
+            uncertain: uncertain.map(|it| it.name.value.clone()).collect(),
+            survive: policy.survive.iter().map(|it| it.word().to_owned()).collect(),
+            min_available: policy.min_available.clone(),
+            ..SwarmMember::default()
+        };
+        let is_same_state = false;
+        StackInSwarm::of(member, cluster, None, is_same_state)
+    });
 
-        let view = in_swarm
-            .as_ref()
-            .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
-        let view = view.as_ref().map(|it| it as &dyn SimulationView);
-
-        CollectedFindings::fill(out, |out| {
-            self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
-        });
-    }
+    let view = in_swarm
+        .as_ref()
+        .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
+    let view = view.as_ref().map(|it| it as &dyn SimulationView);
+    work(view);
 }

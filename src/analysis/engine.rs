@@ -62,8 +62,8 @@ pub(super) fn run_on_assumed(
     };
 
     for rule in
-        rules::ABOUT_ENGINES.into_iter().filter(|it| scope.includes(it) && !levels.is_off(it))
+        rules::ABOUT_ENGINES.into_iter().filter(|it| scope.includes(it) && !levels.disables(it))
     {
-        rule.run_on_with(&deployment, None, calls, sources, levels.options(rule.id), found);
+        rule.check_deployment(&deployment, None, calls, sources, levels.options(rule.id), found);
     }
 }

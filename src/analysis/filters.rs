@@ -19,7 +19,7 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
     findings.sort_by_key(|it| it.span);
     let mut counts: FxHashMap<(SourceId, &str), usize> = FxHashMap::default();
     for finding in findings.iter_mut() {
-        if rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Yaml) {
+        if rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Yaml) {
             let count = counts.entry((finding.span.source, finding.rule)).or_default();
             *count += 1;
             if *count > MAX_SYNTAX_ERRORS {
@@ -76,7 +76,7 @@ pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
 }
 
 fn is_about_spelling(finding: &Finding) -> bool {
-    rules::find(finding.rule).is_some_and(|entry| match entry.rule.group {
+    rules::lookup(finding.rule).is_some_and(|rule| match rule.group {
         Group::Yaml | Group::Compose | Group::References | Group::Swarm => finding.is_certain,
         group => group == Group::Inventory,
     })
@@ -115,7 +115,7 @@ fn coverers(findings: &[Finding]) -> Vec<Option<usize>> {
         let mut others = rules.filter_map(|(first, _)| by_place.get(&(*first, finding.span)));
         let mut coverer = others.find(|it| findings[**it].severity >= finding.severity).copied();
 
-        if rules::traits(finding.rule).reports_subject_once {
+        if rules::definition(finding.rule).reports_subject_once {
             let first = *by_subject.entry((finding.rule, &finding.subjects)).or_insert(index);
             coverer = coverer.or((first != index).then_some(first));
         }

@@ -23,12 +23,12 @@ use crate::analysis::suppressions::{
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{PreparedDeploy, Request, causes, cluster_rules, debug_log, manual_changes};
 use crate::rules;
-use crate::rules::framework::assumption::{self, Assumption, FindingVisibility, SeverityFactors};
+use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, CollectedFindings};
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::place;
-use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
+use crate::rules::framework::rule::{Rule, Stops, Subjects};
 use crate::rules::framework::suppression::Directive;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
@@ -65,18 +65,16 @@ pub(crate) struct PlanRequest {
 impl JudgmentScope {
     /// Whether the findings of a rule are needed.
     pub(super) fn includes(self, rule: &Rule) -> bool {
-        let is_of_change = || {
-            rules::traits(rule.id).depends_on_capacity
-                || Subjects::of(&rule.check).intersects(Subjects::CHANGES)
-        };
+        let is_of_change =
+            || rule.depends_on_capacity || rule.check.subjects().intersects(Subjects::CHANGES);
         match self.rules {
             RulesToRun::All => true,
-            RulesToRun::Plan if rules::traits(rule.id).loses_variable => true,
+            RulesToRun::Plan if rule.loses_variable => true,
             RulesToRun::Verdict | RulesToRun::Plan => {
-                rules::traits(rule.id).stops != Stops::Nothing || is_of_change()
+                rule.impact.stops() != Stops::Nothing || is_of_change()
             }
             RulesToRun::AssumedChange if self.simulation.is_some() => is_of_change(),
-            RulesToRun::AssumedChange => Subjects::of(&rule.check).intersects(Subjects::CHANGES),
+            RulesToRun::AssumedChange => rule.check.subjects().intersects(Subjects::CHANGES),
         }
     }
 }
@@ -127,7 +125,7 @@ fn start<'a, 's>(
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
 
     let available = trials.iter().map(Trial::subjects).fold(Subjects::default(), Subjects::and);
-    for rule in rules::about(available).filter(|it| scope.includes(it)) {
+    for rule in rules::checking(available).filter(|it| scope.includes(it)) {
         for trial in &mut trials {
             trial.run_rule(rule);
         }
@@ -196,13 +194,13 @@ impl<'a> Trial<'a, '_> {
     /// Runs one rule on the stack and the inventory, unless the settings disable it.
     fn run_rule(&mut self, rule: &'static Rule) {
         let Request { levels, inventory, .. } = self.prepared.context.request;
-        if levels.is_off(rule) {
+        if levels.disables(rule) {
             return;
         }
 
         let options = levels.options(rule.id);
         let PreparedDeploy { stack, calls, .. } = self.prepared;
-        rule.run_with(stack, calls, self.sources, options, &mut self.found);
+        rule.check_stack(stack, calls, self.sources, options, &mut self.found);
         if !inventory.is_empty() {
             rule.check_inventory(inventory, self.sources, options, &mut self.found);
         }
@@ -267,7 +265,7 @@ impl<'a> Trial<'a, '_> {
 
         if rules::is_part(self.prepared.stack.files.iter().map(|it| &it.document.root)) {
             for finding in findings.iter_mut() {
-                if rules::find(finding.rule).is_some_and(|it| rules::is_of_absence(it.rule)) {
+                if rules::lookup(finding.rule).is_some_and(|it| it.reports_absence()) {
                     finding.assumptions.push(Assumption::NoBaseFile);
                 }
             }
@@ -278,7 +276,7 @@ impl<'a> Trial<'a, '_> {
 
         if self.scope.rules == RulesToRun::AssumedChange {
             for finding in findings {
-                if !rules::traits(finding.rule).is_of_repository {
+                if !rules::definition(finding.rule).is_of_repository {
                     finding.assumptions.push(Assumption::BaseRuns);
                 }
             }
@@ -324,8 +322,8 @@ impl<'a> Trial<'a, '_> {
     fn check_comments(&self, directives: &[Directive]) -> Vec<Finding> {
         let levels = self.prepared.context.request.levels;
         let mut found = CollectedFindings::default();
-        for rule in rules::about(Subjects::SUPPRESSIONS.unless(directives.is_empty())) {
-            if self.scope.includes(rule) && !levels.is_off(rule) {
+        for rule in rules::checking(Subjects::SUPPRESSIONS.unless(directives.is_empty())) {
+            if self.scope.includes(rule) && !levels.disables(rule) {
                 rule.check_comments(directives, self.sources, levels.options(rule.id), &mut found);
             }
         }
@@ -372,14 +370,9 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
 pub(super) fn decide_all(findings: &mut Vec<Finding>, sources: &Sources, levels: &Levels) {
     findings.retain_mut(|finding| {
         let rule = finding.rule;
-        let standing = rules::find(rule).map(|entry| SeverityFactors {
-            traits: entry.traits,
-            usual: entry.rule.severity,
-            is_of_absence: rules::is_of_absence(entry.rule),
-            is_of_secrets: entry.rule.group == Group::Secrets,
-        });
+
         let reported = finding.severity;
-        let decision = assumption::decide(finding, standing, |usual, level| {
+        let decision = assumption::decide(finding, rules::lookup(rule), |usual, level| {
             levels.severity(rule, usual, level)
         });
         debug_log::severity(finding, reported, decision, sources);

@@ -23,7 +23,7 @@ pub(super) fn search(
 ) -> ServiceHistories {
     let context = &prepared.context;
     let is_reported = matches!(scope.rules, RulesToRun::All | RulesToRun::Plan)
-        && rules::ABOUT_MANUAL_CHANGES.iter().any(|it| !context.request.levels.is_off(it));
+        && rules::ABOUT_MANUAL_CHANGES.iter().any(|it| !context.request.levels.disables(it));
     let Some((swarm, history)) =
         context.request.cluster.zip(context.history).filter(|_| is_reported)
     else {

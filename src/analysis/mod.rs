@@ -6,7 +6,7 @@ pub(crate) mod adapt;
 pub(crate) mod causes;
 mod certainty;
 pub(crate) mod clearance;
-mod cluster_rules;
+pub(crate) mod cluster_rules;
 mod conflicts;
 pub(crate) mod contents;
 pub(crate) mod debug_log;

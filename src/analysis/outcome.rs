@@ -194,7 +194,7 @@ pub(crate) fn sign_of_problems(plan: &Plan) -> DeployStatus {
 /// a placeholder.
 pub(crate) fn doubted_service(finding: &Finding) -> Option<&str> {
     let is_of_placement =
-        rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Placement);
+        rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Placement);
     let is_doubted = is_of_placement
         && finding.stops == Stops::Tasks
         && finding.assumptions.iter().any(Assumption::doubts_text);
@@ -335,9 +335,9 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
         return DeployStatus::Works;
     }
 
-    let entry = rules::find(finding.rule);
+    let rule = rules::lookup(finding.rule);
     // A stack that breaks `survive` or `min-available` fails in every command.
-    let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
+    let breaks_policy = rule.is_some_and(|it| it.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
     let adds_outage = finding.is_new() && !finding.outages.is_empty();
@@ -357,7 +357,9 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
         Stops::Nothing if breaks_policy || adds_outage => DeployStatus::of_concern(fails),
         Stops::Nothing if finding.is_new() => DeployStatus::Risk,
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
-        Stops::Nothing if fate == Fate::Restarts && rules::traits(finding.rule).is_of_restart => {
+        Stops::Nothing
+            if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>
+        {
             DeployStatus::Risk
         }
         Stops::Nothing => DeployStatus::Works,
@@ -367,7 +369,7 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
 impl Finding {
     /// Whether a change can have this effect on purpose.
     pub(crate) fn can_be_planned(&self) -> bool {
-        self.origin == FindingOrigin::Change && rules::traits(self.rule).can_be_planned
+        self.origin == FindingOrigin::Change && rules::definition(self.rule).can_be_planned
     }
 
     /// Whether it follows from comparing two states, and takes the tick from the change.
@@ -389,15 +391,15 @@ impl Finding {
     /// Whether the finding can make an update stall or lose data, although the old tasks have it too. A finding that
     /// only doubts that the program starts does not count, because the old tasks have started.
     pub(crate) fn harms_new_tasks(&self) -> bool {
-        let traits = rules::traits(self.rule);
+        let traits = rules::definition(self.rule);
         self.keeps_tasks_pending() || traits.is_of_restart || traits.depends_on_capacity
     }
 
     /// Whether it says that tasks will get no node.
     pub(crate) fn keeps_tasks_pending(&self) -> bool {
         let is_of_placement =
-            rules::find(self.rule).is_some_and(|it| it.rule.group == Group::Placement);
-        self.stops == Stops::Tasks && (is_of_placement || rules::traits(self.rule).is_in_plan)
+            rules::lookup(self.rule).is_some_and(|it| it.group == Group::Placement);
+        self.stops == Stops::Tasks && (is_of_placement || rules::definition(self.rule).is_in_plan)
     }
 
     /// Whether it can keep a deploy from getting a tick.

@@ -27,7 +27,7 @@ pub(crate) fn finding_in_file(
     sources: &Sources,
     levels: &Levels,
 ) -> Option<Finding> {
-    if levels.is_off(rules::find(diagnostic.rule)?.rule) {
+    if levels.disables(rules::lookup(diagnostic.rule)?) {
         return None;
     }
 
@@ -65,8 +65,8 @@ pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
     let mut found = CollectedFindings::default();
     found.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     let calls = std::sync::OnceLock::new();
-    for rule in rules::about(Subjects::CHANGES) {
-        rule.run_on_with(&deployment, None, &calls, sources, &Options::default(), &mut found);
+    for rule in rules::checking(Subjects::CHANGES) {
+        rule.check_deployment(&deployment, None, &calls, sources, &Options::default(), &mut found);
     }
 
     let mut findings = found.into_vec();

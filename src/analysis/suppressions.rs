@@ -157,8 +157,8 @@ fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> Standi
     let levels = prepared.context.request.levels;
     let is_active_policy = || levels.active_policies().iter().any(|it| it.declaration.id == id);
 
-    match rules::find(id) {
-        Some(entry) if is_uncertain || !has_run(entry.rule, prepared) => Standing::Unjudged,
+    match rules::lookup(id) {
+        Some(rule) if is_uncertain || !has_run(rule, prepared) => Standing::Unjudged,
         Some(_) => Standing::Unused,
         None if rules::is_gone(id) => Standing::Unjudged,
         None if is_active_policy() && !is_uncertain => Standing::Unused,
@@ -170,10 +170,10 @@ fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> Standi
 /// Whether a rule has had all that it can find something in. One about changes never has: which state the comment
 /// was written for is not known.
 fn has_run(rule: &Rule, PreparedDeploy { stack, context, .. }: &PreparedDeploy) -> bool {
-    let needs = |subjects| Subjects::of(&rule.check).intersects(subjects);
+    let needs = |subjects| rule.check.subjects().intersects(subjects);
     let lacks_images = || stack.services.iter().any(|it| stack.images.facts(it).is_none());
-    !(context.request.levels.is_off(rule)
+    !(context.request.levels.disables(rule)
         || needs(Subjects::CHANGES)
         || needs(Subjects::CLUSTER) && context.inventory().known().is_none()
-        || rules::traits(rule.id).needs_registry && lacks_images())
+        || rule.needs_registry && lacks_images())
 }

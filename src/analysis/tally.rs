@@ -134,7 +134,7 @@ impl Likeness {
 
 /// Whether a rule reports nothing but secrets in plain text.
 pub(crate) fn is_of_leaks(rule: &str) -> bool {
-    rules::find(rule).is_some_and(|it| Subjects::of(&it.rule.check) == Subjects::EXPOSURES)
+    rules::lookup(rule).is_some_and(|it| it.check.subjects() == Subjects::EXPOSURES)
 }
 
 fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<TallyEntry<'static>> {

@@ -102,8 +102,8 @@ impl<'a> UnparsedLines<'a> {
         for finding in
             findings.iter_mut().filter(|it| self.is_broken || it.origin != FindingOrigin::Change)
         {
-            if rules::find(finding.rule)
-                .is_some_and(|it| self.might_explain(it.rule, finding, sources))
+            if rules::lookup(finding.rule)
+                .is_some_and(|it| self.might_explain(it, finding, sources))
             {
                 finding.assumptions.push(Assumption::UnreadLinesDoNotMatter);
             }

@@ -62,7 +62,7 @@ pub(super) fn add_notes(
 fn depends_on_values(finding: &Finding) -> bool {
     // `${TAG:?}` also fails for the line `TAG=`.
     finding.rule == rules::id::REQUIRED_VARIABLE_MISSING
-        || rules::find(finding.rule).is_none_or(|it| !rules::is_about_written_text(it.rule))
+        || rules::lookup(finding.rule).is_none_or(|it| !rules::is_about_written_text(it))
 }
 
 /// A location at which the stack reads a variable of the deploy.

@@ -18,7 +18,7 @@ use crate::rules::framework::rule::{Group, Stops};
 pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
     let can_fail = |it: &Diagnostic, stops| {
         it.severity >= Severity::Warning
-            && (stops != Stops::Nothing || rules::traits(it.rule).depends_on_capacity)
+            && (stops != Stops::Nothing || rules::definition(it.rule).depends_on_capacity)
     };
     let findings = outcome.report.findings.iter();
     let causes: Vec<_> =
@@ -31,7 +31,7 @@ pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
 
     let has_old_failure = causes.iter().any(|it| !it.is_new() && it.fails_deploy());
     let mut accepted = outcome.report.silenced.iter().map(|it| &it.diagnostic);
-    has_old_failure || accepted.any(|it| can_fail(it, rules::traits(it.rule).stops))
+    has_old_failure || accepted.any(|it| can_fail(it, rules::definition(it.rule).impact.stops()))
 }
 
 /// The services of a running swarm that are already down, and that a deploy neither changes nor resumes updating.
@@ -83,7 +83,7 @@ impl<'a> ExistingOutage<'a> {
             return false;
         }
 
-        let group = rules::find(finding.rule).map(|it| it.rule.group);
+        let group = rules::lookup(finding.rule).map(|it| it.group);
         let is_about_tasks = match finding.stops {
             Stops::Deploy => false,
             Stops::Tasks => true,

@@ -65,7 +65,7 @@ fn words(command: &str, names: impl Iterator<Item = &'static str>) -> String {
 }
 
 fn rule_names() -> impl Iterator<Item = &'static str> {
-    rules::ALL.iter().map(|it| it.rule.id)
+    rules::BUILT_IN.iter().map(|it| it.id)
 }
 
 /// Offers the groups and the rules after `--select` and `--ignore`, if a command has these options.
@@ -74,7 +74,7 @@ fn with_rule_names(command: Command) -> Command {
         if !matches!(argument.get_long(), Some("select" | "ignore")) {
             return argument;
         }
-        let groups: BTreeSet<_> = rules::ALL.iter().map(|it| it.rule.group.word()).collect();
+        let groups: BTreeSet<_> = rules::BUILT_IN.iter().map(|it| it.group.word()).collect();
         argument.value_parser(PossibleValuesParser::new(groups.into_iter().chain(rule_names())))
     })
 }

@@ -47,7 +47,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     if let [id] = args.text.as_slice()
-        && (rules::find(id).is_some() || rules::is_gone(id))
+        && (rules::lookup(id).is_some() || rules::is_gone(id))
     {
         let args = listing::Arguments { id: Some(id.clone()), format: args.format };
         return listing::run(&args, global, terminal);

@@ -287,5 +287,5 @@ fn write_text(
 
 /// Returns whether a rule checks the inventory.
 fn is_about_nodes(rule: &str) -> bool {
-    rules::find(rule).is_some_and(|it| it.rule.group == Group::Inventory)
+    rules::lookup(rule).is_some_and(|it| it.group == Group::Inventory)
 }

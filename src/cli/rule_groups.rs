@@ -7,15 +7,15 @@ use termcolor::WriteColor;
 
 use crate::cli::terminal;
 use crate::output::wrap_to;
-use crate::rules::framework::rule::Group;
-use crate::rules::{self, Entry};
+use crate::rules;
+use crate::rules::framework::rule::{Group, Rule};
 
 const NEXT_STEPS: &str = "Run `swarm-plan rules WORD` to list a group, explain a rule, or search \
                           for a keyword. Use -v to list all rules.";
 
 /// Returns the rules in the group with this name, or `None` if there is no such group.
-pub(super) fn members(name: &str) -> Option<Vec<&'static Entry>> {
-    let members: Vec<_> = rules::ALL.iter().filter(|it| it.rule.group.word() == name).collect();
+pub(super) fn members(name: &str) -> Option<Vec<&'static Rule>> {
+    let members: Vec<_> = rules::BUILT_IN.iter().filter(|it| it.group.word() == name).collect();
     (!members.is_empty()).then_some(members)
 }
 
@@ -38,7 +38,7 @@ pub(super) fn write_overview(width: usize, out: &mut dyn WriteColor) -> io::Resu
 /// Counts the rules in each group.
 fn sizes() -> BTreeMap<Group, usize> {
     let mut sizes = BTreeMap::new();
-    for group in rules::ALL.iter().map(|it| it.rule.group) {
+    for group in rules::BUILT_IN.iter().map(|it| it.group) {
         *sizes.entry(group).or_default() += 1;
     }
     sizes

@@ -75,11 +75,11 @@ fn resolve_ids(
 
     let mut ids = BTreeSet::new();
     for name in names {
-        if let Some(id) = rules::find(name).map(|it| it.rule.id).or_else(|| policy(name)) {
+        if let Some(id) = rules::lookup(name).map(|it| it.id).or_else(|| policy(name)) {
             ids.insert(id);
         } else {
             let members = rule_groups::members(name).ok_or_else(|| unknown(name))?;
-            ids.extend(members.iter().map(|it| it.rule.id).filter(|id| include_member(id)));
+            ids.extend(members.iter().map(|it| it.id).filter(|id| include_member(id)));
         }
     }
     Ok(ids)

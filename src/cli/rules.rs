@@ -16,9 +16,9 @@ use crate::cli::project::OpenProjects;
 use crate::cli::rule_groups;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{escaped, wrap_to};
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Preset, Rule};
-use crate::rules::{self, Entry};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -43,15 +43,15 @@ struct Row<'a> {
 }
 
 impl<'a> Row<'a> {
-    fn of(entry: &'a Entry) -> Self {
+    fn of(rule: &'a Rule) -> Self {
         Self {
-            id: entry.rule.id,
-            group: entry.rule.group.word(),
-            severity: entry.rule.severity.word(),
-            levels: entry.levels().into_iter().map(Severity::word).collect(),
-            preset: entry.rule.preset.word(),
-            summary: entry.rule.summary,
-            documentation: entry.documentation(),
+            id: rule.id,
+            group: rule.group.word(),
+            severity: rule.severity.word(),
+            levels: rule.levels().into_iter().map(Severity::word).collect(),
+            preset: rule.preset.word(),
+            summary: rule.summary,
+            documentation: rule.documentation(),
         }
     }
 }
@@ -63,7 +63,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let query = args.id.as_deref();
-    let exact = query.and_then(rules::find);
+    let exact = query.and_then(rules::lookup);
     let is_gone = query.is_some_and(rules::is_gone);
     let is_rule_id = exact.is_some() || is_gone;
     if !is_rule_id
@@ -78,9 +78,9 @@ pub(super) fn run(
     let is_browsing =
         io::stdout().is_terminal() && args.format == ListFormat::Human && !global.verbose;
 
-    let chosen: Vec<&Entry> = match (query, exact) {
-        (_, Some(entry)) => vec![entry],
-        (None, _) => rules::ALL.iter().collect(),
+    let chosen: Vec<&Rule> = match (query, exact) {
+        (_, Some(rule)) => vec![rule],
+        (None, _) => rules::BUILT_IN.iter().collect(),
         _ if is_gone => Vec::new(),
         (Some(query), _) => {
             let group = rule_groups::members(query).filter(|_| is_browsing);
@@ -98,7 +98,7 @@ pub(super) fn run(
         (ListFormat::Json, _) => {
             json(&chosen.iter().copied().map(Row::of).collect::<Vec<_>>(), out)?;
         }
-        (ListFormat::Human, Some(entry)) => page(entry, width, out)?,
+        (ListFormat::Human, Some(rule)) => page(rule, width, out)?,
         (ListFormat::Human, None) if is_gone => {
             let id = escaped(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
@@ -157,18 +157,18 @@ fn describe_policy(
 
 /// Returns the rules whose id, group or summary contains every word of the query. If there are none,
 /// searches their pages.
-fn search(query: &str) -> Vec<&'static Entry> {
+fn search(query: &str) -> Vec<&'static Rule> {
     let query = query.to_lowercase();
-    let matching = |text_of: &dyn Fn(&Entry) -> String| -> Vec<_> {
-        let matches = |entry: &&Entry| {
-            let text = text_of(entry).to_lowercase();
+    let matching = |text_of: &dyn Fn(&Rule) -> String| -> Vec<_> {
+        let matches = |rule: &&Rule| {
+            let text = text_of(rule).to_lowercase();
             query.split_whitespace().all(|word| text.contains(word))
         };
-        rules::ALL.iter().filter(matches).collect()
+        rules::BUILT_IN.iter().filter(matches).collect()
     };
 
-    let by_title = matching(&|it| [it.rule.id, it.rule.group.word(), it.rule.summary].join(" "));
-    if by_title.is_empty() { matching(&Entry::documentation) } else { by_title }
+    let by_title = matching(&|it| [it.id, it.group.word(), it.summary].join(" "));
+    if by_title.is_empty() { matching(&Rule::documentation) } else { by_title }
 }
 
 /// Returns the error for an unknown rule id.
@@ -190,10 +190,10 @@ const SUMMARY_COLUMN: usize = ID_WIDTH + 14;
 const SUMMARY_WIDTH: usize = 50;
 
 /// Returns the usual severity of a rule and its others, such as `error (can also be info or warning)`.
-fn severities(entry: &Entry) -> String {
-    let usual = entry.rule.severity;
+fn severities(rule: &Rule) -> String {
+    let usual = rule.severity;
     let others: Vec<_> =
-        entry.levels().into_iter().filter(|it| *it != usual).map(Severity::word).collect();
+        rule.levels().into_iter().filter(|it| *it != usual).map(Severity::word).collect();
     if others.is_empty() {
         usual.to_string()
     } else {
@@ -201,8 +201,8 @@ fn severities(entry: &Entry) -> String {
     }
 }
 
-fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    let mut rules: Vec<_> = entries.iter().map(|it| it.rule).collect();
+fn list(entries: &[&Rule], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+    let mut rules = entries.to_vec();
     rules.sort_by_key(|it| (it.group, it.id));
     if rules.iter().any(|it| it.preset != Preset::Default) {
         let legend =
@@ -241,17 +241,16 @@ fn list_item(rule: &Rule, width: usize) -> String {
     }
 }
 
-fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    let rule = entry.rule;
+fn page(rule: &Rule, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     terminal::bold(out, rule.id)?;
-    write!(out, "\n{} · {}", severities(entry), rule.group.word())?;
+    write!(out, "\n{} · {}", severities(rule), rule.group.word())?;
     if rule.preset != Preset::Default {
         write!(out, " · with the preset {}", rule.preset.word())?;
     }
     writeln!(out)?;
 
     // The parts between fences are alternately prose and examples.
-    for (index, part) in entry.readable_page().split("\n```").enumerate() {
+    for (index, part) in rule.readable_page().split("\n```").enumerate() {
         if index % 2 == 1 {
             example(part, out)?;
             continue;

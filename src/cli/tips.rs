@@ -162,7 +162,7 @@ pub(super) fn synonym(typed: &str) -> Option<&'static str> {
 
 /// Returns the tip for an unknown command.
 pub(super) fn for_command(typed: &str) -> Option<String> {
-    if rules::find(typed).is_some() {
+    if rules::lookup(typed).is_some() {
         return Some(format!("`swarm-plan rules {typed}` explains this rule"));
     }
     if disk::is_yaml(Path::new(typed)) || typed == "." || typed.contains('/') {

@@ -7,7 +7,9 @@ pub(crate) mod baseline;
 pub(crate) mod check;
 pub(crate) mod diff;
 pub(crate) mod drift;
+pub(crate) mod found;
 pub(crate) mod plan;
+pub mod rule;
 pub mod side;
 mod with_made;
 

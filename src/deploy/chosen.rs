@@ -215,7 +215,7 @@ fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) ->
 /// Returns the concerns of a plan. A lost variable is one, because the simulation has a value for it.
 fn concerns<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
     let lost = judgment.report.findings.iter().filter(|it| {
-        rules::traits(it.rule).loses_variable
+        rules::definition(it.rule).loses_variable
             && it.severity >= Severity::Warning
             && !it.is_concern()
     });
@@ -235,7 +235,7 @@ fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<Finding> {
 
     findings.retain(|finding| {
         let is_of_nodes =
-            rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Inventory);
+            rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Inventory);
         finding.fails_deploy() && !is_of_nodes
     });
     findings

@@ -75,7 +75,7 @@ impl DeployInputs {
         let rule = &required_port_closed::RULE;
         let levels = &self.deploy.levels;
         let mut nodes = self.cluster.iter().flat_map(|it| &it.nodes);
-        if levels.is_off(rule) || nodes.any(|it| it.firewall.is_some()) {
+        if levels.disables(rule) || nodes.any(|it| it.firewall.is_some()) {
             return;
         }
 

@@ -215,9 +215,9 @@ impl CheckSnapshot {
 }
 
 fn is_about_nodes(rule: &str) -> bool {
-    let entry = rules::find(rule);
+    let entry = rules::lookup(rule);
     entry.is_some_and(|entry| {
-        let mut checks = entry.rule.checks().iter();
+        let mut checks = entry.checks().iter();
         checks.any(|it| matches!(it, Check::Inventory(_) | Check::Cluster(_)))
     })
 }

@@ -9,6 +9,7 @@ use serde_json::{Map, Value};
 use crate::lsp::convert::{ColumnEncoding, path_of, uri_of};
 use crate::lsp::diagnostics;
 use crate::rules;
+use crate::rules::framework::rule::Rule;
 
 /// The capabilities, workspace folders and settings of the connected editor.
 #[derive(Clone, Debug, Default)]
@@ -133,8 +134,7 @@ impl EditorClient {
     pub(super) fn page_of(&self, rule: &str) -> Option<Uri> {
         let own = self.reads_pages.then(|| diagnostics::page(rule));
         let custom = self.settings.page.as_ref().map(|it| Uri(it.replace("{rule}", rule)));
-        let on_web =
-            || rules::find(rule).map(rules::Entry::address).filter(|it| !it.contains("/OWNER/"));
+        let on_web = || rules::lookup(rule).map(Rule::address).filter(|it| !it.contains("/OWNER/"));
         custom.or(own).or_else(|| on_web().map(Uri))
     }
 

@@ -197,7 +197,7 @@ fn severity(it: Severity) -> DiagnosticSeverity {
 }
 
 fn tags(rule: &str) -> Option<Vec<DiagnosticTag>> {
-    match rules::find(rule)?.rule.mark {
+    match rules::lookup(rule)?.mark {
         Mark::Plain => None,
         Mark::Unnecessary => Some(vec![DiagnosticTag::Unnecessary]),
         Mark::Deprecated => Some(vec![DiagnosticTag::Deprecated]),

@@ -11,6 +11,7 @@ use crate::lsp::convert::path_of;
 use crate::lsp::diagnostics;
 use crate::lsp::server::Server;
 use crate::rules;
+use crate::rules::framework::rule::Rule;
 
 /// Handles `textDocument/diagnostic`.
 pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {
@@ -72,6 +73,6 @@ pub(super) fn text(server: &mut Server, params: &DocumentDiagnosticParams) -> Va
 
 /// Handles `workspace/textDocumentContent`, which returns a rule's page.
 pub(super) fn page(_: &mut Server, params: &TextDocumentContentParams) -> Value {
-    let entry = diagnostics::rule_of(&params.uri).and_then(rules::find);
-    json!({ "text": entry.map(rules::Entry::readable_page).unwrap_or_default() })
+    let entry = diagnostics::rule_of(&params.uri).and_then(rules::lookup);
+    json!({ "text": entry.map(Rule::readable_page).unwrap_or_default() })
 }

@@ -71,7 +71,7 @@ fn issue<'a>(
         Severity::Info => "minor",
         Severity::Hint => "info",
     };
-    let group = rules::find(finding.rule).map(|it| it.rule.group);
+    let group = rules::lookup(finding.rule).map(|it| it.group);
     let category = match group {
         Some(Group::Secrets | Group::Security) => "Security",
         Some(Group::Style) => "Style",

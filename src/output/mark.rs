@@ -33,7 +33,8 @@ impl FindingMetadata {
     /// Returns the facts that follow from the rule of a diagnostic alone.
     pub(super) fn of_diagnostic(diagnostic: &Diagnostic) -> Self {
         let mut facts = Finding::new(diagnostic.clone());
-        facts.harm = rules::traits(diagnostic.rule).usual_harm();
+        facts.harm = rules::definition(diagnostic.rule).impact;
+        facts.stops = facts.harm.stops();
         Self { facts, listing: ListingFacts::default(), conflict: None, only_in: None }
     }
 }

@@ -18,7 +18,7 @@ use crate::rules::framework::suppression::Silenced;
 
 /// The words of our own messages: the pages of all rules, and the words of reports that no page has.
 pub(crate) static VOCABULARY: LazyLock<String> = LazyLock::new(|| {
-    let pages = rules::ALL.iter().map(|it| it.documentation() + "\n" + it.rule.id + "\n");
+    let pages = rules::BUILT_IN.iter().map(|it| it.documentation() + "\n" + it.id + "\n");
     pages.collect::<String>() + include_str!("report_words.txt")
 });
 
@@ -62,7 +62,7 @@ pub(crate) fn hidden_in_settings(text: &str) -> Hidden {
     let is_level = |value: &Range<usize>| {
         let before = text[..value.start].trim_end_matches([' ', '=', '"', '\'']);
         let key = before.rsplit(|c: char| !c.is_ascii_lowercase() && c != '-').next();
-        key.is_some_and(|it| rules::find(it).is_some())
+        key.is_some_and(|it| rules::lookup(it).is_some())
     };
     let mut ranges = secret::suspects(text);
     ranges.retain(|it| !is_level(it));

@@ -160,7 +160,7 @@ impl Diagnostic for Finding {
     }
 
     fn url<'a>(&'a self) -> Option<Box<dyn Display + 'a>> {
-        Some(Box::new(rules::find(self.rule?)?.address()))
+        Some(Box::new(rules::lookup(self.rule?)?.address()))
     }
 
     fn source_code(&self) -> Option<&dyn SourceCode> {

@@ -67,7 +67,7 @@ impl ReportedFinding {
 
     /// Whether it is about placing tasks, which a plan explains in more detail.
     pub(super) fn is_of_placement(&self) -> bool {
-        rules::traits(self.rule).is_in_plan
+        rules::definition(self.rule).is_in_plan
             || rules::has_check(self.rule, |it| {
                 matches!(it, Check::Cluster(_) | Check::Placement(_))
             }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_)))
@@ -80,10 +80,10 @@ impl ReportedFinding {
             return None;
         }
 
-        let entry = rules::find(self.rule)?;
+        let rule = rules::lookup(self.rule)?;
         match self.stops {
             Stops::Nothing => None,
-            Stops::Tasks if entry.rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
+            Stops::Tasks if rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
             Stops::Tasks | Stops::Deploy => Some(DisprovedPart::Update),
         }
     }

@@ -66,9 +66,9 @@ const SECURITY: &str = "security";
 
 /// Describes a rule, with its page as the help. Rules about secrets and security also get a score.
 fn rule(id: &str) -> Value {
-    let Some(entry) = rules::find(id) else { return json!({ "id": id }) };
-    let rule = entry.rule;
-    let page = entry.readable_page();
+    let Some(rule) = rules::lookup(id) else { return json!({ "id": id }) };
+
+    let page = rule.readable_page();
     let introduction = page.split("\n\n## ").next().unwrap_or(&page).trim().replace('\n', " ");
 
     let mut properties = json!({
@@ -93,7 +93,7 @@ fn rule(id: &str) -> Value {
         "shortDescription": { "text": rule.summary },
         "fullDescription": { "text": introduction },
         "help": { "text": page, "markdown": page },
-        "helpUri": entry.address(),
+        "helpUri": rule.address(),
         "defaultConfiguration": { "level": level(rule.severity) },
         "properties": properties,
     })

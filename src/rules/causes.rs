@@ -1,17 +1,17 @@
-//! Lists the rules whose findings are grouped or kept apart in the output, from their traits.
+//! Lists the rules whose findings are grouped or kept apart in the output.
 
-use crate::rules::list::LIST;
+use crate::rules::list::BUILT_IN;
 
-/// The IDs of the rules that have a trait, followed by any others.
+/// The IDs of the rules that have a property, followed by any others.
 macro_rules! ids_with {
     ($field:ident $(, $other:expr)?) => {{
-        const ALL: ([&str; LIST.len()], usize) = {
-            let mut ids = [""; LIST.len()];
+        const ALL: ([&str; BUILT_IN.len()], usize) = {
+            let mut ids = [""; BUILT_IN.len()];
             let mut count = 0;
             let mut at = 0;
-            while at < LIST.len() {
-                if LIST[at].traits.$field {
-                    ids[count] = LIST[at].rule.id;
+            while at < BUILT_IN.len() {
+                if BUILT_IN[at].$field {
+                    ids[count] = BUILT_IN[at].id;
                     count += 1;
                 }
                 at += 1;

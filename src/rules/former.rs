@@ -28,5 +28,5 @@ pub fn is_gone(id: &str) -> bool {
 
 /// Maps a former rule ID to the current one. Other IDs are returned unchanged.
 pub fn current(id: &str) -> &str {
-    rules::find(id).map_or(id, |it| it.rule.id)
+    rules::lookup(id).map_or(id, |it| it.id)
 }

@@ -1,7 +1,7 @@
 //! Every rule, by id. The tests write the list: `UPDATE=1 cargo test conventions::`.
 
-use crate::rules::page::RulePageSource;
-use crate::rules::{Entry, refusals};
+use crate::rules::framework::rule::{Rule, RulePageSource};
+use crate::rules::refusals;
 
 /// The entry of a rule whose page is the header of the file `GROUP/NAME.rs`.
 macro_rules! entry {
@@ -9,15 +9,14 @@ macro_rules! entry {
         entry!($group::$name, ".rs")
     };
     ($group:ident::$name:ident, $end:literal) => {
-        Entry {
-            rule: &crate::rules::$group::$name::RULE,
-            traits: crate::rules::$group::$name::TRAITS,
+        Rule {
             page: RulePageSource::Header(include_str!(concat!(
                 stringify!($group),
                 "/",
                 stringify!($name),
                 $end
             ))),
+            ..crate::rules::$group::$name::RULE
         }
     };
 }
@@ -32,18 +31,15 @@ macro_rules! folder {
 /// The entry of a rule in the table of refusals by Docker or the manager.
 macro_rules! refusal {
     ($name:ident) => {
-        Entry {
-            rule: &refusals::$name.rule,
-            traits: refusals::$name.traits,
-            page: RulePageSource::Section(refusals::pages(refusals::$name.rule.group)),
+        Rule {
+            page: RulePageSource::Section(refusals::pages(refusals::$name.group)),
+            ..refusals::$name
         }
     };
 }
 
 /// Every rule, by id.
-pub static ALL: &[Entry] = LIST;
-
-pub(super) const LIST: &[Entry] = &[
+pub(crate) static BUILT_IN: &[Rule] = &[
     folder!(network::address_filter_behind_mesh),
     entry!(inventory::address_pools_overlap),
     entry!(network::alias_conflict),

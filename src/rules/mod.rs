@@ -62,16 +62,16 @@ use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::rules::framework::rule::{Rule, Subjects, Traits};
+use crate::rules::framework::rule::{Rule, Subjects};
 
+pub use crate::compat::rule::list::{ALL, Entry, about, find, is_of_absence};
 pub(crate) use crate::rules::shared::lifetime::ended_server;
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
 pub use former::{GONE, current, is_gone};
-pub use list::ALL;
+pub(crate) use list::BUILT_IN;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
-pub use page::Entry;
-pub use part::{is_of_absence, is_part};
+pub use part::is_part;
 pub(crate) use placement::placing::eligible;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
@@ -98,60 +98,55 @@ pub(crate) mod id {
     };
 
     pub(crate) const MISSING_EXTERNAL_OBJECTS: [&str; 3] = [
-        refusals::MISSING_EXTERNAL_CONFIG.rule.id,
-        refusals::MISSING_EXTERNAL_NETWORK.rule.id,
-        refusals::MISSING_EXTERNAL_SECRET.rule.id,
+        refusals::MISSING_EXTERNAL_CONFIG.id,
+        refusals::MISSING_EXTERNAL_NETWORK.id,
+        refusals::MISSING_EXTERNAL_SECRET.id,
     ];
     /// The rules whose errors wrong indentation can cause, in groups. An earlier group says more about the mistake.
     pub(crate) const SYMPTOMS_OF_INDENTATION: [&[&str]; 4] = [
         &[YAML_SYNTAX, yaml::multi_document::RULE.id],
-        &[refusals::UNKNOWN_KEY.rule.id, refusals::WRONG_TYPE.rule.id],
+        &[refusals::UNKNOWN_KEY.id, refusals::WRONG_TYPE.id],
+        &[refusals::DUPLICATE_KEY.id, COMPOSE_ONLY_KEY, refusals::MISSING_KEY.id, IMAGE_MISSING],
         &[
-            refusals::DUPLICATE_KEY.rule.id,
-            COMPOSE_ONLY_KEY,
-            refusals::MISSING_KEY.rule.id,
-            IMAGE_MISSING,
-        ],
-        &[
-            refusals::UNDEFINED_CONFIG.rule.id,
-            refusals::UNDEFINED_NETWORK.rule.id,
-            refusals::UNDEFINED_SECRET.rule.id,
-            refusals::UNDEFINED_VOLUME.rule.id,
+            refusals::UNDEFINED_CONFIG.id,
+            refusals::UNDEFINED_NETWORK.id,
+            refusals::UNDEFINED_SECRET.id,
+            refusals::UNDEFINED_VOLUME.id,
         ],
     ];
-    pub(crate) const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.rule.id;
+    pub(crate) const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.id;
     pub(crate) const EMPTY_STACK: &str = compose::empty_stack::RULE.id;
     pub(crate) const REQUIRED_PORT_CLOSED: &str = inventory::required_port_closed::RULE.id;
     pub(crate) const PLACEMENT_ORDER_DEPENDENT: &str =
         placement::placement_order_dependent::RULE.id;
-    pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
+    pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DATA_LEFT_BEHIND: &str = storage::data_left_behind::RULE.id;
-    pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.rule.id;
+    pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.id;
     pub(crate) const DEPLOY_OVER_PENDING_TASK: &str = rollout::deploy_over_pending_task::RULE.id;
     pub(crate) const FAILING_VERSION_DEPLOYED: &str = rollout::failing_version_deployed::RULE.id;
-    pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;
-    pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
-    pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.rule.id;
+    pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.id;
+    pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.id;
+    pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub(crate) const INVALID_INVENTORY: &str = inventory::invalid_inventory::RULE.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub(crate) const CONSTRAINT_UNSATISFIABLE: &str =
         super::placement::constraint_unsatisfiable::RULE.id;
-    pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
+    pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.id;
     pub(crate) const ORPHANED_SERVICE: &str = rollout::orphaned_service::RULE.id;
-    pub(crate) const PORT_CONFLICT: &str = refusals::PORT_CONFLICT.rule.id;
+    pub(crate) const PORT_CONFLICT: &str = refusals::PORT_CONFLICT.id;
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =
         swarm::port_held_by_another_service::RULE.id;
-    pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.rule.id;
+    pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.id;
     pub(crate) const ROUTE_LOSES_PROTECTION: &str = security::route_loses_protection::RULE.id;
     pub(crate) const ROUTE_REMOVED: &str = network::route_removed::RULE.id;
     pub(crate) const SECRET_FROM_VARIABLE: &str = secrets::secret_from_variable::RULE.id;
     pub(crate) const SINGLE_WRITER_START_FIRST: &str = rollout::single_writer_start_first::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
-    pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;
+    pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.id;
 }
 
 /// The rules that need the Git history to tell manual changes from earlier deploys.
@@ -170,25 +165,25 @@ pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [
 ];
 
 /// Returns the rules that check any of the given kinds of input, sorted by ID.
-pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {
+pub(crate) fn checking(there: Subjects) -> impl Iterator<Item = &'static Rule> {
     static SUBJECTS: LazyLock<Vec<(Subjects, &Rule)>> =
-        LazyLock::new(|| ALL.iter().map(|it| (Subjects::of(&it.rule.check), it.rule)).collect());
+        LazyLock::new(|| BUILT_IN.iter().map(|it| (it.check.subjects(), it)).collect());
     SUBJECTS.iter().filter(move |(subjects, _)| subjects.intersects(there)).map(|(_, rule)| *rule)
 }
 
 /// Returns the rule that has `id` as its current or former ID.
-pub fn find(id: &str) -> Option<&'static Entry> {
-    static BY_ID: LazyLock<FxHashMap<&str, &Entry>> = LazyLock::new(|| {
-        let former = ALL.iter().flat_map(|it| it.rule.formerly.iter().map(move |id| (*id, it)));
+pub(crate) fn lookup(id: &str) -> Option<&'static Rule> {
+    static BY_ID: LazyLock<FxHashMap<&str, &Rule>> = LazyLock::new(|| {
+        let former = BUILT_IN.iter().flat_map(|it| it.formerly.iter().map(move |id| (*id, it)));
         // The first entry for an ID counts.
-        ALL.iter().map(|it| (it.rule.id, it)).chain(former).rev().collect()
+        BUILT_IN.iter().map(|it| (it.id, it)).chain(former).rev().collect()
     });
     BY_ID.get(id).copied()
 }
 
 /// Whether the rule with this ID has a check that `matches`.
 pub(crate) fn has_check(id: &str, matches: impl Fn(&framework::rule::Check) -> bool) -> bool {
-    find(id).is_some_and(|it| it.rule.checks().iter().any(matches))
+    lookup(id).is_some_and(|it| it.checks().iter().any(matches))
 }
 
 /// The candidate that is closest to a misspelled word.
@@ -196,15 +191,15 @@ pub use crate::models::words::nearest as near;
 
 /// The id of the rule that is closest to a misspelled name.
 pub fn nearest(name: &str) -> Option<&'static str> {
-    near(name, ALL.iter().map(|it| it.rule.id))
+    near(name, BUILT_IN.iter().map(|it| it.id))
 }
 
-/// Returns the traits of the rule that has `id`. Policies stop nothing.
-pub(crate) fn traits(id: &str) -> Traits {
-    find(id).map_or(Traits::STOPS_NOTHING, |it| it.traits)
+/// Like [`lookup`], for the rule of a finding. A user's policy has the default properties.
+pub(crate) fn definition(id: &str) -> &'static Rule {
+    lookup(id).unwrap_or(&Rule::DEFAULT)
 }
 
 /// Returns whether the findings of a rule hold for any values of the variables.
 pub(crate) fn is_about_written_text(rule: &Rule) -> bool {
-    rule.reads_written_text() && rule.id != refusals::VARIABLE_TYPE.rule.id
+    rule.reads_written_text() && rule.id != refusals::VARIABLE_TYPE.id
 }

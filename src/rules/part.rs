@@ -3,8 +3,6 @@
 
 use swarm_plan_core::yaml::Node;
 
-use crate::rules::framework::rule::Rule;
-
 /// Returns whether a stack looks like an override file: one file with several services, none of
 /// which has `image` or `build`. With only one service, the image may simply be forgotten.
 pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
@@ -16,9 +14,4 @@ pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
         service.as_map().is_some_and(|map| !map.entries.iter().any(|it| is_of_image(&it.key.text)))
     };
     services.len() > 1 && services.iter().all(|it| lacks_image(&it.node))
-}
-
-/// Returns whether a rule reports something missing that another file could provide.
-pub fn is_of_absence(rule: &Rule) -> bool {
-    rule.is_of_absence || crate::rules::traits(rule.id).needs_all_files
 }

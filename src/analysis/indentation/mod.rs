@@ -154,7 +154,7 @@ impl<'a> Mistake<'a> {
     /// Whether a finding might disappear with the correction.
     fn causes(&self, finding: &Finding) -> bool {
         let Self { file, correction, affected } = self;
-        let group = rules::find(finding.rule).map(|it| it.rule.group);
+        let group = rules::lookup(finding.rule).map(|it| it.group);
         if finding.span.source != file.source || group == Some(Group::Secrets) {
             return false;
         }

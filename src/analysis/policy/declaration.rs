@@ -76,7 +76,7 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<PolicyDeclaration>, PolicyE
             return Err(invalid(&table.id, "is not a valid id", help));
         }
         let is_taken =
-            rules::find(id).is_some() || rules::is_gone(id) || found.iter().any(|it| it.id == id);
+            rules::lookup(id).is_some() || rules::is_gone(id) || found.iter().any(|it| it.id == id);
         if is_taken {
             return Err(invalid(&table.id, "is the id of another rule", "choose another id"));
         }

@@ -186,13 +186,13 @@ impl Levels {
     /// Turns off all rules but the `wanted` ones.
     pub(crate) fn run_only(&mut self, mut wanted: BTreeSet<&'static str>) {
         // Whether a comment is used depends on all other rules.
-        let mut entries = wanted.iter().filter_map(|id| rules::find(id));
-        if entries.any(|it| it.rule.group == Group::Suppressions) {
+        let mut entries = wanted.iter().filter_map(|id| rules::lookup(id));
+        if entries.any(|it| it.group == Group::Suppressions) {
             return;
         }
 
-        wanted.retain(|id| match rules::find(id) {
-            Some(entry) => !self.is_off(entry.rule),
+        wanted.retain(|id| match rules::lookup(id) {
+            Some(entry) => !self.disables(entry),
             None => self.active_policies().iter().any(|it| it.declaration.id == *id),
         });
         self.choose(Some(&wanted), &BTreeSet::new());
@@ -215,7 +215,7 @@ impl Levels {
     /// Returns whether a rule does not run: it is turned off, or it is not in the preset and not
     /// turned on.
     #[inline]
-    pub fn is_off(&self, rule: &Rule) -> bool {
+    pub(crate) fn disables(&self, rule: &Rule) -> bool {
         match (self.by_rule.get(rule.id), &self.selected) {
             (Some(Level::Off), _) if !rules::is_refusal(rule.id, rule.severity) => true,
             (_, Some(selected)) => !selected.contains(rule.id),

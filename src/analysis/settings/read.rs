@@ -208,14 +208,14 @@ impl Reader {
                 continue;
             }
 
-            let Some(entry) = rules::find(name) else {
+            let Some(rule) = rules::lookup(name) else {
                 let help = rules::nearest(name).map(|it| self.suggest(key.span(), it));
                 let help =
                     help.or_else(|| Some("run `swarm-plan rules` to list all rules".to_owned()));
                 self.mistake(key.span(), format!("unknown rule `{name}`"), help);
                 continue;
             };
-            found.push(self.rule(entry.rule.id, value));
+            found.push(self.rule(rule.id, value));
         }
         found
     }

@@ -182,8 +182,8 @@ fn docker_versions() -> Vec<Value> {
 
 /// Returns the schema of `[rules]`, whose keys are the ids of rules and policies.
 fn rules_table(generator: &mut SchemaGenerator) -> Schema {
-    let current: Vec<_> = rules::ALL.iter().map(|it| it.rule.id).collect();
-    let mut former: Vec<_> = rules::ALL.iter().flat_map(|it| it.rule.formerly).copied().collect();
+    let current: Vec<_> = rules::BUILT_IN.iter().map(|it| it.id).collect();
+    let mut former: Vec<_> = rules::BUILT_IN.iter().flat_map(|it| it.formerly).copied().collect();
     former.extend(rules::GONE);
     former.sort_unstable();
     let description = "The ID of a rule in an earlier release.";

@@ -170,7 +170,7 @@ fn is_down(change: &Change, diff: &Diff) -> bool {
 }
 
 fn is_about_image(finding: &Diagnostic) -> bool {
-    rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Image)
+    rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Image)
 }
 
 /// Whether two spans are in one YAML entry. A finding can be at the key of a value, but a line in flow style has

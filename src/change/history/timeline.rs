@@ -127,8 +127,8 @@ pub(super) struct FailureFilter {
 impl FailureFilter {
     /// Selects all findings about a change from the level `least` on.
     pub(super) fn from_level(least: Severity) -> Self {
-        let rules = rules::about(Subjects::CHANGES).map(|it| it.id);
-        let rules = rules.filter(|it| !rules::traits(it).is_of_repository).collect();
+        let rules = rules::checking(Subjects::CHANGES).map(|it| it.id);
+        let rules = rules.filter(|it| !rules::definition(it).is_of_repository).collect();
         Self { rules, least, depth: PreparationDepth::Surroundings }
     }
 }

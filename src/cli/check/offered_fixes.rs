@@ -108,7 +108,7 @@ fn sound(stack: &mut CheckedStack, stacks: &StacksToCheck) -> Option<BTreeSet<Ke
 }
 
 fn compares_states(rule: &str) -> bool {
-    rules::find(rule).is_some_and(|it| Subjects::of(&it.rule.check).intersects(Subjects::CHANGES))
+    rules::lookup(rule).is_some_and(|it| it.check.subjects().intersects(Subjects::CHANGES))
 }
 
 /// Turns off the rules that a trial of the `offered` fixes does not need. Returns the rules whose findings count.
@@ -126,7 +126,7 @@ fn limit_rules(inputs: &mut DeployInputs, offered: &BTreeSet<Key>) -> BTreeSet<&
 
 /// Returns how far a stack must be prepared for the `asked` rules.
 fn depth_for(asked: &BTreeSet<&str>) -> PreparationDepth {
-    let mut groups = asked.iter().filter_map(|it| rules::find(it)).map(|it| it.rule.group);
+    let mut groups = asked.iter().filter_map(|it| rules::lookup(it)).map(|it| it.group);
     let needs_secrets =
         groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
     if needs_secrets { PreparationDepth::Secrets } else { PreparationDepth::Surroundings }

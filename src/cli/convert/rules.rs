@@ -41,12 +41,12 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
 
     let mut findings = Vec::new();
     for found in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning) {
-        let Some(entry) = rules::find(found.rule) else { continue };
+        let Some(rule) = rules::lookup(found.rule) else { continue };
         findings.push(DraftFinding {
-            concern: concern_of(&found, entry.rule.group, &refused),
+            concern: concern_of(&found, rule.group, &refused),
             is_error: found.severity == Severity::Error,
             rule: found.rule,
-            summary: entry.rule.summary,
+            summary: rule.summary,
             help: found.help,
             range: (found.span.source == file).then(|| found.span.range()),
             service: found.service,
@@ -77,6 +77,6 @@ fn concern_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> DraftFind
 #[test]
 fn the_named_rules_exist() {
     for id in DIFFERENCES.into_iter().chain([REPEATED_JOB, UNSET_VARIABLE]) {
-        assert_eq!(rules::find(id).map(|it| it.rule.id), Some(id));
+        assert_eq!(rules::lookup(id).map(|it| it.id), Some(id));
     }
 }

@@ -14,6 +14,7 @@ use crate::lsp::hover;
 use crate::lsp::server::Server;
 use crate::rules;
 use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::rule::Rule;
 
 /// A completion, before it is adapted to the client.
 #[derive(Clone, Debug)]
@@ -182,7 +183,7 @@ pub(in crate::lsp) fn resolve(server: &mut Server, item: &CompletionItem) -> Val
     let mut item = item.clone();
     let data = item.data.clone().unwrap_or_default();
     let text = if let Some(rule) = data.get("rule").and_then(Value::as_str) {
-        rules::find(rule).map(rules::Entry::readable_page)
+        rules::lookup(rule).map(Rule::readable_page)
     } else {
         let path = data.get("key").and_then(Value::as_array);
         let path: Option<Vec<&str>> = path.map(|it| it.iter().filter_map(Value::as_str).collect());

@@ -186,7 +186,7 @@ fn in_stack(
 
 /// Offers the ids of all rules, first those with a finding on this line.
 fn rule_ids(context: &CompletionInputs) -> Vec<CompletionCandidate> {
-    let mut rules: Vec<_> = rules::ALL.iter().map(|it| it.rule).collect();
+    let mut rules: Vec<_> = rules::BUILT_IN.iter().collect();
     rules.sort_by_key(|it| !context.found_here.contains(&it.id));
     rules
         .into_iter()

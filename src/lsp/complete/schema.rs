@@ -181,7 +181,7 @@ fn keys(
     };
 
     if schema.get("propertyNames").is_some() {
-        let all = rules::ALL.iter().map(|it| it.rule);
+        let all = rules::BUILT_IN.iter();
         let all = all.filter(|it| !present.iter().any(|own| own == it.id));
         let level = &schema["additionalProperties"];
         return all.map(|it| key(it.id, level).detail(it.summary).rule(it.id)).collect();

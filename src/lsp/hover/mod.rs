@@ -140,7 +140,7 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
         return None;
     }
 
-    let entry = rules::find(text.get(start..end)?)?;
+    let entry = rules::lookup(text.get(start..end)?)?;
     Some((
         entry.readable_page(),
         Span::new(swarm_plan_core::source::SourceId::default(), start, end),

@@ -32,7 +32,7 @@ pub(super) fn settings(text: &str, offset: usize) -> Option<(String, Span)> {
     }
 
     let is_rules = path.len() > 1 && path[path.len() - 2] == "rules";
-    if is_rules && let Some(entry) = path.last().and_then(|it| rules::find(it)) {
+    if is_rules && let Some(entry) = path.last().and_then(|it| rules::lookup(it)) {
         return Some((entry.readable_page(), span));
     }
 

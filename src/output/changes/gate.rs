@@ -303,7 +303,8 @@ fn add(concern: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
         }
 
         let mut finding = Finding::new(finding);
-        finding.harm = concern.harm();
+        finding.harm = concern.harm;
+        finding.stops = concern.stops;
         finding.listing = Some(ListingFacts { is_new: true, ..ListingFacts::default() });
         let (finding, mark) = FindingMetadata::split(finding);
         findings.push(finding);

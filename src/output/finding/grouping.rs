@@ -39,7 +39,7 @@ impl Remedy {
 }
 
 fn has_one_remedy(rule: Option<&str>) -> bool {
-    rule.is_some_and(|it| rules::traits(it).has_one_remedy)
+    rule.is_some_and(|it| rules::definition(it).has_one_remedy)
 }
 
 /// Groups items by their keys, in order of first appearance. Each group is its first item and the rest.

@@ -137,7 +137,7 @@ impl FindingFrame {
         let fits = indent + location.chars().count() + 2 + label.len() + id.len() <= self.width;
         let gap = if fits { "  ".to_owned() } else { format!("\n{:indent$}", "") };
 
-        let entry = if out.supports_hyperlinks() { rules::find(id) } else { None };
+        let entry = if out.supports_hyperlinks() { rules::lookup(id) } else { None };
         let id = entry.map_or_else(|| escaped(id).into_owned(), |it| hyperlink(&it.address(), id));
         Style::Dim.write_line(&(gap + label + &id), out)
     }

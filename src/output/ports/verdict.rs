@@ -91,7 +91,7 @@ pub(super) fn risks(ports: &SwarmPorts) -> Vec<String> {
     match findings[..] {
         [] => {}
         [only] => {
-            let reason = rules::find(only.rule).map_or(only.rule, |it| it.rule.summary);
+            let reason = rules::lookup(only.rule).map_or(only.rule, |it| it.summary);
             risks.push(format!("published port {ports} of {} is a security risk: {reason} (run `swarm-plan check` for the fix)", only.service));
         }
         _ => risks.push(format!(

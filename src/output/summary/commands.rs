@@ -54,7 +54,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
 
     if !report.options.shows_all {
         commands.truncate(1);
-    } else if let Some(worst) = report.ranked().iter().find(|it| rules::find(it.rule).is_some()) {
+    } else if let Some(worst) = report.ranked().iter().find(|it| rules::lookup(it.rule).is_some()) {
         offer(format!("swarm-plan rules {}", worst.rule), "for an explanation");
     }
     commands

@@ -44,19 +44,18 @@ use swarm_plan_core::stack::loader::{ComposeForm, Likelihood};
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "compose-output-refused",
     summary: "Docker rejects the output of `docker compose config`",
     group: Group::Compose,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_DEPLOY };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let outputs = &stack.tool.compose_output;

@@ -41,20 +41,19 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::files::config_path;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-target-root",
     summary: "config has no target path",
     group: Group::Compose,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
     covered_by: &[crate::rules::references::config_path_not_read::RULE.id],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for config in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {

@@ -36,20 +36,18 @@ use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-name-deprecated",
     summary: "`external.name` is deprecated",
     group: Group::Compose,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Problem(check),
     mark: Mark::Deprecated,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::ExternalNameDeprecated { object } = &problem.fact else { return };

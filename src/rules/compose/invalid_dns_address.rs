@@ -36,7 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use std::net::IpAddr;
 
 pub(crate) const RULE: Rule = Rule {
@@ -44,12 +44,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "`dns` is not an IP address",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for server in known_items(service.dns.iter().flatten()) {

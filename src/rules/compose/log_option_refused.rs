@@ -54,7 +54,7 @@ use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{closed_list, described, running};
 
@@ -63,13 +63,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "logging driver rejects an option",
     group: Group::Compose,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Placement(check_versions)]),
-    ..Rule::USUAL
+    can_be_info: true,
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// The options that add attributes to each message.
 const ATTRIBUTES: &str = "env env-regex labels labels-regex tag";

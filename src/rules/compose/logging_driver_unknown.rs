@@ -45,7 +45,7 @@ use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{closed_list, described, running};
 
@@ -54,12 +54,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "logging driver is unknown",
     group: Group::Compose,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Placement(check_removed)]),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 const KNOWN: &[&str] = &[
     "awslogs",

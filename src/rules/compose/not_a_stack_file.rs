@@ -35,19 +35,17 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{File, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-a-stack-file",
     summary: "file belongs to another application",
     group: Group::Compose,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Top-level keys, and the program whose files have all of them.
 const PROGRAMS: &[(&[&str], &str)] = &[

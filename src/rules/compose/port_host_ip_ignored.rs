@@ -43,20 +43,20 @@ use swarm_plan_core::stack::problem::Problem;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-host-ip-ignored",
     summary: "Swarm ignores the address of a published port",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Problem(check),
     mark: Mark::Unnecessary,
-    ..Rule::USUAL
+    can_be_info: true,
+    needs_visitors: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::OPENS };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::PortAddressIgnored { address, .. } = &problem.fact else { return };

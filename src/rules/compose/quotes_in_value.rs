@@ -46,7 +46,7 @@ use crate::models::words::code;
 use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::{Severity, with_caveat};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,12 +54,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "quotes become a part of the value",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 const REMOVE: &str = "remove the quotes";
 const CHANGES_SECRET: &str = "Removing the quotes changes the secret, so its other users need the new one. Keep them \

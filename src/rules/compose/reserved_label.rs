@@ -40,19 +40,17 @@ use swarm_plan_core::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "reserved-label",
     summary: "`docker stack deploy` replaces the value of a label",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let deployed = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);

@@ -39,20 +39,19 @@ use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-key",
     summary: "`restart` is used instead of `deploy.restart_policy`",
     group: Group::Compose,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Problem(check),
     covered_by: &[super::restart_conflict::RULE.id],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     match &problem.fact {

@@ -39,19 +39,18 @@ use crate::models::services::named;
 use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-capability",
     summary: "capability does not exist",
     group: Group::Compose,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for capability in service.cap_add.iter().chain(&service.cap_drop) {

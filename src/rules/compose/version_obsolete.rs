@@ -33,20 +33,19 @@ use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "version-obsolete",
     summary: "`version` is obsolete",
     group: Group::Compose,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for file in &stack.files {

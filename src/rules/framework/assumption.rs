@@ -4,7 +4,7 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{Stops, Traits};
+use crate::rules::framework::rule::{Group, Rule, Stops};
 
 /// Something that a finding rests on, and that the files do not prove.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,17 +51,6 @@ pub(crate) enum Assumption {
     UnreadLinesDoNotMatter,
 }
 
-/// What the level of a finding depends on in its rule.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct SeverityFactors {
-    pub traits: Traits,
-    /// The level that the rule has without settings.
-    pub usual: Severity,
-    /// Whether the rule reports that something is missing.
-    pub is_of_absence: bool,
-    pub is_of_secrets: bool,
-}
-
 /// Whether a finding is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FindingVisibility {
@@ -80,7 +69,7 @@ impl Assumption {
     }
 
     /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
-    fn limit(&self, finding: &Finding, rule: Option<SeverityFactors>) -> Option<Severity> {
+    fn limit(&self, finding: &Finding, rule: Option<&Rule>) -> Option<Severity> {
         match self {
             Self::MoreNodes(_)
             | Self::Possible
@@ -88,9 +77,7 @@ impl Assumption {
             | Self::Reachable
             | Self::NotInOtherFiles(_) => Some(Severity::Info),
             // The less of a stack we can read, the more it matters to say that an edit was not checked.
-            Self::UnreadLinesDoNotMatter
-                if rule.is_some_and(|it| it.traits.reports_unchecked_edits) =>
-            {
+            Self::UnreadLinesDoNotMatter if rule.is_some_and(|it| it.reports_unchecked_edits) => {
                 Some(Severity::Warning)
             }
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
@@ -99,9 +86,9 @@ impl Assumption {
                 // No other file takes a secret back, and one rarely closes a page or undoes what a change does.
                 let can_be_repaired = finding.severity == Severity::Error
                     && finding.origin != FindingOrigin::Change
-                    && !rule.is_of_secrets
-                    && !rule.traits.needs_visitors;
-                (!rule.is_of_absence && !can_be_repaired).then_some(Severity::Warning)
+                    && rule.group != Group::Secrets
+                    && !rule.needs_visitors;
+                (!rule.reports_absence() && !can_be_repaired).then_some(Severity::Warning)
             }
             _ => Some(Severity::Warning),
         }
@@ -204,14 +191,14 @@ impl Assumption {
 /// settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
     finding: &mut Finding,
-    rule: Option<SeverityFactors>,
+    rule: Option<&Rule>,
     configured: impl Fn(Severity, Severity) -> Option<Severity>,
 ) -> FindingVisibility {
-    let mut usual = rule.map_or(finding.severity, |it| it.usual);
-    let traits = rule.map_or(Traits::STOPS_NOTHING, |it| it.traits);
-    finding.harm = traits.harm;
+    let mut usual = rule.map_or(finding.severity, |it| it.severity);
+    let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
+    finding.harm = impact;
     // Only a milder case has a lower level so far. One that is less certain has an assumption.
-    let stops = if finding.severity < usual { Stops::Nothing } else { traits.stops };
+    let stops = if finding.severity < usual { Stops::Nothing } else { impact.stops() };
     finding.stops = finding.stated_stops.unwrap_or(stops);
 
     // Each assumption either limits the level or hides the finding.

@@ -6,11 +6,10 @@ use std::sync::Arc;
 use rustc_hash::FxHashMap;
 
 use crate::deploy_tools::command::SwarmSelection;
-use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::found::{self, Found, MOST, Unlisted, place};
+use crate::rules::framework::found::{self, MOST, Unlisted, place};
 use crate::rules::framework::shared_cause;
 
 /// The maximum number of related locations that a finding collects when duplicates are merged.
@@ -48,19 +47,6 @@ impl CollectedFindings {
     pub(crate) fn into_vec(mut self) -> Vec<Finding> {
         self.listed.append(&mut self.unlisted);
         self.listed
-    }
-
-    /// Runs `work`, and adds its findings to the released type, at the levels that no settings have changed.
-    pub(crate) fn fill(found: &mut Found, work: impl FnOnce(&mut Self)) {
-        let mut collected = Self::default();
-        work(&mut collected);
-        for mut finding in collected.into_vec() {
-            decide(&mut finding, None, |_, level| Some(level));
-            match finding.unlisted {
-                Some(_) => found.unlisted_mut().push(finding.as_unlisted()),
-                None => found.listed_mut().push(finding.diagnostic),
-            }
-        }
     }
 }
 

@@ -13,7 +13,7 @@ use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::copies::{CopyKeys, InFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, docker_note};
 use crate::rules::framework::identity::FindingIdentity;
-use crate::rules::framework::rule::{Impact, Stops};
+use crate::rules::framework::rule::{Impact, RuleImpact, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
 
 /// A finding of a rule. Its rule and its identities tell it from others, and no code depends on its wording.
@@ -34,7 +34,7 @@ pub(crate) struct Finding {
     /// What does not work if it holds.
     pub stops: Stops,
     /// What it costs if it stops nothing.
-    pub harm: Impact,
+    pub harm: RuleImpact,
     pub origin: FindingOrigin,
     /// The full name of the service whose removal causes it. All findings with one such cause become one.
     pub removed_service: Option<String>,
@@ -125,7 +125,7 @@ impl Finding {
             assumptions: Vec::new(),
             stated_stops: None,
             stops: Stops::Nothing,
-            harm: Impact::Other,
+            harm: RuleImpact::Minor,
             origin: FindingOrigin::State,
             removed_service: None,
             shared_cause: None,
@@ -214,7 +214,7 @@ impl Finding {
 
     /// Returns how bad it is, for the order of a report.
     pub(crate) fn harm(&self) -> Impact {
-        self.stops.harm().unwrap_or(self.harm)
+        self.harm.of_finding(self.stops)
     }
 
     /// Returns the conflict between stacks that it is about, if any.

@@ -14,6 +14,6 @@ pub mod found;
 pub(crate) mod identity;
 pub(crate) mod invisible;
 pub(crate) mod paths;
-pub mod rule;
+pub(crate) mod rule;
 pub(crate) mod shared_cause;
 pub mod suppression;

@@ -11,7 +11,9 @@ use swarm_plan_core::yaml::Comment;
 
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::found::{self, Found, Unlisted};
+use crate::rules::framework::found::{self, Unlisted};
+
+pub use crate::compat::found::apply;
 
 /// A suppression comment.
 #[derive(Clone, Debug)]
@@ -202,23 +204,7 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// Removes and returns the findings that the directives silence, and marks the rule names that were
-/// used.
-pub fn apply(
-    directives: &mut [Directive],
-    line_of: impl Fn(Span) -> usize,
-    found: &mut Found,
-) -> Vec<Silenced> {
-    let listed = std::mem::take(found.listed_mut());
-    let (mut silenced, listed) = split(directives, &line_of, listed, |it| (it.rule, it.span));
-    let unlisted = std::mem::take(found.unlisted_mut());
-    let (counted, unlisted) = split(directives, &line_of, unlisted, |it| (it.rule, it.span));
-    *found = Found::new(listed, unlisted);
-    silenced.extend(summaries(counted));
-    silenced.into_iter().map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
-}
-
-/// Like [`apply`], for the findings of an analysis.
+/// Removes and returns the findings that the directives silence, and marks the rule names that were used.
 pub(crate) fn silence(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
@@ -238,7 +224,7 @@ pub(crate) fn silence(
 
 /// Splits findings into those that the directives silence, each with the explanation, and the others. `place`
 /// returns the rule and the span of a finding.
-fn split<T>(
+pub(crate) fn split<T>(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
     mut findings: Vec<T>,
@@ -268,7 +254,9 @@ fn split<T>(
 }
 
 /// Returns one summary of the silenced findings for each rule and file, with the explanation for the first.
-fn summaries(counted: Vec<(Unlisted, Span)>) -> impl Iterator<Item = (Diagnostic, Span)> {
+pub(crate) fn summaries(
+    counted: Vec<(Unlisted, Span)>,
+) -> impl Iterator<Item = (Diagnostic, Span)> {
     let mut reasons: FxHashMap<(&str, SourceId), Span> = FxHashMap::default();
     for (finding, reason) in &counted {
         reasons.entry((finding.rule, finding.span.source)).or_insert(*reason);

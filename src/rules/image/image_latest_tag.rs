@@ -63,7 +63,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{image, is_official, known, reference};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::built::is_built;
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,16 +71,15 @@ pub(crate) const RULE: Rule = Rule {
     summary: "image has no version, or the tag `latest`",
     group: Group::Image,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
     formerly: &["image-without-tag"],
     covered_by: &[super::image_latest_absent::RULE.id],
     is_of_absence: true,
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_rise_to: Some(Severity::Warning),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };

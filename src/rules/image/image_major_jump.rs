@@ -81,7 +81,7 @@ use crate::models::mounts::data_mount;
 use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::shared::data::{chosen_directory, data_writer, gets_same_data, major_jump};
 
@@ -90,12 +90,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "database cannot read the data of its old version",
     group: Group::Image,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_TASKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {

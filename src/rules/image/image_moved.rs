@@ -46,7 +46,7 @@ use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 use crate::rules::shared::built::is_built;
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,14 +54,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "image has moved or was withdrawn",
     group: Group::Image,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
     mark: Mark::Deprecated,
-    ..Rule::USUAL
+    can_be_info: true,
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, needs_registry: true, ..Traits::STOPS_NOTHING };
 
 /// Repositories that can no longer be pulled in any version, each with a maintained fork.
 const WITHDRAWN: [(&str, &str); 4] = [

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 /// Base distributions. In a tag, `alpine3.20` is the version of the distribution, not of the
 /// program.
@@ -45,12 +45,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "image tag changes with each release",
     group: Group::Image,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };

@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 /// Registries whose images are usually public.
 pub(super) const PUBLIC: &[&str] = &[
@@ -58,13 +58,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "nodes might need credentials for the registry",
     group: Group::Image,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Service(check),
     covered_by: &[super::registry_login_not_forwarded::RULE.id],
-    ..Rule::USUAL
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };

@@ -48,7 +48,7 @@ use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::image::registry_login_needed::PUBLIC;
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,13 +56,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "deploy does not give the nodes the registry credentials",
     group: Group::Image,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, needs_registry: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let deploy = &stack.images.deploy;

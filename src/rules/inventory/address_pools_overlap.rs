@@ -42,7 +42,7 @@ use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::inventory_facts::node_in;
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,12 +50,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "address pool is already in use",
     group: Group::Inventory,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The default address pool of a swarm. It contains most private networks, so overlaps with it are
 /// checked separately.

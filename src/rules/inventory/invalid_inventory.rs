@@ -31,19 +31,18 @@ use swarm_plan_core::sentence::Sentence;
 
 use crate::models::words::{code, did_you_mean, listed};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "invalid-inventory",
     summary: "inventory contains an error",
     group: Group::Inventory,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Inventory(check),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
 /// A right inventory, to show next to one that is not understood.
 pub(crate) const EXAMPLE: [&str; 4] = [

@@ -47,19 +47,17 @@ use swarm_plan_core::cluster::{Kind, Problem};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "inventory-drift",
     summary: "inventory differs from the running swarm",
     group: Group::Inventory,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Inventory(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Kind::Drift(drift) = &problem.kind else { return };

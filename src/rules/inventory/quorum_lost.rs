@@ -32,7 +32,7 @@
 use swarm_plan_core::plan::{Cause, Quorum};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -40,12 +40,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "managers have no quorum",
     group: Group::Inventory,
     severity: Severity::of(Cause::NoQuorum),
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let quorum = Quorum::of(deployment.cluster);

@@ -67,7 +67,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::amounts::nodes_named;
 use crate::rules::shared::inventory_facts::published_places;
 
@@ -76,12 +76,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "firewall blocks a port that the swarm needs",
     group: Group::Inventory,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if deployment.cluster.nodes.iter().all(|it| it.firewall.is_none()) {

@@ -32,7 +32,7 @@
 //! swarm](https://docs.docker.com/engine/swarm/admin_guide/).
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::inventory_facts::{managers, more_managers};
 
 pub(crate) const RULE: Rule = Rule {
@@ -40,12 +40,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "swarm has only 1 manager",
     group: Group::Inventory,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);

@@ -50,7 +50,7 @@ use swarm_plan_core::value::constraint::{Address, Role};
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::shared::inventory_facts::data_path_port;
 
@@ -59,12 +59,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "port of the swarm is open to everyone",
     group: Group::Inventory,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     for node in &deployment.cluster.nodes {

@@ -71,24 +71,23 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::{code, together};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity, Spot};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "alias-conflict",
     summary: "2 services have the same name on a network",
     group: Group::Network,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Stack(at_calls),
         Check::Stack(in_stack),
         Check::Stack(elsewhere),
     ]),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_rise_to: Some(Severity::Warning),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_rise_to: Some(Severity::Warning), ..Traits::BREAKS };
 
 /// The maximum number of further calls that a finding points at.
 const MAX_OTHER_CALLS: usize = 5;

@@ -43,19 +43,19 @@ use crate::models::calls::config::{ProxyConfigFile, config_files};
 use crate::models::services::{published_at, variable};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-admin-published",
     summary: "admin API of Caddy is published",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    needs_visitors: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::OPENS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.ports.is_empty() {

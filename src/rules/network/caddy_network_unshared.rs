@@ -57,7 +57,7 @@ use crate::models::services::{named, networks, variable};
 use crate::models::words::listed;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::caddy::{is_label, proxies};
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,13 +65,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Caddy and the service do not share a network",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     is_of_absence: true,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let labels = || service.deploy.iter().flat_map(|it| &it.labels);

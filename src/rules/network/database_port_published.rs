@@ -51,23 +51,23 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{command_line, host_port, known, published_at};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-port-published",
     summary: "database port is published",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
     covered_by: &[
         crate::rules::compose::port_host_ip_ignored::RULE.id,
         crate::rules::security::database_without_password::RULE.id,
     ],
-    ..Rule::USUAL
+    can_be_info: true,
+    needs_visitors: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::OPENS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for port in &service.ports {

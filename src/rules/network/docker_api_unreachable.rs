@@ -57,20 +57,19 @@ use crate::models::services::{command_line, named, program};
 use crate::models::traefik::{TraefikProxy, proxy_of};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-unreachable",
     summary: "address does not lead to the Docker API",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Error),
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Error), needs_all_files: true, ..Traits::BREAKS };
 
 /// The port on which managers listen for the other nodes.
 const CLUSTER_PORT: u16 = 2377;

@@ -41,19 +41,18 @@ use swarm_plan_core::stack::{Network, Stack};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-network-options",
     summary: "external network has options",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {

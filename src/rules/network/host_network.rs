@@ -42,19 +42,17 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::network;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-network",
     summary: "service uses the network of its node",
     group: Group::Network,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for attached in &service.networks {

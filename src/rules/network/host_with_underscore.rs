@@ -47,19 +47,17 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{image, named};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-with-underscore",
     summary: "application rejects a host name with an underscore",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_strict = image(service).is_some_and(|it| has_role(&it.value, Role::StrictClient));

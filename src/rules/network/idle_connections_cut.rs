@@ -40,19 +40,18 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, known, may_skip_virtual_ip};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "idle-connections-cut",
     summary: "idle connections break after 15m",
     group: Group::Network,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service) else { return };

@@ -42,7 +42,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// The Engine's built-in drivers that work only within one node.
 const LOCAL: &[&str] = &["bridge", "host", "ipvlan", "macvlan", "none", "null"];
@@ -52,12 +52,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "network driver does not work across nodes",
     group: Group::Network,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let used = users(stack);

@@ -43,19 +43,19 @@ use crate::models::services::users;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-not-encrypted",
     summary: "network traffic between nodes is not encrypted",
     group: Group::Network,
     severity: Severity::Info,
+    impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 fn check(stack: &Stack, found: &mut Findings) {
     if stack.surroundings.nodes.are_several() != HoldsOnNodes::Yes {

@@ -54,7 +54,7 @@ use crate::models::words::{code, listed};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,14 +62,14 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service cannot reach a service on a different network",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[called_service_removed::RULE.id, nginx_upstream_unresolved::RULE.id],
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_be_info: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {

@@ -48,7 +48,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{named, published_at};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::node_agent::speaks_for_node;
@@ -58,12 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "any node answers for the agent of a node",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));

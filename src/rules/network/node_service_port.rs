@@ -44,7 +44,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 const SSH_PORT: u32 = 22;
 const DNS_PORT: u32 = 53;
@@ -58,12 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "published port is often used by the nodes themselves",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// The first release in which the routing mesh cannot take a port that a program on the node has.
 const BINDS_HOST_PORT: Version = Version(29, 8, 0);

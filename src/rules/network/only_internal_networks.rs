@@ -52,20 +52,18 @@ use crate::models::calls::{CallSource, HostResolution, ServiceCall};
 use crate::models::services::{command_line, has_unknown_network, host_port, named, published_at};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "only-internal-networks",
     summary: "service has no path to or from the outside",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     is_of_absence: true,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 const HELP: &str = "add the service to a network without `internal: true`";
 

@@ -62,7 +62,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::together;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,12 +70,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Traefik route will no longer be reachable",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();

@@ -55,7 +55,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::{report, report_further_routers};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,13 +63,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Traefik does not have the entry point",
     group: Group::Network,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Stack(|stack, found| report(FaultTopic::EntryPoint, stack, found)),
         Check::Change(report_further_routers),
     ]),
-    ..Rule::USUAL
+    is_of_repository: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { is_of_repository: true, needs_all_files: true, ..Traits::BREAKS };

@@ -47,7 +47,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,9 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service has labels for both providers of Traefik",
     group: Group::Network,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, found| report(FaultTopic::MixedLabels, stack, found)),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;

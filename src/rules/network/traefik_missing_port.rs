@@ -38,7 +38,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -46,10 +46,9 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Traefik does not know the port of the service",
     group: Group::Network,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, found| report(FaultTopic::NoPort, stack, found)),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, needs_all_files: true, ..Traits::BREAKS };

@@ -59,7 +59,7 @@
 //! Measured with Traefik 2.11.2 and 3.7.1.
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::unconfirmed::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,9 +67,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Traefik might not have a name that the change starts to use",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(|diff, deployment, found| report(diff, deployment.stack, found)),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };

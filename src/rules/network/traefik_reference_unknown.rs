@@ -52,7 +52,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,14 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "router uses what Traefik does not have",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, found| report(FaultTopic::Reference, stack, found)),
-    ..Rule::USUAL
-};
-
-pub(crate) const TRAITS: Traits = Traits {
     suggests_spelling: true,
     needs_all_files: true,
     can_rise_to: Some(Severity::Error),
-    ..Traits::BREAKS
+    ..Rule::DEFAULT
 };

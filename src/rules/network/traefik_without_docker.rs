@@ -63,20 +63,19 @@ use crate::models::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
 use crate::models::words::listed;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact, Stops};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-docker",
     summary: "Traefik cannot connect to Docker",
     group: Group::Network,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     covered_by: &[super::traefik_provider_mismatch::RULE.id],
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
 const SOCKET: &str = "/var/run/docker.sock";
 

@@ -39,7 +39,7 @@ use crate::models::services::has_unknown_variable;
 use crate::models::traefik::{OptionsSyntax, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};
 
 pub(crate) const RULE: Rule = Rule {
@@ -47,12 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "health check of Traefik needs the option `ping`",
     group: Group::Network,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
 /// The port of the entry point that Traefik opens for its own pages.
 const OWN_PORT: u16 = 8080;

@@ -71,7 +71,7 @@ use crate::models::traefik::{TraefikNode, labels_of};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::node_agent::speaks_for_node;
 
 pub(crate) const RULE: Rule = Rule {
@@ -79,13 +79,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "caller needs single tasks, but gets one virtual address",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Stack(check), Check::Service(check_labels)]),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls() {

@@ -39,19 +39,18 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-pins-to-one-node",
     summary: "placement constraint allows only 1 node",
     group: Group::Placement,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if stack.surroundings.nodes.are_several() == HoldsOnNodes::No {

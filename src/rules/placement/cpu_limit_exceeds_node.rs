@@ -49,7 +49,7 @@ use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::shared::amounts::nodes_named;
 
@@ -58,12 +58,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "CPU limit is higher than the number of CPUs of a node",
     group: Group::Placement,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The nodes of a service that have fewer CPUs than its limit. Amounts are in billionths of a CPU.
 struct SmallNodes<'a> {

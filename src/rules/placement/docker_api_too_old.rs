@@ -62,7 +62,7 @@ use crate::models::services::{has_unknown_variable, head, known, named};
 use crate::models::traefik::options;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{self, described};
 use crate::rules::shared::inventory_facts::managers;
@@ -72,13 +72,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "application requests an API version that Docker rejects",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check_without_nodes), Check::Placement(check)]),
     formerly: &["traefik-too-old"],
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// Releases of Docker, the newest first, each with the oldest version of the API that it accepts by default.
 const OLDEST_API: [(Version, Version); 3] = [

@@ -61,7 +61,7 @@ use crate::models::services::head;
 use crate::models::words::{code, listed};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::eligible;
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,12 +69,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Docker on a node is too old for the service",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Placement(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The first version whose scheduler does not hang if nested preferences leave no node.
 const PLACES_NESTED: Version = Version(28, 3, 0);

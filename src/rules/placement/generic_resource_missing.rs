@@ -49,7 +49,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::words::{code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::{
     Obstacle, eligible, is_blocked_by, missing_generic_resources,
 };
@@ -59,12 +59,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "no node has the reserved resource",
     group: Group::Placement,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     if !is_blocked_by(service, deployment, Obstacle::MissingGenericResource) {

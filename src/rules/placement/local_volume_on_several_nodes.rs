@@ -55,7 +55,7 @@ use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::amounts::nodes_named;
 
@@ -64,13 +64,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "several nodes can run a task with a local volume",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Placement(check),
     covered_by: &[crate::rules::storage::volume_shared_by_services::RULE.id],
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // `local-volume-unpinned` reports services without a constraint.

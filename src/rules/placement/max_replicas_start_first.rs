@@ -52,7 +52,7 @@ use crate::models::services::{named, replicas, start_first};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::updating::report_blocked;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,12 +60,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "update with `start-first` exceeds `max_replicas_per_node`",
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Cluster(check), Check::Service(on_assumed_nodes)]),
-    ..Rule::USUAL
+    is_in_plan: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let is_meant = |service: &Named<Service>| {

@@ -56,8 +56,8 @@ use crate::models::services::{
 };
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::framework::rule::{SimulationView, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule};
+use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::shared::amounts::count;
 
@@ -66,12 +66,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "fewer tasks run than `min-available` requires",
     group: Group::Placement,
     severity: Severity::of(Cause::Policy),
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    depends_on_capacity: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if !deployment.policy.min_available.is_empty()

@@ -53,7 +53,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::inventory_facts::real_name;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,12 +61,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "network sends larger packets than the nodes accept",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The driver option for the MTU. It specifies the MTU of the nodes' network, not of the overlay.
 const MTU_OPTION: &str = "com.docker.network.driver.mtu";

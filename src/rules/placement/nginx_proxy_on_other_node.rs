@@ -57,7 +57,7 @@ use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Deployment;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::eligible;
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,12 +65,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service on another node is not seen by nginx-proxy",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Placement(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {

@@ -50,7 +50,7 @@ use crate::models::services::{has_one_node, head};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, RuleImpact};
 use crate::rules::placement::unknown::has_unknown_placement;
 use rustc_hash::FxHashSet;
 
@@ -59,12 +59,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "remaining nodes cannot run all tasks if one node fails",
     group: Group::Placement,
     severity: Severity::Warning,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if let Some(plan) = found.simulation.and_then(SimulationView::plan) {

@@ -41,7 +41,7 @@ use crate::models::services::{host_port, image, may_be_global};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::node_agent::node_mounts;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,12 +49,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "agent for every node runs on some of them",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 /// Directories with the logs of a node.
 const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];

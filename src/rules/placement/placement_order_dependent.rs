@@ -70,7 +70,7 @@ use swarm_plan_core::plan::Cause;
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::amounts::count;
 
 pub(crate) const RULE: Rule = Rule {
@@ -78,12 +78,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "order of the deploy decides whether all tasks can run",
     group: Group::Placement,
     severity: Severity::of(Cause::OrderMatters),
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(simulation) = found.simulation else { return };

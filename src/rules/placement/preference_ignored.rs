@@ -44,20 +44,19 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "preference-ignored",
     summary: "placement preference has no effect",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
     mark: Mark::Unnecessary,
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::field::known_items;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::label_in_other_case;
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,13 +57,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "no node has the label of a placement preference",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Placement(check),
     covered_by: &[super::preference_ignored::RULE.id],
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
 
 pub(crate) const RULE: Rule = Rule {
@@ -51,12 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "no node is large enough for the reservation",
     group: Group::Placement,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     if !is_blocked_by(service, deployment, Obstacle::OversizedReservation) {

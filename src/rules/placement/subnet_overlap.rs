@@ -63,7 +63,7 @@ use swarm_plan_core::stack::neighbors::Tie;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::inventory_facts::{node_in, real_name};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,12 +71,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "subnet is already in use",
     group: Group::Placement,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 const HELP: &str = "use a different subnet, or remove it and let Swarm choose one";
 

@@ -67,7 +67,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::amounts::count;
 use crate::rules::shared::inventory_facts::real_name;
 
@@ -76,12 +76,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "network does not have enough addresses",
     group: Group::Placement,
     severity: Severity::of(Cause::NoAddresses),
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Stack(check_on_any_swarm), Check::Cluster(check)]),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Reports the subnets that are too small for the fewest addresses that their services can need.
 fn check_on_any_swarm(stack: &Stack, found: &mut Findings) {

@@ -59,8 +59,8 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::framework::rule::{SimulationView, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule};
+use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use rustc_hash::FxHashSet;
 
@@ -69,12 +69,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "stack does not survive a failure that `survive` names",
     group: Group::Placement,
     severity: Severity::of(Cause::Policy),
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    depends_on_capacity: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if !deployment.policy.survive.is_empty()

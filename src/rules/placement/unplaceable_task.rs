@@ -55,7 +55,7 @@ use swarm_plan_core::stack::model::{Port, Resource};
 use crate::models::words::{code, listed, tried_orders};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource,
@@ -68,17 +68,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "no node can run a task",
     group: Group::Placement,
     severity: Severity::of(Cause::Pending),
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
     covered_by: &[super::reservation_exceeds_node::RULE.id],
-    ..Rule::USUAL
-};
-
-pub(crate) const TRAITS: Traits = Traits {
     can_be_info: true,
     is_of_pending: true,
     depends_on_capacity: true,
-    ..Traits::STOPS_TASKS
+    ..Rule::DEFAULT
 };
 
 /// The maximum number of distinct reasons that a finding lists.

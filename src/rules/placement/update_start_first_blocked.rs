@@ -48,7 +48,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::rollout::host_port_start_first;
 
@@ -57,12 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "update with `start-first` cannot finish",
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    depends_on_capacity: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     // `host-port-start-first` already reports the cases that need no inventory.

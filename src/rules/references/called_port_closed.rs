@@ -71,20 +71,19 @@ use crate::models::services::{networks, services_key};
 use crate::models::subject::FindingSubject;
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-port-closed",
     summary: "change closes a published port that is still called",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_planned: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let stack = deployment.stack;

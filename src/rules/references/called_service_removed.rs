@@ -75,20 +75,19 @@ use crate::models::calls::{AddressRole, ServiceCall, incoming};
 use crate::models::services::services_key;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-service-removed",
     summary: "change removes a service that another still calls",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { needs_all_files: true, can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     check_stopped(diff, deployment.stack, found);

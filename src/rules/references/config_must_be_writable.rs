@@ -47,7 +47,7 @@ use crate::models::files::{config_path, secret_path};
 use crate::models::services::image;
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,12 +55,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "application writes into its config",
     group: Group::References,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

@@ -59,22 +59,19 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{
-    Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
-};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact, Stops};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-input-missing",
     summary: "deploy needs something that the change removes",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Error),
+    is_of_repository: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Error), is_of_repository: true, ..Traits::BREAKS };
 
 fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();

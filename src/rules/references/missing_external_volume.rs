@@ -51,19 +51,18 @@ use swarm_plan_core::stack::problem::{Object, Problem};
 
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-external-volume",
     summary: "external volume is not in the inventory",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Problem(check),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::ExternalMissing { object: Object::Volume, name, known, scope: _ } = &problem.fact

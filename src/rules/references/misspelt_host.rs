@@ -47,24 +47,24 @@ use crate::models::words::{code, guess, typos};
 use crate::rules::advice::for_call;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "misspelt-host",
     summary: "host name is similar to the name of a service",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[
         super::called_service_removed::RULE.id,
         super::nginx_upstream_unresolved::RULE.id,
     ],
-    ..Rule::USUAL
+    can_be_info: true,
+    suggests_spelling: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
 /// The minimum length of a name that is checked for typos. Shorter names often differ in one letter
 /// by chance.

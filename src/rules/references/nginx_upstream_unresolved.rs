@@ -76,20 +76,18 @@ use crate::models::services::{command_line, image, named, replicas};
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, for_call};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-unresolved",
     summary: "upstream does not resolve, so nginx does not start",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     is_of_absence: true,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The words of a finding that depend on the proxy.
 struct Wording {

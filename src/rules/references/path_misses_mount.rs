@@ -48,20 +48,19 @@ use crate::models::mounts::{bind_source, ending, holds};
 use crate::models::services::{command_line, named};
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "path-misses-mount",
     summary: "path narrowly misses the mount that it means",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[super::secret_file_path_mismatch::RULE.id],
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 /// Directories of which a container has its own, or which programs name in order to describe the node.
 const OF_SYSTEM: &[&str] = &[

@@ -61,19 +61,17 @@ use crate::models::words::path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-with-windows-lines",
     summary: "script has the line ends of Windows",
     group: Group::References,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Service(check_mark)]),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for reference in &service.configs {

@@ -45,24 +45,23 @@ use crate::models::calls::{AddressRole, HostResolution, TASKS};
 use crate::models::words::{code, guess, nearest};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "tasks-of-no-service",
     summary: "name with `tasks.` belongs to no service",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
     covered_by: &[
         super::called_service_removed::RULE.id,
         super::nginx_upstream_unresolved::RULE.id,
     ],
-    ..Rule::USUAL
+    suggests_spelling: true,
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
 const HELP: &str = "deploy that service with this stack\n\
      or use the name of another service\n\

@@ -48,14 +48,14 @@ use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-host",
     summary: "no service has the name of a host",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
     covered_by: &[
         super::called_service_removed::RULE.id,
@@ -63,14 +63,10 @@ pub(crate) const RULE: Rule = Rule {
         super::nginx_upstream_unresolved::RULE.id,
     ],
     is_of_absence: true,
-    ..Rule::USUAL
-};
-
-pub(crate) const TRAITS: Traits = Traits {
     can_be_info: true,
     needs_all_files: true,
     reports_subject_once: true,
-    ..Traits::BREAKS
+    ..Rule::DEFAULT
 };
 
 fn check(stack: &Stack, found: &mut Findings) {

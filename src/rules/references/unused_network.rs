@@ -38,7 +38,7 @@ use swarm_plan_core::stack::problem::Object;
 
 use crate::models::services::DEFAULT_NETWORK;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -46,14 +46,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "network is not used by any service",
     group: Group::References,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,
     is_of_absence: true,
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut used: Vec<&Text> =

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::problem::Object;
 
 use crate::models::mounts::drive;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,14 +54,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "volume is not used by any service",
     group: Group::References,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,
     is_of_absence: true,
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);

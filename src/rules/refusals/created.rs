@@ -28,11 +28,7 @@ pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
 
 /// Returns the kind of object that the running rule is about.
 fn object(found: &Findings) -> Object {
-    if found.rule() == table::MISSING_EXTERNAL_SECRET.rule.id {
-        Object::Secret
-    } else {
-        Object::Config
-    }
+    if found.rule() == table::MISSING_EXTERNAL_SECRET.id { Object::Secret } else { Object::Config }
 }
 
 fn name_in_swarm(object: &Named<FileObject>) -> &Text {

@@ -41,17 +41,17 @@ use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rules::framework::rule::{Findings, Group};
-use crate::rules::page::RulePageSource;
+use crate::rules::framework::rule::{Findings, Group, Rule, RulePageSource};
+
+use crate::rules;
 use crate::rules::refusals::foreign_file::ForeignFile;
 use crate::rules::refusals::indentation::OverindentedEntries;
-use crate::rules::{self, Entry};
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
 /// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
 pub fn is_refusal(rule: &str, severity: Severity) -> bool {
-    let is_in_table = |it: &Entry| matches!(it.page, RulePageSource::Section(_));
-    severity == Severity::Error && rules::find(rule).is_some_and(is_in_table)
+    let is_in_table = |it: &Rule| matches!(it.page, RulePageSource::Section(_));
+    severity == Severity::Error && rules::lookup(rule).is_some_and(is_in_table)
 }
 
 /// Whether Docker refuses a key that Compose understands.
@@ -96,17 +96,17 @@ struct ProblemReporter<'p, 'f, 's> {
 
 impl ProblemReporter<'_, '_, '_> {
     /// Reports a fixed message if `refusal` is the running rule.
-    fn emit(&mut self, refusal: &RefusalRule, message: &str, help: &str) {
+    fn emit(&mut self, refusal: &Rule, message: &str, help: &str) {
         self.emit_with(refusal, |_| words(message, help));
     }
 
     /// Calls `words` and reports its result, if any, when `refusal` is the running rule.
     fn emit_with<W: Into<Option<FindingWording>>>(
         &mut self,
-        refusal: &RefusalRule,
+        refusal: &Rule,
         words: impl FnOnce(&Findings) -> W,
     ) {
-        if self.found.rule() != refusal.rule.id {
+        if self.found.rule() != refusal.id {
             return;
         }
         let Some(words) = words(self.found).into() else { return };
@@ -216,8 +216,8 @@ mod tests {
 
     #[test]
     fn only_errors_of_the_table_are_refusals() {
-        assert!(is_refusal(UNKNOWN_KEY.rule.id, Severity::Error));
-        assert!(!is_refusal(UNKNOWN_KEY.rule.id, Severity::Warning));
+        assert!(is_refusal(UNKNOWN_KEY.id, Severity::Error));
+        assert!(!is_refusal(UNKNOWN_KEY.id, Severity::Warning));
         assert!(!is_refusal("unset-variable", Severity::Error));
     }
 }

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// Options that set the size of a heap or cache, each with its default unit in bytes.
 const OPTIONS: &[(&str, i64)] = &[
@@ -64,12 +64,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "heap or cache is larger than the memory limit",
     group: Group::Resources,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };

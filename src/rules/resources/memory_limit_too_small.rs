@@ -36,19 +36,17 @@ use swarm_plan_core::swarm::node::LEAST_MEMORY;
 
 use crate::models::services::may_be_on_windows;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-limit-too-small",
     summary: "memory limit is smaller than nodes accept",
     group: Group::Resources,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The smallest memory limit that a manager accepts, in bytes.
 const MANAGER: i64 = 4 << 20;

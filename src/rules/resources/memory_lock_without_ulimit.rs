@@ -45,19 +45,18 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution;
 use crate::models::services::{named, variable};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-lock-without-ulimit",
     summary: "Elasticsearch cannot lock its memory",
     group: Group::Resources,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// The variables that turn on the lock.
 const VARIABLES: &[&str] = &[

@@ -37,19 +37,19 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::head;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cpu-limit",
     summary: "service has no CPU limit",
     group: Group::Resources,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if service.cpu_limit().is_absent() {

@@ -57,20 +57,18 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, may_be_job};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limit",
     summary: "service has no memory limit, but most others have one",
     group: Group::Resources,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
     is_of_absence: true,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     if !most_have_limits(stack) {

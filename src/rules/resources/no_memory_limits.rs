@@ -34,7 +34,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 use crate::rules::resources::no_memory_limit::{has_limit, most_have_limits, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -42,12 +42,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "most services have no memory limit",
     group: Group::Resources,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     // `no-memory-limit` reports stacks in which most services have a limit.

@@ -85,7 +85,7 @@ use crate::models::services::{
 };
 use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
@@ -95,12 +95,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service restarts while its database is down",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
 
 /// Parts of commands that wait for another service.
 const WAITING: [&str; 7] =

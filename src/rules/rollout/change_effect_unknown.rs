@@ -69,7 +69,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::id;
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,13 +77,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "change can reach a stack, but its effect is not known",
     group: Group::Rollout,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Change(check),
-    ..Rule::USUAL
+    is_of_repository: true,
+    reports_unchecked_edits: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { is_of_repository: true, reports_unchecked_edits: true, ..Traits::STOPS_NOTHING };
 
 const BY_HAND: &str = "check by hand which services need it";
 

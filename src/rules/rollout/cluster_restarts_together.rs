@@ -54,7 +54,7 @@ use swarm_plan_core::plan::diff::Diff;
 
 use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::clusters;
 
@@ -63,12 +63,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "deploy takes half or more of a cluster down at the same time",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let outages = RestartedService::all(diff, deployment.stack)

@@ -77,7 +77,7 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
 
 pub(crate) const RULE: Rule = Rule {
@@ -85,12 +85,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "deploy keeps a pending task, which Swarm can then forget",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| keeps_version(it)) {

@@ -44,7 +44,7 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,12 +52,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "deploy waits for a task that ends",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     if !stack.tool.waits_for_tasks {

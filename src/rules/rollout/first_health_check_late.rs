@@ -46,19 +46,17 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-health-check-late",
     summary: "first health check runs after several minutes",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// The longest wait that is not reported, in nanoseconds.
 const MAX_WAIT: i64 = 120 * 1_000_000_000;

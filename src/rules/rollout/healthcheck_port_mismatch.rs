@@ -40,19 +40,19 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::CallSource;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-port-mismatch",
     summary: "health check uses a port that is not published",
     group: Group::Rollout,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let targets: Vec<u32> =

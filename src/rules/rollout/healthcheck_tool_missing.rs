@@ -46,7 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{command_line, head, image};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::health::HealthCommand;
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,12 +54,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "health check runs a command that is not in the image",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };

@@ -64,19 +64,18 @@ use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-overwritten",
     summary: "deploy overwrites a manually set image or drops its digest",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let facts = found.change();

@@ -45,19 +45,17 @@ use swarm_plan_core::plan::diff::{Diff, Remark};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "job-runs-again",
     summary: "each deploy runs the job again",
     group: Group::Rollout,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Change(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {

@@ -87,19 +87,18 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::models::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "manual-change-overwritten",
     summary: "deploy overwrites a change made with `docker service update`",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     // A step of the deploy that we cannot follow might have set these values.

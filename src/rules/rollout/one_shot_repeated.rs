@@ -45,7 +45,7 @@ use swarm_plan_core::swarm::lifetime::ending_word;
 use crate::models::services::{command_line, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::lifetime::{JobRecipe, awaited, is_called, policy};
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,12 +53,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Swarm restarts a command that has finished",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let awaited = awaited(stack);

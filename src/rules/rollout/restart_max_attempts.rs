@@ -50,7 +50,7 @@ use crate::models::services::may_be_job;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::lifetime;
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,13 +58,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Swarm stops restarting the service after some attempts",
     group: Group::Rollout,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_rise_to: Some(Severity::Warning),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
 
 /// The number of attempts that a service rarely uses up between two deploys.
 const MANY_ATTEMPTS: u64 = 10;

@@ -59,19 +59,17 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote};
 use crate::models::manual_change::{REPLICAS_PATH, overwritten};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "scale-overwritten",
     summary: "deploy overwrites the result of `docker service scale`",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Change(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     let facts = found.change();

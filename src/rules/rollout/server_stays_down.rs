@@ -55,7 +55,7 @@ use crate::models::services::{may_be_job, named};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::lifetime::{self, ended_server, policy, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,13 +63,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Swarm does not replace a server that exits with 0",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check_program), Check::Change(check_tasks)]),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_be_info: true, ..Traits::BREAKS };
 
 const USE_ANY: &str = "set `deploy.restart_policy.condition` to `any`";
 

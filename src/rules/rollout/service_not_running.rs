@@ -72,7 +72,7 @@ use crate::models::words::code;
 use crate::rules::advice::try_again;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {
@@ -80,16 +80,15 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service does not run, and this deploy does not fix it",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
     covered_by: &[
         super::deploy_over_pending_task::RULE.id,
         super::failing_version_deployed::RULE.id,
     ],
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// Why a service is down after the deploy. The errors of tasks are left out, because they can quote a secret.
 struct Trouble {

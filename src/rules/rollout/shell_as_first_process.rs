@@ -38,19 +38,18 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution::{ShellScript, commands, shell_script};
 use crate::models::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "shell-as-first-process",
     summary: "shell might not forward the stop signal to the application",
     group: Group::Rollout,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(ShellScript { text: script, is_first: true, .. }) = shell_script(service) else {

@@ -50,19 +50,17 @@ use crate::models::services::{network, networks};
 use crate::models::words::{code, together};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",
     summary: "deploy follows `docker stack rm` without waiting",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Stack(check), Check::Change(check_downtime)]),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// Reports that all services are down, also if the script waits.
 fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {

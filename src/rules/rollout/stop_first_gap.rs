@@ -38,19 +38,19 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, host_port, known, may_start_first, replicas};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-first-gap",
     summary: "published service is down during each update",
     group: Group::Rollout,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let single = replicas(service) == Some(1) && !may_start_first(service);

@@ -47,19 +47,18 @@ use crate::models::mounts::is_writable;
 use crate::models::services::may_start_first;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-grace-over-minute",
     summary: "new task can start while the old one is still stopping",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 /// The longest time that Swarm waits for an old task before it starts the new one, in nanoseconds.
 const MAX_WAIT: i64 = 60_000_000_000;

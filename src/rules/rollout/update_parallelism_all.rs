@@ -44,19 +44,18 @@ use crate::models::services::{may_start_first, replicas};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-parallelism-all",
     summary: "update stops all replicas at the same time",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Service(check), Check::Change(check_update)]),
-    ..Rule::USUAL
+    can_be_planned: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
 
 /// Reports the services that this deploy takes down in that way.
 fn check_update(diff: &Diff, deployment: &Deployment, found: &mut Findings) {

@@ -42,7 +42,7 @@ use crate::models::services::image;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 use crate::rules::shared::fixes;
 
@@ -51,12 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "variable and its `_FILE` variant are both set",
     group: Group::Secrets,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

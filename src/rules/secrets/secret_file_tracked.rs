@@ -56,7 +56,7 @@ use swarm_plan_core::value::shell::argument;
 use crate::models::files::as_typed;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::{Severity, with_caveat};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::secrets::rotation::ANY_SECRET;
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,12 +64,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "file of a secret is in the Git repository",
     group: Group::Secrets,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::EXPOSES };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {

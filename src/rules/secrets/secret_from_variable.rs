@@ -49,7 +49,7 @@ use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::secrets::leak::{GENERAL, other_reader};
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,12 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "secret comes from a variable",
     group: Group::Secrets,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::EXPOSES };
 
 /// A value that is a credential wherever one can be.
 const SAMPLE: &str = "Kx9-vTq27LmW";

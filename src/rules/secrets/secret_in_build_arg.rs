@@ -37,7 +37,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -45,12 +45,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "build argument contains a secret in plain text",
     group: Group::Secrets,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Exposure(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
 
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::BuildArg {

@@ -76,7 +76,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::secrets::leak::{other_reader, report, variable_help};
 use crate::rules::shared::fixes::declare;
 
@@ -85,13 +85,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "environment variable contains a secret in plain text",
     group: Group::Secrets,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Exposure(check),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_be_info: true, ..Traits::EXPOSES };
 
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Environment | Section::Extension) {

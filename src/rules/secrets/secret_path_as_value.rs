@@ -63,7 +63,7 @@ use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::built::{is_built, unchanged_copy};
 use crate::rules::shared::fixes::rename_variable;
 
@@ -72,12 +72,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "variable has the path of a secret instead of the secret",
     group: Group::Secrets,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let image = image(service).map_or("", |it| it.value.as_str());

@@ -43,19 +43,17 @@ use crate::models::files::{config_path, secret_path};
 use crate::models::services::command_line;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "ssh-key-readable",
     summary: "SSH rejects a private key that others can read",
     group: Group::Secrets,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The permissions of the group and of others.
 const NOT_OWNER: u32 = 0o077;

@@ -36,19 +36,17 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution::commands;
 use crate::models::services::{command_line, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "curl-pipe-shell",
     summary: "container runs a script that it downloads",
     group: Group::Security,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let line = commands(service);

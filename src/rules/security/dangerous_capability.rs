@@ -41,7 +41,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// Dangerous capabilities, each with a description of what it allows.
 const CAPABILITIES: &[(&str, &str)] = &[
@@ -59,13 +59,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "capability gives root access to the node",
     group: Group::Security,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Warning),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Warning), ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for capability in &service.cap_add {

@@ -35,19 +35,18 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "dangerous-sysctl",
     summary: "sysctl makes the network of a service less secure",
     group: Group::Security,
     severity: Severity::Info,
+    impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for sysctl in &service.sysctls {

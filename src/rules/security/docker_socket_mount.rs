@@ -50,7 +50,7 @@ use crate::models::mounts::bind_source;
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 /// The sockets of container engines, and the directories that they are in.
 const SOCKETS: &[&str] = &[
@@ -69,12 +69,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service mounts the Docker socket",
     group: Group::Security,
     severity: Severity::Warning,
+    impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for source in service.volumes.iter().filter_map(bind_source) {

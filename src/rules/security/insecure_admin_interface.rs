@@ -57,7 +57,7 @@ use crate::models::traefik::{TraefikSection, arguments, labels_of, options, prox
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::shared::texts;
 
@@ -88,13 +88,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "admin interface does not ask for a password",
     group: Group::Security,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Several(&[Check::Service(check), Check::Service(check_published_page)]),
-    ..Rule::USUAL
+    can_be_info: true,
+    can_rise_to: Some(Severity::Error),
+    needs_visitors: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, can_rise_to: Some(Severity::Error), ..Traits::OPENS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     check_variables(service, stack, found);

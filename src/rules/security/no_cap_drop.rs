@@ -37,19 +37,19 @@ use swarm_plan_core::value::capability::normalize;
 
 use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cap-drop",
     summary: "service has Linux capabilities that few applications need",
     group: Group::Security,
     severity: Severity::Info,
+    impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 /// The capabilities that Docker gives to every container.
 const DEFAULT_CAPABILITIES: &[&str] = &[

@@ -66,23 +66,20 @@ use crate::models::traefik::{
 };
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",
     summary: "Traefik exposes a page without authentication",
     group: Group::Security,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Stack(check),
-    ..Rule::USUAL
-};
-
-pub(crate) const TRAITS: Traits = Traits {
     has_one_remedy: true,
     can_rise_to: Some(Severity::Warning),
     needs_all_files: true,
-    ..Traits::OPENS
+    needs_visitors: true,
+    ..Rule::DEFAULT
 };
 
 /// Middlewares that do not restrict access. All others are assumed to be able to reject a request.

@@ -35,19 +35,19 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "runs-as-root",
     summary: "service runs as root",
     group: Group::Security,
     severity: Severity::Info,
+    impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (user, place) = match (service.user(), stack.images.config(service)) {

@@ -38,7 +38,7 @@ use crate::models::mounts::{holds, host_path, is_read_only, is_writable};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// The directories of a node's system.
 const PATHS: &[&str] = &[
@@ -85,12 +85,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service can change system files of the node",
     group: Group::Security,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 /// Returns whether write access to a host path gives control of the node.
 fn is_dangerous_to_write(path: &str) -> bool {

@@ -38,7 +38,7 @@ use crate::models::mounts::{host_path, is_read_only};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 use crate::rules::security::sensitive_host_mount::is_system;
 
 pub(crate) const RULE: Rule = Rule {
@@ -46,12 +46,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "service can read system files of the node",
     group: Group::Security,
     severity: Severity::Info,
+    impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_read_only(it, stack)) {

@@ -39,19 +39,17 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "socket-proxy-writes",
     summary: "socket proxy lets other services change the swarm",
     group: Group::Security,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_proxy = image(service).is_some_and(|it| is_socket_proxy(&it.value));

@@ -53,7 +53,7 @@ use crate::models::words::{advice, code};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::data::{is_data_directory, is_scratch};
 use crate::rules::storage::windows_path::may_be_for_windows;
 
@@ -62,14 +62,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "volume has no name",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check), Check::Service(check_image)]),
-    covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.rule.id],
-    ..Rule::USUAL
+    covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.id],
+    can_be_info: true,
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, needs_registry: true, ..Traits::BREAKS };
 
 /// Directories whose content a new task does not need.
 const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];

@@ -51,7 +51,7 @@ use crate::models::mounts::{holds, host_path};
 use crate::models::services::{may_be_global, named};
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// Paths that every node has.
 const SYSTEM: &[&str] = &[
@@ -82,13 +82,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "bind mount needs the same path on every node",
     group: Group::Storage,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
     is_of_absence: true,
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let moves = stack.surroundings.nodes.let_move(service);

@@ -47,19 +47,17 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::mounts::volume;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-volume-not-created",
     summary: "service uses a cluster volume that no deploy creates",
     group: Group::Storage,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(own), Check::Placement(external)]),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Returns the declaration of the volume that a mount uses.
 fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volume>> {

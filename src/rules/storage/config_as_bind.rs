@@ -42,7 +42,7 @@ use crate::models::mounts::{bind_source, ending};
 use crate::models::services::named;
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// The extensions of configuration files.
 const FILES: &[&str] = &["cfg", "conf", "ini", "json", "properties", "toml", "xml", "yaml", "yml"];
@@ -58,13 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "configuration file is mounted from the node",
     group: Group::Storage,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
     covered_by: &[super::relative_bind_mount::RULE.id],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {

@@ -58,25 +58,21 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-outside-volume",
     summary: "data is not on a volume",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     is_of_absence: true,
-    ..Rule::USUAL
-};
-
-pub(crate) const TRAITS: Traits = Traits {
     has_one_remedy: true,
     can_be_info: true,
     needs_registry: true,
     is_of_restart: true,
-    ..Traits::BREAKS
+    ..Rule::DEFAULT
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {

@@ -43,20 +43,18 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{has_unknown_variable, head, image, known};
 use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-never-starts",
     summary: "database has no password, so it does not start",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     is_of_absence: true,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

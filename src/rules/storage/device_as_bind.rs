@@ -43,7 +43,7 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// Entries of `/dev` that every container may use, or that are not devices.
 const ALLOWED: &[&str] = &[
@@ -78,12 +78,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "device of the node is mounted as a file",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for source in service.volumes.iter().filter_map(bind_source) {

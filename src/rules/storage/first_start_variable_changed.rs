@@ -72,7 +72,7 @@ use crate::models::mounts::data_mount;
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::built::known_or_base;
 
 pub(crate) const RULE: Rule = Rule {
@@ -80,12 +80,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "application reads a changed variable only at its first start",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {

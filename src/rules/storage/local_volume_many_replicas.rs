@@ -56,7 +56,7 @@ use crate::models::traefik::{is_traefik, options};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::storage::local_volume_unpinned::single_node_choice;
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 
@@ -65,13 +65,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "replicas on different nodes do not share a local volume",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[super::single_writer_many_replicas::RULE.id],
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };

@@ -53,7 +53,7 @@ use crate::models::services::{known, named, replicas};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,15 +61,14 @@ pub(crate) const RULE: Rule = Rule {
     summary: "volume is on one node, but its service can run on others",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[super::volume_shared_by_services::RULE.id],
     is_of_absence: true,
-    ..Rule::USUAL
+    has_one_remedy: true,
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_remedy: true, can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let nodes = &stack.surroundings.nodes;

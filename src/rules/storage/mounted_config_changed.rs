@@ -78,7 +78,7 @@ use crate::models::traefik::proxy_of;
 use crate::models::words::{path, together};
 use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::built::{is_built, known_or_base};
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,12 +86,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "mounted config changes, but its service does not restart",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Change(check),
-    ..Rule::USUAL
+    is_of_repository: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::STOPS_NOTHING };
 
 /// The endings of files that hold nothing but settings.
 const SETTINGS: [&str; 9] =

@@ -65,7 +65,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 
 pub(crate) const RULE: Rule = Rule {
@@ -73,12 +73,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "volume on a file server has a missing or unsafe option",
     group: Group::Storage,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_TASKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for volume in stack.volumes.iter().filter(|it| is_local(it)) {

@@ -57,7 +57,7 @@ use crate::models::services::may_be_global;
 use crate::models::words::path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::fixes::version_for;
 
 /// The minor version of the file format 3 that added `configs`.
@@ -71,14 +71,13 @@ pub(crate) const RULE: Rule = Rule {
     summary: "bind mount has a relative path",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Service(check),
     covered_by: &[crate::rules::variables::home_not_set::RULE.id],
     is_of_absence: true,
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {

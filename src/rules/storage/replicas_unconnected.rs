@@ -42,7 +42,7 @@ use crate::models::services::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,12 +50,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "replicas of a database do not share their data",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// For each protocol, parts of the names of options and variables that configure clustering.
 /// Databases that are not listed have no such options.

@@ -48,20 +48,19 @@ use swarm_plan_core::stack::{Stack, Volume};
 use crate::models::words::{code, did_you_mean};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-refused",
     summary: "nodes cannot create a volume with these options",
     group: Group::Storage,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Stack(check),
     covered_by: &[super::nfs_volume_options::RULE.id],
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// The options of the `local` driver.
 const KNOWN: &[&str] = &["device", "o", "size", "type"];

@@ -56,7 +56,7 @@ use crate::models::services::may_be_global;
 use crate::models::words::{code, together};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use std::collections::BTreeMap;
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,12 +64,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "services on different nodes do not share a local volume",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// A service and how it mounts the volume.
 struct VolumeUser<'a> {

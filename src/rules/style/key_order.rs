@@ -37,7 +37,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 /// The conventional order of the top-level keys.
 const ORDER: &[&str] = &["version", "services", "networks", "volumes", "configs", "secrets"];
@@ -47,12 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "top-level keys are not in the usual order",
     group: Group::Style,
     severity: Severity::Hint,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for file in &stack.files {

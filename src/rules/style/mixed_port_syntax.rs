@@ -37,19 +37,18 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mixed-port-syntax",
     summary: "ports use both the short and the long form",
     group: Group::Style,
     severity: Severity::Hint,
+    impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut ports = stack.services.iter().flat_map(|it| &it.ports);

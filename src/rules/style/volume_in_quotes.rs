@@ -34,7 +34,7 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, quoted};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -42,12 +42,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "volume has unnecessary quotes",
     group: Group::Style,
     severity: Severity::Hint,
+    impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     texts::each(stack, &mut |path, item| {

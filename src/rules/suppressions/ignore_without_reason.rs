@@ -28,7 +28,7 @@
 //! "Ignoring findings" in the swarm-plan manual.
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 use crate::rules::framework::suppression::Directive;
 
 pub(crate) const RULE: Rule = Rule {
@@ -36,12 +36,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "ignore comment does not give a reason",
     group: Group::Suppressions,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Suppression(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(directive: &Directive, found: &mut Findings) {
     if directive.malformed.is_none() && found.text(directive.reason).trim().is_empty() {

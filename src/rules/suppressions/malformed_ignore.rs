@@ -34,7 +34,7 @@
 use crate::models::words::nearest;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::framework::suppression::{Directive, Malformed};
 
 pub(crate) const RULE: Rule = Rule {
@@ -42,12 +42,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "ignore comment cannot be read",
     group: Group::Suppressions,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Suppression(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(directive: &Directive, found: &mut Findings) {
     let Some(malformed) = directive.malformed else { return };

@@ -30,7 +30,7 @@ use crate::models::words::{change_to, code, guess};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::framework::suppression::{Directive, Standing};
 
 pub(crate) const RULE: Rule = Rule {
@@ -38,12 +38,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "ignore comment names an unknown rule",
     group: Group::Suppressions,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Suppression(check),
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_NOTHING };
 
 fn check(directive: &Directive, found: &mut Findings) {
     for name in directive.names.iter().filter(|it| it.standing == Standing::Unknown) {

@@ -39,7 +39,7 @@ use swarm_plan_core::source::Span;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 use crate::rules::framework::suppression::{Directive, Name, Standing};
 
 pub(crate) const RULE: Rule = Rule {
@@ -47,13 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "ignore comment has no effect",
     group: Group::Suppressions,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Suppression(check),
     mark: Mark::Unnecessary,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Returns whether a rule name in a comment has no effect.
 fn is_idle(name: &Name) -> bool {

@@ -74,7 +74,7 @@
 use swarm_plan_core::plan::diff::{Diff, Object};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::swarm::content;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,12 +82,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "content of an existing config changed",
     group: Group::Swarm,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Change(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     content::report(Object::Config, diff, deployment, found);

@@ -52,7 +52,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact, Stops};
 use crate::rules::shared::claims::second_is_refused;
 use std::collections::BTreeSet;
 
@@ -61,12 +61,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "network already belongs to another stack",
     group: Group::Swarm,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_DEPLOY };
 
 /// A use of a network by a stack. Each variant holds the network's name or key.
 #[derive(PartialEq, Eq, Hash)]

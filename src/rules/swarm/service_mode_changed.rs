@@ -47,19 +47,18 @@ use crate::models::services::guessed_stack;
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-mode-changed",
     summary: "mode of an existing service cannot change",
     group: Group::Swarm,
     severity: Severity::of(Cause::Refused),
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Several(&[Check::Cluster(listed), Check::Change(check)]),
-    ..Rule::USUAL
+    is_in_plan: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_DEPLOY };
 
 /// Checks against the services that an inventory lists. If the running state is known, `check`
 /// compares the full specs instead.

@@ -60,19 +60,17 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-of-another-stack",
     summary: "external volume lacks the prefix of its stack",
     group: Group::Swarm,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// Words in the names of volumes that unrelated stacks often have in common.
 const COMMON: [&str; 8] = ["cache", "config", "data", "db", "log", "mysql", "postgres", "redis"];

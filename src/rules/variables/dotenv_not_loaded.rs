@@ -41,19 +41,18 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "dotenv-not-loaded",
     summary: "variable is set only in `.env`, which Docker ignores",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    loses_variable: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
 
 /// The commands that export the variables of `.env`.
 const IN_SHELL: &str = "set -a; . ./.env; set +a";

@@ -57,20 +57,19 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-line-misread",
     summary: "deploy misreads a line of an env file",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    loses_variable: true,
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { loses_variable: true, can_be_info: true, ..Traits::BREAKS };
 
 const QUOTE: &str = "put the value in quotes";
 const SOURCE: &str =

@@ -48,7 +48,7 @@ use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -60,12 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Docker does not check a required variable",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     // Compose checks every variable.

@@ -43,7 +43,7 @@ use swarm_plan_core::value::interpolation::substitute;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::dollars::{PasswordHash, doubled, is_meant_for_container};
 
 pub(crate) const RULE: Rule = Rule {
@@ -51,12 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Docker replaces a variable that the container needs",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut reported = FxHashSet::default();

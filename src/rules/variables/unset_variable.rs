@@ -53,7 +53,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::{change_to, code, guess, is_misspelling};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::dollars::is_meant_for_container;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,13 +61,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "variable has no value and no default",
     group: Group::Variables,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    has_one_cause: true,
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { has_one_cause: true, suggests_spelling: true, ..Traits::STOPS_DEPLOY };
 
 /// The note for variables that are set outside the repository.
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";

@@ -41,7 +41,7 @@ use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::texts;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,12 +49,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "default of a variable contains another variable",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    has_one_remedy: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { has_one_remedy: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);

@@ -58,7 +58,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::variables::unset_variable::may_be_secret;
 
@@ -67,13 +67,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "variable is set, but does not reach Docker",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    loses_variable: true,
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { loses_variable: true, can_be_info: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     // A line that the shell misreads has its own finding.

@@ -34,20 +34,19 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "anchor-unused",
     summary: "anchor is not used",
     group: Group::Yaml,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let anchors = stack.files.iter().flat_map(|it| &it.document.anchors);

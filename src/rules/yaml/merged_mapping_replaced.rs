@@ -48,19 +48,18 @@ use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merged-mapping-replaced",
     summary: "key replaces a merged mapping instead of adding to it",
     group: Group::Yaml,
     severity: Severity::Info,
+    impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// The maximum nesting depth that is searched.
 const DEPTH: usize = 64;

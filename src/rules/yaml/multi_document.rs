@@ -38,19 +38,17 @@ use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::compose::not_a_stack_file::program_of;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "multi-document",
     summary: "Docker reads only the first YAML document",
     group: Group::Yaml,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Problem(check),
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(problem: &Problem, found: &mut Findings) {
     if !matches!(problem.fact, Fact::SecondDocument) {

@@ -131,7 +131,8 @@ impl SimulatedProblem {
             Some(Cause::OrderMatters) => finding.rule == id::PLACEMENT_ORDER_DEPENDENT,
             Some(Cause::NoQuorum) => finding.is_of_placement() && finding.stops == Stops::Deploy,
             Some(Cause::Policy) => {
-                finding.stops == Stops::Nothing && rules::traits(finding.rule).depends_on_capacity
+                finding.stops == Stops::Nothing
+                    && rules::definition(finding.rule).depends_on_capacity
             }
             Some(Cause::NoAddresses | Cause::AddressesInUpdate) => {
                 finding.is_of_placement() && finding.service.is_none()

@@ -144,7 +144,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
 pub(super) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
-    finding.stops != Stops::Nothing || rules::traits(finding.rule).loses_variable
+    finding.stops != Stops::Nothing || rules::definition(finding.rule).loses_variable
 }
 
 /// Returns the headline of plans without a fatal problem. With `--down` or `--drain`, it answers

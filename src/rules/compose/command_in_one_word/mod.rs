@@ -109,7 +109,7 @@ mod script;
 mod syntax;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) use syntax::shell;
 
@@ -118,7 +118,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Docker splits a command differently than expected",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[
         Check::Service(line::check),
         Check::Service(script::check),
@@ -126,8 +126,6 @@ pub(crate) const RULE: Rule = Rule {
         Check::Stack(comment::check),
     ]),
     formerly: &["command-comment", "shell-runs-one-word", "shell-syntax-in-command"],
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Error),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Error), ..Traits::STOPS_TASKS };

@@ -65,21 +65,20 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Site;
-use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "key-ignored",
     summary: "key has no effect in a swarm",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Problem(announced::check), Check::Problem(silent::check)]),
     formerly: &["key-ignored-silently"],
     mark: Mark::Unnecessary,
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 /// Returns whether a value is empty, zero or false, so that ignoring it changes nothing.
 fn is_default(value: &Node) -> bool {

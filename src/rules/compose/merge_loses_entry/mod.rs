@@ -136,14 +136,14 @@ mod items;
 mod values;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-loses-entry",
     summary: "value is lost when Docker merges files or lists",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Stack(items::check),
         Check::Stack(entries::check),
@@ -157,7 +157,5 @@ pub(crate) const RULE: Rule = Rule {
         "override-replaces-definition",
         "override-without-effect",
     ],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;

@@ -124,14 +124,14 @@ mod ports;
 mod references;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-key-ignored",
     summary: "Docker ignores a part of a mount, a port or a list",
     group: Group::Compose,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Several(&[
         Check::Stack(mounts::check),
         Check::Problem(options::check),
@@ -147,12 +147,8 @@ pub(crate) const RULE: Rule = Rule {
         "port-word-ignored",
         "reference-key-ignored",
     ],
-    ..Rule::USUAL
-};
-
-pub(crate) const TRAITS: Traits = Traits {
     can_be_info: true,
     can_rise_to: Some(Severity::Error),
     suggests_spelling: true,
-    ..Traits::STOPS_NOTHING
+    ..Rule::DEFAULT
 };

@@ -10,7 +10,7 @@ impl Findings<'_> {
     /// Returns a patch that replaces the misspelled word `written` with `meant` in a key or value.
     /// Returns `None` if the word does not appear literally in the file, or if the fix would create
     /// a duplicate.
-    pub fn corrected(&self, span: Span, written: &str, meant: &str) -> Option<Patch> {
+    pub(crate) fn corrected(&self, span: Span, written: &str, meant: &str) -> Option<Patch> {
         let site = self.top(span.source)?.find(span);
         if let Some(site) = &site {
             if is_listed(site, meant) {

@@ -1,60 +1,97 @@
-//! The properties of a rule that decide how other commands treat its findings.
+//! The one value that a rule declares.
+
+use globset::GlobSet;
+use swarm_plan_core::cluster;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::exposure::Exposure;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Deployment, Findings, Group, Preset, RuleImpact};
+use crate::rules::framework::suppression::Directive;
 
-/// What the commands know about a rule besides its [`Rule`](super::Rule), which cannot gain fields.
+/// A lint rule. Its documentation is the module comment of its file.
 ///
-/// Each rule's file defines `TRAITS` next to `RULE`, starting from the constant that says what it stops.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Traits {
-    /// What its findings stop. A milder case stops nothing, unless the rule says otherwise.
-    pub(crate) stops: Stops,
-    /// What those of its findings cost that stop nothing.
-    pub(crate) harm: Impact,
+/// A rule states the first six fields, and takes those that it does not need from [`Rule::DEFAULT`].
+#[derive(Debug)]
+pub(crate) struct Rule {
+    /// The stable ID that settings and suppression comments use. The rule's file is named after it.
+    pub id: &'static str,
+    /// A one-line description for listings.
+    pub summary: &'static str,
+    pub group: Group,
+    pub severity: Severity,
+    pub impact: RuleImpact,
+    pub check: Check,
+    pub preset: Preset,
+    /// Set by the list of rules.
+    pub page: RulePageSource,
+    /// The IDs of rules that were merged into this one. They remain valid as aliases.
+    pub formerly: &'static [&'static str],
+    /// The IDs of more specific rules. A finding of this rule is dropped if one of them reports the
+    /// same span with at least the same severity.
+    pub covered_by: &'static [&'static str],
+    /// The style in which an editor shows the findings.
+    pub mark: Mark,
+    /// Whether the rule reports something that is missing, such as a health check. Most short
+    /// examples trigger such a rule, so tests ignore it unless a fixture expects it.
+    pub is_of_absence: bool,
     /// Whether a mild or doubtful finding is only info, although the rule is usually more.
-    pub(crate) can_be_info: bool,
+    pub can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.
-    pub(crate) can_rise_to: Option<Severity>,
+    pub can_rise_to: Option<Severity>,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
-    pub(crate) is_in_plan: bool,
+    pub is_in_plan: bool,
     /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
-    pub(crate) loses_variable: bool,
+    pub loses_variable: bool,
     /// Whether the findings are about tasks that find no node. Old tasks may make room for them during
     /// the deploy, so the simulation must confirm each finding.
-    pub(crate) is_of_pending: bool,
+    pub is_of_pending: bool,
     /// Whether findings with the same message have one cause, such as a missing file, and are merged.
-    pub(crate) has_one_cause: bool,
+    pub has_one_cause: bool,
     /// Whether the help of one finding shows how to fix the others, although they have other values. Reports then
     /// make one block of them all. Otherwise the helps must be equal, apart from the service and the reported text.
-    pub(crate) has_one_remedy: bool,
+    pub has_one_remedy: bool,
     /// Whether the findings can suggest a spelling.
-    pub(crate) suggests_spelling: bool,
+    pub suggests_spelling: bool,
     /// Whether the rule reports a lack that another file of the stack could make up for. This is
-    /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
-    pub(crate) needs_all_files: bool,
+    /// implied by `is_of_absence`.
+    pub needs_all_files: bool,
     /// Whether the findings are about an open port or page, which does no harm on a developer's machine.
-    pub(crate) needs_visitors: bool,
+    pub needs_visitors: bool,
     /// Whether the findings depend on how much room the other stacks of the swarm take.
-    pub(crate) depends_on_capacity: bool,
+    pub depends_on_capacity: bool,
     /// Whether some findings need what only the registry knows about an image.
-    pub(crate) needs_registry: bool,
+    pub needs_registry: bool,
     /// Whether a change can have the effect on purpose, so that the findings name the comment that accepts them.
-    pub(crate) can_be_planned: bool,
+    pub can_be_planned: bool,
     /// Whether the harm is done each time that the tasks of the service are replaced.
-    pub(crate) is_of_restart: bool,
+    pub is_of_restart: bool,
     /// Whether the findings compare two versions of the repository, and hold whatever runs.
-    pub(crate) is_of_repository: bool,
+    pub is_of_repository: bool,
     /// Whether the findings say that an edit was not checked, which also holds in a file that cannot be parsed.
-    pub(crate) reports_unchecked_edits: bool,
+    pub reports_unchecked_edits: bool,
     /// Whether the first finding about a subject, such as a host name, covers all later ones.
-    pub(crate) reports_subject_once: bool,
+    pub reports_subject_once: bool,
 }
 
-impl Traits {
-    /// The traits of a rule whose findings neither stop, break nor expose anything.
-    pub(crate) const STOPS_NOTHING: Self = Self {
-        stops: Stops::Nothing,
-        harm: Impact::Other,
+impl Rule {
+    /// Default values for struct update syntax: `Rule { id, check, ..Rule::DEFAULT }`.
+    pub(crate) const DEFAULT: Self = Self {
+        id: "",
+        summary: "",
+        group: Group::Style,
+        severity: Severity::Info,
+        impact: RuleImpact::Minor,
+        page: RulePageSource::Header(""),
+        preset: Preset::Default,
+        check: Check::Several(&[]),
+        formerly: &[],
+        covered_by: &[],
+        mark: Mark::Plain,
+        is_of_absence: false,
         can_be_info: false,
         can_rise_to: None,
         is_in_plan: false,
@@ -73,59 +110,95 @@ impl Traits {
         reports_unchecked_edits: false,
         reports_subject_once: false,
     };
-    /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
-    pub(crate) const EXPOSES: Self = Self { harm: Impact::Exposure, ..Self::STOPS_NOTHING };
 
-    /// Like [`Self::EXPOSES`], for a port or a page.
-    pub(crate) const OPENS: Self = Self { needs_visitors: true, ..Self::EXPOSES };
-
-    /// The traits of a rule whose findings let the tasks run, but make requests fail or lose data.
-    pub(crate) const BREAKS: Self = Self { harm: Impact::Failure, ..Self::STOPS_NOTHING };
-
-    /// The traits of a rule whose findings keep tasks from running.
-    pub(crate) const STOPS_TASKS: Self = Self { stops: Stops::Tasks, ..Self::BREAKS };
-
-    /// The traits of a rule whose findings stop the deploy.
-    pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::BREAKS };
-}
-
-/// What a finding costs, from least to most. Reports are in the reverse order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Impact {
-    Other,
-    /// Something is open to people who should not have it.
-    Exposure,
-    /// Something does not work, or data is lost.
-    Failure,
-    /// The deploy stops.
-    Refusal,
-}
-
-/// The part of a deploy that does not work because of a finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stops {
-    /// The deploy ends and its tasks run, as with a leaked secret or a broken policy.
-    Nothing,
-    /// Docker or the manager refuses the deploy.
-    Deploy,
-    /// Tasks do not start, do not stay up, or cannot be replaced.
-    Tasks,
-}
-
-impl Stops {
-    /// Returns the harm of a finding that stops this, if it stops anything.
-    pub(crate) fn harm(self) -> Option<Impact> {
-        match self {
-            Self::Deploy => Some(Impact::Refusal),
-            Self::Tasks => Some(Impact::Failure),
-            Self::Nothing => None,
+    /// Returns the rule's checks in the order in which they run.
+    pub(crate) const fn checks(&self) -> &[Check] {
+        match &self.check {
+            Check::Several(checks) => checks,
+            one => std::slice::from_ref(one),
         }
     }
+
+    /// Whether the rule reads what is written in a file, and not the values that Docker gets.
+    pub(crate) fn reads_written_text(&self) -> bool {
+        match self.group {
+            Group::Yaml
+            | Group::Suppressions
+            | Group::Inventory
+            | Group::Style
+            | Group::Variables => true,
+            _ => self.checks().iter().any(|it| matches!(it, Check::Exposure(_))),
+        }
+    }
+
+    /// Whether the rule reports something missing that another file could provide.
+    pub(crate) fn reports_absence(&self) -> bool {
+        self.is_of_absence || self.needs_all_files
+    }
+
+    /// Returns the levels that the rule's findings can have without settings, the lowest first.
+    pub(crate) fn levels(&self) -> Vec<Severity> {
+        let usual = self.severity;
+        // Any error is a warning if it rests on an unknown input.
+        let lowest = if self.can_be_info { Severity::Info } else { usual.min(Severity::Warning) };
+        let highest = self.can_rise_to.unwrap_or(usual);
+
+        let all = [Severity::Hint, Severity::Info, Severity::Warning, Severity::Error];
+        all.into_iter().filter(|level| (lowest..=highest).contains(level)).collect()
+    }
 }
 
-impl Traits {
-    /// Returns the harm of a finding at the usual level of its rule.
-    pub(crate) fn usual_harm(self) -> Impact {
-        self.stops.harm().unwrap_or(self.harm)
-    }
+/// A rule's check function. The variant determines its input, and the runner calls it once for each
+/// item.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Check {
+    /// Runs for each problem from loading or converting the stack.
+    Problem(fn(&Problem, &mut Findings)),
+    /// Runs for each service.
+    Service(fn(&Named<Service>, &Stack, &mut Findings)),
+    /// Runs for each location that exposes a secret.
+    Exposure(fn(&Exposure, &Stack, &mut Findings)),
+    /// Runs once for the whole stack.
+    Stack(fn(&Stack, &mut Findings)),
+    /// Runs for each problem in the inventory.
+    Inventory(fn(&cluster::Problem, &mut Findings)),
+    /// Runs once for the stack on its cluster. Requires an inventory.
+    Cluster(fn(&Deployment, &mut Findings)),
+    /// Runs for each service on the cluster. Requires an inventory.
+    Placement(fn(&Named<Service>, &Deployment, &mut Findings)),
+    /// Runs once for the changes that the deploy makes. Requires the running state of the cluster.
+    Change(fn(&Diff, &Deployment, &mut Findings)),
+    /// Runs for each suppression comment, after all other rules.
+    Suppression(fn(&Directive, &mut Findings)),
+    /// Runs several independent checks.
+    Several(&'static [Check]),
+}
+
+/// How an editor shows the text that a finding is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// No special style.
+    Plain,
+    /// Faded, because the text can be removed.
+    Unnecessary,
+    /// Struck through, because the text has a modern replacement.
+    Deprecated,
+}
+
+/// Where the documentation of a rule is.
+#[derive(Debug)]
+pub(crate) enum RulePageSource {
+    /// The `//!` header of the file that defines the rule.
+    Header(&'static str),
+    /// The section that begins with `# ID` in a Markdown file that documents several rules.
+    Section(&'static str),
+}
+
+/// The settings of a rule other than its level.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// Patterns for names that the rule does not report.
+    pub allow: GlobSet,
+    /// Names that the rule requires.
+    pub require: Vec<String>,
 }

@@ -8,8 +8,8 @@ use crate::models::calls::route::RouteFault;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
-use crate::rules::framework::finding::FindingOrigin;
+use crate::rules::framework::diagnostic::{Severity, Spot};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
 
@@ -150,21 +150,8 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// Like [`Findings::report`].
-    pub(crate) fn report(
-        self,
-        at: impl Into<Spot>,
-        message: impl Into<String>,
-    ) -> &'f mut Diagnostic {
-        let at = at.into();
-        let message = Sentence::new(message);
-        // The loader keeps only the problems that no value resolves.
-        if self.found.problem.is_none() && self.found.unknown.is_some_and(|it| it.touches(at.span))
-        {
-            let rule = self.found.rule;
-            let discarded = Diagnostic::new(rule.id, rule.severity, at.span, message.shortened());
-            return self.found.discarded.insert(discarded);
-        }
-        self.found.add(at, message, self.facts)
+    pub(crate) fn report(self, at: impl Into<Spot>, message: impl Into<String>) -> &'f mut Finding {
+        self.found.add_if_known(at.into(), Sentence::new(message), self.facts)
     }
 
     /// Like [`Findings::report_known_part`].
@@ -172,7 +159,7 @@ impl<'f> Draft<'f, '_> {
         self,
         at: impl Into<Spot>,
         message: impl Into<String>,
-    ) -> &'f mut Diagnostic {
+    ) -> &'f mut Finding {
         self.found.add(at.into(), Sentence::new(message), self.facts)
     }
 
@@ -181,7 +168,7 @@ impl<'f> Draft<'f, '_> {
         self,
         call: &ServiceCall,
         message: impl Into<String>,
-    ) -> &'f mut Diagnostic {
+    ) -> &'f mut Finding {
         let finding = self.report(call, message);
         finding.service = Some(call.caller.service.clone());
         if let Some(file) = &call.file {

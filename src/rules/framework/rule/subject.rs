@@ -23,20 +23,6 @@ impl Subjects {
     /// Comments that silence rules.
     pub const SUPPRESSIONS: Self = Self(1 << 6);
 
-    /// Returns the kinds of input that a check needs.
-    pub fn of(check: &Check) -> Self {
-        match check {
-            Check::Problem(_) => Self::PROBLEMS,
-            Check::Service(_) | Check::Stack(_) => Self::STACK,
-            Check::Exposure(_) => Self::EXPOSURES,
-            Check::Inventory(_) => Self::INVENTORY,
-            Check::Cluster(_) | Check::Placement(_) => Self::CLUSTER,
-            Check::Change(_) => Self::CHANGES,
-            Check::Suppression(_) => Self::SUPPRESSIONS,
-            Check::Several(all) => all.iter().map(Self::of).fold(Self::default(), Self::and),
-        }
-    }
-
     /// Returns the empty set if `are_none` is true, and `self` otherwise.
     #[must_use]
     pub fn unless(self, are_none: bool) -> Self {
@@ -56,5 +42,23 @@ impl Subjects {
     /// Returns whether the two sets have a subject in common.
     pub(crate) fn intersects(self, other: Self) -> bool {
         self.0 & other.0 != 0
+    }
+}
+
+impl Check {
+    /// Returns the kinds of input that the check needs.
+    pub(crate) fn subjects(&self) -> Subjects {
+        match self {
+            Self::Problem(_) => Subjects::PROBLEMS,
+            Self::Service(_) | Self::Stack(_) => Subjects::STACK,
+            Self::Exposure(_) => Subjects::EXPOSURES,
+            Self::Inventory(_) => Subjects::INVENTORY,
+            Self::Cluster(_) | Self::Placement(_) => Subjects::CLUSTER,
+            Self::Change(_) => Subjects::CHANGES,
+            Self::Suppression(_) => Subjects::SUPPRESSIONS,
+            Self::Several(all) => {
+                all.iter().map(Self::subjects).fold(Subjects::default(), Subjects::and)
+            }
+        }
     }
 }

@@ -59,14 +59,14 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::traefik::{TraefikLabels, TraefikProtocol, is_traefik, labels_of};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-port-not-exposed",
     summary: "route or call uses a port the application does not serve",
     group: Group::Image,
     severity: Severity::Info,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Service(exposed::check),
         Check::Service(served::check_own),
@@ -74,11 +74,10 @@ pub(crate) const RULE: Rule = Rule {
         Check::Service(served::check_dashboard),
         Check::Change(moved::check),
     ]),
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Warning),
+    needs_registry: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Warning), needs_registry: true, ..Traits::BREAKS };
 
 /// Returns the places of the TCP ports to which Traefik sends requests, and those ports.
 fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(Place, u32)> {

@@ -64,7 +64,7 @@ use crate::models::services::named;
 use crate::models::traefik::table;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::network::address_filter_behind_mesh::filters::{AddressFilter, MatchedClients};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::shared::caddy;
@@ -74,12 +74,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "proxy filters by addresses that the routing mesh hides",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    ..Rule::USUAL
+    needs_all_files: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 /// The ports of the dashboard of Traefik and of the admin API of Caddy.
 const ADMIN_PORTS: &[u32] = &[2019, 8080];

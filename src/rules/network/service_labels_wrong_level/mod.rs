@@ -55,22 +55,21 @@ mod programs;
 mod traefik;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-labels-wrong-level",
     summary: "labels of the service are in the wrong place",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Service(caddy::check),
         Check::Service(programs::check),
         Check::Service(traefik::check),
     ]),
     formerly: &["traefik-labels-wrong-level"],
-    ..Rule::USUAL
+    can_be_info: true,
+    can_rise_to: Some(Severity::Error),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_be_info: true, can_rise_to: Some(Severity::Error), ..Traits::BREAKS };

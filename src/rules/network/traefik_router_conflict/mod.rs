@@ -96,7 +96,7 @@ mod certificates;
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -104,13 +104,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Traefik routers or certificates conflict",
     group: Group::Network,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Stack(|stack, found| report(FaultTopic::Conflict, stack, found)),
         Check::Service(certificates::check),
     ]),
     formerly: &["traefik-acme-replicas"],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;

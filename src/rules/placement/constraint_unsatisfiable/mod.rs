@@ -107,14 +107,14 @@ use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-unsatisfiable",
     summary: "no available node matches the placement constraints",
     group: Group::Placement,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[
         Check::Service(arch::check),
         Check::Service(contradiction::check),
@@ -136,10 +136,9 @@ pub(crate) const RULE: Rule = Rule {
         "constraint-role-value",
         "constraint-unknown-key",
     ],
-    ..Rule::USUAL
+    suggests_spelling: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// Returns whether one of the checks that need no inventory reports these constraints.
 pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {

@@ -88,9 +88,7 @@ use crate::models::services::{
 use crate::models::words::together;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{
-    Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
-};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact, Stops};
 use crate::rules::placement::engine_fault::table::{
     AffectedFeature, EngineFault, EngineRemedy, FAULTS,
 };
@@ -103,12 +101,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Docker on a node has a known bug that affects the stack",
     group: Group::Placement,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 type Nodes<'a> = Vec<&'a Named<Node>>;
 

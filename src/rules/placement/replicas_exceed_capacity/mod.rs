@@ -60,17 +60,15 @@ mod nodes;
 mod one_node;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "replicas-exceed-capacity",
     summary: "service has more replicas than its nodes can run",
     group: Group::Placement,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(one_node::check), Check::Placement(nodes::check)]),
     formerly: &["replicas-exceed-max-per-node"],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;

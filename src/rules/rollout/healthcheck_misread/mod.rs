@@ -127,14 +127,14 @@ mod shell;
 mod test;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-misread",
     summary: "health check does not work",
     group: Group::Rollout,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[
         Check::Service(test::check),
         Check::Service(kind::check),
@@ -148,7 +148,5 @@ pub(crate) const RULE: Rule = Rule {
         "healthcheck-timing",
         "healthcheck-without-command",
     ],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;

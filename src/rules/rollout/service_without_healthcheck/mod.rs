@@ -59,14 +59,14 @@ mod absent;
 mod disabled;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-without-healthcheck",
     summary: "service has no health check",
     group: Group::Rollout,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Service(absent::check), Check::Service(disabled::check)]),
     formerly: &["healthcheck-disabled"],
     covered_by: &[
@@ -75,7 +75,6 @@ pub(crate) const RULE: Rule = Rule {
         super::update_monitor_too_short::RULE.id,
     ],
     is_of_absence: true,
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };

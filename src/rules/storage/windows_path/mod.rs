@@ -67,18 +67,16 @@ mod path;
 pub(super) use path::may_be_for_windows;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "windows-path",
     summary: "mount has a Windows path, or a name that looks like one",
     group: Group::Storage,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(path::check), Check::Service(drive::check)]),
     formerly: &["one-letter-volume"],
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Error),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Error), ..Traits::STOPS_TASKS };

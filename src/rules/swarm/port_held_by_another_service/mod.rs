@@ -46,14 +46,14 @@ mod neighbors;
 mod running;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-held-by-another-service",
     summary: "published port is already used by another service",
     group: Group::Swarm,
     severity: Severity::Error,
-    preset: Preset::Default,
+    impact: RuleImpact::StopsDeploy,
     check: Check::Several(&[
         Check::Cluster(listed::check),
         Check::Cluster(neighbors::on_nodes),
@@ -61,7 +61,6 @@ pub(crate) const RULE: Rule = Rule {
         Check::Change(running::check),
     ]),
     formerly: &["port-conflict-cross-stack"],
-    ..Rule::USUAL
+    can_be_info: true,
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_DEPLOY };

@@ -65,17 +65,15 @@ mod config;
 mod service;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "template-not-filled",
     summary: "Swarm does not replace a template placeholder",
     group: Group::Swarm,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(service::check), Check::Stack(config::check)]),
     formerly: &["config-template-driver"],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::BREAKS;

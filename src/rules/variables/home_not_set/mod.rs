@@ -50,17 +50,15 @@ mod unset;
 mod user;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "home-not-set",
     summary: "`~` does not become the expected home directory",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Problem(unset::check), Check::Stack(user::check)]),
     formerly: &["home-of-other-user"],
-    ..Rule::USUAL
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;

@@ -107,14 +107,14 @@ mod message;
 mod operator;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-without-braces",
     summary: "Docker reads a variable differently than expected",
     group: Group::Variables,
     severity: Severity::Warning,
-    preset: Preset::Default,
+    impact: RuleImpact::Minor,
     check: Check::Several(&[
         Check::Stack(operator::check),
         Check::Stack(message::check),
@@ -122,8 +122,6 @@ pub(crate) const RULE: Rule = Rule {
         Check::Stack(key::check),
     ]),
     formerly: &["empty-variable-filled", "required-variable-with-hyphen", "variable-in-key"],
-    ..Rule::USUAL
+    can_rise_to: Some(Severity::Error),
+    ..Rule::DEFAULT
 };
-
-pub(crate) const TRAITS: Traits =
-    Traits { can_rise_to: Some(Severity::Error), ..Traits::STOPS_NOTHING };
