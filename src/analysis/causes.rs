@@ -1,5 +1,6 @@
 //! Makes one finding of those that have one cause.
 
+use std::borrow::BorrowMut;
 use std::cmp::Reverse;
 
 use indexmap::IndexMap;
@@ -8,20 +9,20 @@ use swarm_plan_core::plural::count;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, JudgedFinding, TrackedFinding};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
 const MAX_EFFECTS: usize = 8;
 
 /// Joins the conflicts that the ports of one range have with one stack into that of the first port.
-pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
-    let is_of_port = |finding: &mut Finding| {
+pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
+    let is_of_port = |finding: &mut JudgedFinding| {
         [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&finding.rule)
             && finding.origin != FindingOrigin::Change
     };
 
-    let mut ranges: IndexMap<_, Vec<Finding>> = IndexMap::new();
+    let mut ranges: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
     for finding in findings.extract_if(.., is_of_port) {
         let stacks = match finding.conflict() {
             Some(FindingSubject::Shared { stacks, .. }) => Some(stacks.clone()),
@@ -40,20 +41,22 @@ pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
             ));
         }
         // With the subject of each port, a wider range is a new finding.
-        first.subjects.extend(others.into_iter().flat_map(|it| it.subjects));
+        first.subjects.extend(others.into_iter().flat_map(|it| it.stated.subjects));
         findings.push(first);
     }
 }
 
 /// Joins the findings about the removal of a service into the worst of them.
-pub(super) fn join_removals(findings: &mut Vec<Finding>) {
-    let mut groups: IndexMap<_, Vec<Finding>> = IndexMap::new();
-    for it in findings.extract_if(.., |it| it.removed_service.is_some() && it.unlisted.is_none()) {
-        groups.entry(it.removed_service.clone()).or_default().push(it);
+pub(super) fn join_removals(findings: &mut Vec<JudgedFinding>) {
+    let mut groups: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
+    for it in
+        findings.extract_if(.., |it| it.cause.removed_service.is_some() && it.unlisted.is_none())
+    {
+        groups.entry(it.cause.removed_service.clone()).or_default().push(it);
     }
 
     for mut group in groups.into_values() {
-        group.sort_by_key(|it| Reverse((it.severity, it.harm())));
+        group.sort_by_key(|it| Reverse((it.severity, it.impact)));
         let mut worst = group.remove(0);
         for other in group.iter().take(MAX_EFFECTS) {
             worst.add_effect(other.message.clone());
@@ -67,11 +70,11 @@ pub(super) fn join_removals(findings: &mut Vec<Finding>) {
 
 /// Lets each finding that `is_cause` accepts stand for the `routes` that it takes down, in place of the findings
 /// about those routes. `stack` is the name of their stack.
-pub(crate) fn join_routes(
-    findings: &mut Vec<Finding>,
+pub(crate) fn join_routes<F: BorrowMut<JudgedFinding>>(
+    findings: &mut Vec<F>,
     stack: &str,
     routes: &[RouteChange],
-    is_cause: impl Fn(&Finding) -> bool,
+    is_cause: impl Fn(&F) -> bool,
 ) {
     let mut losses: Vec<_> =
         routes.iter().filter(|it| it.is_loss() && !it.is_explained).cloned().collect();
@@ -79,14 +82,15 @@ pub(crate) fn join_routes(
         return;
     }
 
-    for finding in findings.iter_mut().filter(|it| is_cause(it) && it.outages.is_empty()) {
+    let causes = findings.iter_mut().filter(|it| is_cause(it)).map(F::borrow_mut);
+    for finding in causes.filter(|it| it.outages.is_empty()) {
         finding.explain(stack, &mut losses);
     }
-    findings.retain(|finding| !reports_explained_loss(finding, stack, &losses));
+    findings.retain(|finding| !reports_explained_loss(finding.borrow(), stack, &losses));
 }
 
 /// Whether a finding reports only those `losses` of routes for which another finding gives the cause.
-fn reports_explained_loss(finding: &Finding, stack: &str, losses: &[RouteChange]) -> bool {
+fn reports_explained_loss(finding: &JudgedFinding, stack: &str, losses: &[RouteChange]) -> bool {
     let is_about_loss = [id::ROUTE_REMOVED, id::ROUTE_LOSES_PROTECTION].contains(&finding.rule);
     // The settings can make a loss an error, which its cause may not be.
     if !is_about_loss || finding.severity == Severity::Error {
@@ -100,7 +104,7 @@ fn reports_explained_loss(finding: &Finding, stack: &str, losses: &[RouteChange]
     })
 }
 
-impl Finding {
+impl TrackedFinding {
     /// Whether it reports a held port that `conflict`, between two services of the same stack, already points at.
     pub(crate) fn is_other_end_of(&self, conflict: &Self) -> bool {
         self.rule == id::PORT_HELD_BY_ANOTHER_SERVICE

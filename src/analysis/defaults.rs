@@ -16,7 +16,7 @@ use crate::analysis::{
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, TrackedFinding};
 
 /// Returns the spans of the `refusals` that involve a default, but that no other value would avoid.
 pub(super) fn unavoidable_refusals(
@@ -63,7 +63,8 @@ pub(super) fn confirm_errors(
     });
 
     for finding in doubted {
-        let is_same = |it: &&Finding| it.rule == finding.rule && overlap(it.span, finding.span);
+        let is_same =
+            |it: &&TrackedFinding| it.rule == finding.rule && overlap(it.span, finding.span);
         let Some(general) = remaining.iter().filter(is_same).find(|it| it.is_certain) else {
             continue;
         };

@@ -9,35 +9,31 @@ use swarm_plan_core::stack::environment::Environment;
 
 use crate::models::subject::{FindingSubject, step};
 use crate::rules;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::paths::SpanPaths;
 use crate::rules::framework::rule::Stops;
 
 /// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
 pub(super) fn identify(
-    findings: &mut [Finding],
+    findings: Vec<JudgedFinding>,
     stack: &Stack,
     sources: &Sources,
     environment: &Environment,
-) {
+) -> Vec<TrackedFinding> {
     if findings.is_empty() {
-        return;
+        return Vec::new();
     }
 
-    let mut paths = SpanPaths::new(stack, sources, findings.iter().map(|it| it.span));
+    let covered = findings.iter().flat_map(|it| &it.covered);
+    let mut paths =
+        SpanPaths::new(stack, sources, findings.iter().chain(covered).map(|it| it.span));
     let values = value_hashes(stack, environment);
     let images = image_hashes(stack);
     let mounted_files = mounted_file_hashes(stack);
 
-    for finding in findings {
+    let mut identities_of = |finding: &mut JudgedFinding| -> Vec<FindingIdentity> {
         let span = finding.span;
-
-        // Each wrong value needs a correction of its own. Other findings are about the written text.
-        if finding.is_certain && finding.stops != Stops::Nothing {
-            finding.values ^= hash_around(span, &values).unwrap_or(0);
-        }
-
         let (path, marked) = paths.locate(span, finding.service.as_deref());
         if finding.subjects.is_empty() {
             let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
@@ -52,27 +48,26 @@ pub(super) fn identify(
         // Docker rejects a wrong key itself, so another wrong key is another mistake.
         let survives_rotation = finding.stops != Stops::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
-        finding.identities =
-            finding.subjects.iter().map(|it| identity(it, marked, mounted_file, &images)).collect();
-    }
+        finding.subjects.iter().map(|it| identity(it, marked, mounted_file, &images)).collect()
+    };
+
+    let tracked = findings.into_iter().map(|mut finding| {
+        let identities = identities_of(&mut finding);
+        TrackedFinding {
+            covered_identities: finding.covered.iter_mut().map(&mut identities_of).collect(),
+            values: values_behind(&finding, &values),
+            ..TrackedFinding::new(finding, identities)
+        }
+    });
+    tracked.collect()
 }
 
-/// Does the same for the findings that others cover.
-pub(super) fn identify_covered(
-    findings: &mut [Finding],
-    stack: &Stack,
-    sources: &Sources,
-    environment: &Environment,
-) {
-    // The stack is hashed once for each call, so they are identified together.
-    let counts: Vec<_> = findings.iter().map(|it| it.covered.len()).collect();
-    let mut covered: Vec<_> = findings.iter_mut().flat_map(|it| it.covered.drain(..)).collect();
-    identify(&mut covered, stack, sources, environment);
-
-    let mut covered = covered.into_iter();
-    for (finding, count) in findings.iter_mut().zip(counts) {
-        finding.covered.extend(covered.by_ref().take(count));
-    }
+/// Returns a hash of the values that a finding is about, given the [`value_hashes`] of its stack.
+fn values_behind(finding: &JudgedFinding, hashes: &BTreeMap<Span, u64>) -> u64 {
+    let of_object = finding.cause.missing_object.as_ref().map_or(0, |name| step(0, name));
+    // Each wrong value needs a correction of its own. Other findings are about the written text.
+    let is_about_value = finding.is_certain && finding.stops != Stops::Nothing;
+    of_object ^ hash_around(finding.span, hashes).filter(|_| is_about_value).unwrap_or(0)
 }
 
 /// Returns a hash that does not depend on the key, for each declaration and each use of a config or secret.

@@ -12,7 +12,7 @@ use crate::analysis::defaults::confirm_errors;
 use crate::analysis::filters::{
     explain_invisible, explain_merges, fold_covered, limit_syntax_errors,
 };
-use crate::analysis::identify::{identify, identify_covered};
+use crate::analysis::identify::identify;
 use crate::analysis::indentation::explain_indentation;
 use crate::analysis::outcome::{DeployFindings, Judgment};
 use crate::analysis::policy;
@@ -26,7 +26,7 @@ use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, CollectedFindings};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
 use crate::rules::framework::found::place;
 use crate::rules::framework::rule::{Rule, Stops, Subjects};
 use crate::rules::framework::suppression::Directive;
@@ -238,7 +238,7 @@ impl<'a> Trial<'a, '_> {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
         }
 
-        explain_and_decide(&mut findings, stack, sources, levels);
+        let mut findings = explain_and_decide(findings, stack, sources, levels);
         join_by_cause(&mut findings, stack_name, change.as_deref());
         if let Some(origins) = prepared.context.variable_origins {
             super::value_origin::add_notes(&mut findings, stack, sources, origins);
@@ -246,10 +246,9 @@ impl<'a> Trial<'a, '_> {
         let SuppressedFindings { all: silenced, unnamed_harms } =
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
-        identify(&mut findings, stack, sources, environment);
-        identify_covered(&mut findings, stack, sources, environment);
+        let findings = identify(findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
-        let unlisted = unlisted.map(Finding::as_unlisted).collect();
+        let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
         DeployFindings { findings, unlisted, silenced, unnamed_harms, change }
     }
@@ -286,7 +285,7 @@ impl<'a> Trial<'a, '_> {
     /// Takes out the findings that suppression comments silence, and adds those about the comments themselves.
     fn apply_comments(
         &self,
-        findings: &mut Vec<Finding>,
+        findings: &mut Vec<JudgedFinding>,
         unparsed: &UnparsedLines,
         uncertainty: &Uncertainty,
     ) -> SuppressedFindings {
@@ -319,7 +318,7 @@ impl<'a> Trial<'a, '_> {
     }
 
     /// Runs the rules about suppression comments.
-    fn check_comments(&self, directives: &[Directive]) -> Vec<Finding> {
+    fn check_comments(&self, directives: &[Directive]) -> Vec<JudgedFinding> {
         let levels = self.prepared.context.request.levels;
         let mut found = CollectedFindings::default();
         for rule in rules::checking(Subjects::SUPPRESSIONS.unless(directives.is_empty())) {
@@ -328,54 +327,63 @@ impl<'a> Trial<'a, '_> {
             }
         }
 
-        let mut findings = found.into_vec();
-        decide_all(&mut findings, self.sources, levels);
-        findings
+        decide_all(found.into_vec(), self.sources, levels)
     }
 }
 
 /// Names the real causes of syntax errors, and decides the level of each finding.
 fn explain_and_decide(
-    findings: &mut Vec<Finding>,
+    mut findings: Vec<Finding>,
     stack: &Stack,
     sources: &Sources,
     levels: &Levels,
-) {
+) -> Vec<JudgedFinding> {
     if stack.is_broken() {
-        limit_syntax_errors(findings, stack);
-        explain_merges(findings, stack, sources);
+        limit_syntax_errors(&mut findings, stack);
+        explain_merges(&mut findings, stack, sources);
     }
 
-    decide_all(findings, sources, levels);
-    explain_indentation(findings, stack, sources);
-    explain_invisible(findings, sources);
+    let mut findings = decide_all(findings, sources, levels);
+    explain_indentation(&mut findings, stack, sources);
+    explain_invisible(&mut findings, sources);
+    findings
 }
 
 /// Leaves one finding for each cause.
-fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&ChangeFacts>) {
+fn join_by_cause(
+    findings: &mut Vec<JudgedFinding>,
+    stack_name: &str,
+    change: Option<&ChangeFacts>,
+) {
     fold_covered(findings);
     causes::join_port_ranges(findings);
 
     if let Some(change) = change {
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
         // finding about the change can be that cause here.
-        let is_cause =
-            |it: &Finding| it.origin == FindingOrigin::Change || it.is_certain && !change.is_asked;
+        let is_cause = |it: &JudgedFinding| {
+            it.origin == FindingOrigin::Change || it.is_certain && !change.is_asked
+        };
         causes::join_routes(findings, stack_name, &change.routes, is_cause);
         causes::join_removals(findings);
     }
 }
 
-/// Decides the level of each finding, and removes those that are hidden.
-pub(super) fn decide_all(findings: &mut Vec<Finding>, sources: &Sources, levels: &Levels) {
-    findings.retain_mut(|finding| {
+/// Decides the level of each finding, and leaves out those that are hidden.
+pub(super) fn decide_all(
+    findings: Vec<Finding>,
+    sources: &Sources,
+    levels: &Levels,
+) -> Vec<JudgedFinding> {
+    let shown = findings.into_iter().filter_map(|finding| {
         let rule = finding.rule;
-
         let reported = finding.severity;
-        let decision = assumption::decide(finding, rules::lookup(rule), |usual, level| {
-            levels.severity(rule, usual, level)
-        });
-        debug_log::severity(finding, reported, decision, sources);
-        decision == FindingVisibility::Shown
+        let (judged, visibility) =
+            assumption::decide(finding, rules::lookup(rule), |usual, level| {
+                levels.severity(rule, usual, level)
+            });
+        debug_log::severity(&judged, reported, visibility, sources);
+        (visibility == FindingVisibility::Shown).then_some(judged)
     });
+    shown.collect()
 }

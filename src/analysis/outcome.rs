@@ -12,7 +12,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::rule::{Group, Stops};
 use crate::rules::framework::suppression::Silenced;
@@ -31,7 +31,7 @@ pub(crate) struct Judgment<'a> {
 #[derive(Debug, Default)]
 pub(crate) struct DeployFindings {
     /// The findings, sorted by file and position.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<TrackedFinding>,
     /// The findings beyond each rule's limit.
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence.
@@ -58,7 +58,7 @@ pub(crate) enum DeployStatus {
 /// A finding that keeps a deploy from getting a tick.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct StatusFinding<'a> {
-    pub finding: &'a Finding,
+    pub finding: &'a TrackedFinding,
     pub sign: DeployStatus,
 }
 
@@ -82,7 +82,7 @@ impl Judgment<'_> {
         }
 
         drop_repeated_conflicts(&mut concerns);
-        concerns.sort_by_key(|it| Reverse((it.sign, it.finding.harm(), it.finding.severity)));
+        concerns.sort_by_key(|it| Reverse((it.sign, it.finding.impact, it.finding.severity)));
         concerns
     }
 
@@ -96,7 +96,7 @@ impl Judgment<'_> {
 
 impl<'a> StatusFinding<'a> {
     /// Takes a finding that is listed although it leaves the status alone.
-    pub(crate) fn without_effect(finding: &'a Finding) -> Self {
+    pub(crate) fn without_effect(finding: &'a TrackedFinding) -> Self {
         Self { finding, sign: DeployStatus::Works }
     }
 
@@ -117,7 +117,7 @@ impl<'a> StatusFinding<'a> {
 /// Drops an old concern if a new conflict at its place is at least as bad. Another stack counts both as a file and as
 /// running, so a new conflict with it is found twice.
 fn drop_repeated_conflicts(concerns: &mut Vec<StatusFinding>) {
-    let key = |finding: &Finding| (finding.rule, finding.span);
+    let key = |finding: &TrackedFinding| (finding.rule, finding.span);
     let new = concerns.iter().filter(|it| it.finding.is_new() && it.finding.conflict().is_some());
     let new_signs: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.sign)).collect();
 
@@ -192,7 +192,7 @@ pub(crate) fn sign_of_problems(plan: &Plan) -> DeployStatus {
 
 /// Returns the key of the service for which a finding says that tasks find no node, if that rests on a default or
 /// a placeholder.
-pub(crate) fn doubted_service(finding: &Finding) -> Option<&str> {
+pub(crate) fn doubted_service(finding: &TrackedFinding) -> Option<&str> {
     let is_of_placement =
         rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Placement);
     let is_doubted = is_of_placement
@@ -323,7 +323,7 @@ impl DeployStatus {
 }
 
 /// Returns the sign that a finding gives a deploy in which its service has this `fate`.
-fn sign_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
+fn sign_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     // Whether a restart can move a task depends on the nodes, and not on this change.
     let is_of_any_restart = finding.origin == FindingOrigin::Restart;
     if rules::is_unchecked_input(finding.rule, finding.severity)
@@ -371,7 +371,9 @@ impl Finding {
     pub(crate) fn can_be_planned(&self) -> bool {
         self.origin == FindingOrigin::Change && rules::definition(self.rule).can_be_planned
     }
+}
 
+impl TrackedFinding {
     /// Whether it follows from comparing two states, and takes the tick from the change.
     pub(crate) fn is_consequence(&self) -> bool {
         self.origin == FindingOrigin::Change

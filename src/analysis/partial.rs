@@ -14,8 +14,8 @@ use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::rule::{Deployment, Options, Stops, Subjects};
 use crate::rules::framework::suppression;
@@ -23,17 +23,17 @@ use crate::rules::framework::suppression;
 /// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
 /// `sources` turn it off.
 pub(crate) fn finding_in_file(
-    diagnostic: Diagnostic,
+    mut finding: Finding,
     sources: &Sources,
     levels: &Levels,
-) -> Option<Finding> {
-    if levels.disables(rules::lookup(diagnostic.rule)?) {
+) -> Option<TrackedFinding> {
+    if levels.disables(rules::lookup(finding.rule)?) {
         return None;
     }
 
-    let subject = FindingSubject::named(&sources.get(diagnostic.span.source).name);
-    let mut finding = Finding::new(diagnostic);
-    finding.identities.push(FindingIdentity::of(&subject, MarkedText::default()));
+    let subject = FindingSubject::named(&sources.get(finding.span.source).name);
+
+    let identity = FindingIdentity::of(&subject, MarkedText::default());
     finding.subjects.push(subject);
     finding.origin = FindingOrigin::Change;
     // The deploy does not get past a certain fault of its script.
@@ -41,15 +41,14 @@ pub(crate) fn finding_in_file(
         finding.stated_stops = Some(Stops::Deploy);
     }
 
-    let mut findings = vec![finding];
-    decide_all(&mut findings, sources, levels);
+    let mut findings = decide_all(vec![finding], sources, levels);
     let line_of = |span: Span| sources.get(span.source).line_of(span.start());
     suppression::silence(&mut directives(sources, &Stack::default()), line_of, &mut findings);
-    findings.pop()
+    Some(TrackedFinding::new(findings.pop()?, vec![identity]))
 }
 
 /// Returns the findings that follow from a diff alone, as a program has it that uses the library.
-pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
+pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<TrackedFinding> {
     let deployment = Deployment {
         cluster: &Cluster::default(),
         stack: &Stack::default(),
@@ -69,7 +68,6 @@ pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
         rule.check_deployment(&deployment, None, &calls, sources, &Options::default(), &mut found);
     }
 
-    let mut findings = found.into_vec();
-    decide_all(&mut findings, sources, &Levels::default());
-    findings
+    let findings = decide_all(found.into_vec(), sources, &Levels::default());
+    findings.into_iter().map(|it| TrackedFinding::new(it, Vec::new())).collect()
 }

@@ -13,7 +13,7 @@ use crate::analysis::{PreparedDeploy, Request};
 use crate::rules;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, JudgedFinding};
 use crate::rules::framework::rule::{Rule, Subjects};
 use crate::rules::framework::suppression::{self, Directive, Silenced, Standing};
 
@@ -51,7 +51,7 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
 }
 
 /// Gives the losses of each finding their spelling in comments, and adds the note that has the comment.
-pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
+pub(super) fn offer_comments(findings: &mut [JudgedFinding], request: &Request) {
     for finding in findings {
         let losses: IndexSet<_> = finding
             .losses
@@ -60,10 +60,7 @@ pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
             .collect();
         finding.losses = losses.into_iter().collect();
 
-        if finding.can_be_planned() {
-            let note = acceptance::advice(&finding.name_in_comment());
-            finding.note(note);
-        }
+        finding.offer_ignore_comment();
     }
 }
 
@@ -98,13 +95,14 @@ pub(super) fn apply(
     directives: &mut [Directive],
     stack: &str,
     line_of: impl Fn(Span) -> usize,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<JudgedFinding>,
 ) -> SuppressedFindings {
     let mut all = acceptance::accept(directives, stack, &line_of, findings);
 
     // A standing property, such as a caller that retries, has nothing to name.
-    let is_standing = |finding: &Finding| finding.can_be_planned() && finding.losses.is_empty();
-    let is_harm = |finding: &&Finding| {
+    let is_standing =
+        |finding: &JudgedFinding| finding.can_be_planned() && finding.losses.is_empty();
+    let is_harm = |finding: &&JudgedFinding| {
         finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };
     let harms = findings.iter().filter(is_harm).filter(|it| !is_standing(it));
@@ -119,7 +117,7 @@ pub(super) fn apply(
 }
 
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.
-pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
+pub(super) fn take_refused(findings: &mut Vec<JudgedFinding>) -> Vec<JudgedFinding> {
     findings.extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect()
 }
 
@@ -130,7 +128,7 @@ pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
 pub(super) fn classify_unused(
     directives: &mut [Directive],
     prepared: &PreparedDeploy,
-    refused: &[Finding],
+    refused: &[JudgedFinding],
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
 ) {

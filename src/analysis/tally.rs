@@ -12,7 +12,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, TrackedFinding};
 use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::Subjects;
 
@@ -137,8 +137,13 @@ pub(crate) fn is_of_leaks(rule: &str) -> bool {
     rules::lookup(rule).is_some_and(|it| it.check.subjects() == Subjects::EXPOSURES)
 }
 
-fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<TallyEntry<'static>> {
-    let mut identities = finding.identities.clone();
+fn entries(
+    home: u64,
+    finding: &Finding,
+    identities: &[FindingIdentity],
+    can_leave: bool,
+) -> Vec<TallyEntry<'static>> {
+    let mut identities = identities.to_vec();
     // Repeated uses of one name count as one subject.
     identities.sort_unstable();
     identities.dedup();
@@ -157,7 +162,7 @@ impl<'a> FromIterator<TallyEntry<'a>> for FindingTally<'a> {
 
 impl<'a> FindingTally<'a> {
     /// Takes the findings of one stack.
-    pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> Self {
+    pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f TrackedFinding>) -> Self {
         let mut tally = Self::default();
         for finding in findings {
             tally.add(0, finding, true);
@@ -166,16 +171,18 @@ impl<'a> FindingTally<'a> {
     }
 
     /// Adds a finding. [`TallyEntry`] describes the other arguments.
-    pub(crate) fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
-        self.0.extend(entries(home, finding, can_leave));
+    pub(crate) fn add(&mut self, home: u64, finding: &TrackedFinding, can_leave: bool) {
+        self.0.extend(entries(home, finding, &finding.identities, can_leave));
         // No report has listed these, so none can say that they are gone.
-        self.0.extend(finding.covered.iter().flat_map(|it| entries(home, it, false)));
+        for (covered, identities) in finding.covered.iter().zip(&finding.covered_identities) {
+            self.0.extend(entries(home, covered, identities, false));
+        }
     }
 
     /// Matches later findings, each with its home. An earlier finding stands for at most one of them.
     pub(crate) fn matches<'f>(
         &self,
-        findings: impl Iterator<Item = (u64, &'f Finding)>,
+        findings: impl Iterator<Item = (u64, &'f TrackedFinding)>,
     ) -> Matches<'a> {
         let mut are_new = Vec::new();
         let mut later = Vec::new();
@@ -183,7 +190,11 @@ impl<'a> FindingTally<'a> {
         for (index, (home, finding)) in findings.enumerate() {
             // A finding without an identity can match nothing.
             are_new.push(finding.identities.is_empty());
-            later.extend(entries(home, finding, can_leave).into_iter().map(|entry| (index, entry)));
+            later.extend(
+                entries(home, finding, &finding.identities, can_leave)
+                    .into_iter()
+                    .map(|entry| (index, entry)),
+            );
         }
 
         // The highest levels of both states meet first.
@@ -207,7 +218,10 @@ impl<'a> FindingTally<'a> {
     }
 
     /// Returns for each finding of one stack whether the tally [of](Self::of) its earlier version lacks it.
-    pub(crate) fn lacks(&self, findings: &[Finding]) -> Vec<bool> {
-        self.matches(findings.iter().map(|it| (0, it))).are_new
+    pub(crate) fn lacks<'f>(
+        &self,
+        findings: impl Iterator<Item = &'f TrackedFinding>,
+    ) -> Vec<bool> {
+        self.matches(findings.map(|it| (0, it))).are_new
     }
 }

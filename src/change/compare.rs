@@ -23,11 +23,12 @@ use crate::change::{age, debug_log, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::refused::RejectedFiles;
+use crate::deploy::report::RepositoryFinding;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::Stops;
 
 /// Reads the files that the rules need, but skips the slow search for secrets in them.
@@ -120,7 +121,7 @@ fn deploy_after<T>(
 }
 
 /// Adds the `replacements`, and removes the findings that have the same rules and locations.
-fn replace_findings(findings: &mut Vec<Finding>, replacements: Vec<Finding>) {
+fn replace_findings(findings: &mut Vec<TrackedFinding>, replacements: Vec<TrackedFinding>) {
     findings.retain(|finding| !replacements.iter().any(|it| it.is_at_place_of(finding)));
     findings.extend(replacements);
 }
@@ -133,7 +134,7 @@ pub(super) fn judge_versions<T>(
     old: &OldState,
     new: &LoadedStack,
     rules: &BTreeSet<&'static str>,
-    work: impl FnOnce(&Diff, Vec<Finding>) -> T,
+    work: impl FnOnce(&Diff, Vec<TrackedFinding>) -> T,
 ) -> Option<T> {
     let inputs = &new.inputs;
     let mut levels = inputs.deploy.levels.clone();
@@ -192,7 +193,7 @@ fn context_after<'a>(
 
 /// If a rejected base was skipped, adds a note that names the commit used instead. The hook and the editor need it in
 /// each finding, because they print no summary of the change.
-fn name_compared_commit(findings: &mut [Finding], old: &OldState) {
+fn name_compared_commit(findings: &mut [TrackedFinding], old: &OldState) {
     let Some(note) = old.fixed_rejection.as_ref().and_then(FixedRejection::note) else { return };
     for finding in findings.iter_mut().filter(|it| it.is_consequence()) {
         finding.note(note.clone());
@@ -203,7 +204,7 @@ fn name_compared_commit(findings: &mut [Finding], old: &OldState) {
 fn add_outages_to_new_findings(outcome: &mut Judgment, stack: &Stack) {
     let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) else { return };
     let findings = &mut outcome.report.findings;
-    join_routes(findings, diff.name, &change.routes, Finding::is_new);
+    join_routes(findings, diff.name, &change.routes, TrackedFinding::is_new);
     for finding in findings.iter_mut().filter(|it| it.is_new()) {
         finding.cut_off(diff, stack);
     }
@@ -216,7 +217,7 @@ pub(crate) fn judge_refused<T>(
     inputs: &DeployInputs,
     old: &OldState,
     rules: RulesToRun,
-    work: impl FnOnce(&PreparedDeploy, Vec<Finding>) -> T,
+    work: impl FnOnce(&PreparedDeploy, Vec<TrackedFinding>) -> T,
 ) -> Option<T> {
     let is_old_rejected = old.stack.as_ref().is_some_and(|it| it.is_refused);
     if !is_old_rejected {
@@ -234,7 +235,7 @@ pub(crate) fn judge_refused<T>(
     };
     let result = trial.run(|prepared, outcome, _| {
         let mut findings = outcome.report.findings;
-        findings.retain(Finding::is_consequence);
+        findings.retain(TrackedFinding::is_consequence);
         work(prepared, findings)
     });
     result.ok()
@@ -244,7 +245,7 @@ pub(crate) fn judge_refused<T>(
 pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> Judgment<'static> {
     let mut outcome = Judgment::default();
     outcome.report.findings = if let Some(impact) = &old.impact {
-        impact.findings.clone()
+        impact.findings.iter().map(|it| it.tracked.clone()).collect()
     } else {
         let analyzed =
             analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
@@ -326,7 +327,7 @@ fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange
 /// The caller then has to use [`judge_after`].
 pub(crate) fn judge_unchanged<T>(
     inputs: &DeployInputs,
-    reported: &[Finding],
+    reported: &[RepositoryFinding],
     old_name: &str,
     parsed: Option<(Sources, Stack)>,
     simulation: Option<PlanRequest>,
@@ -367,12 +368,12 @@ pub(crate) fn judge_unchanged<T>(
 }
 
 /// Whether the effect of a finding, such as a lack of memory, can depend on where the old tasks run.
-fn depends_on_old_tasks(finding: &Finding) -> bool {
+fn depends_on_old_tasks(finding: &TrackedFinding) -> bool {
     finding.stops == Stops::Tasks || rules::definition(finding.rule).depends_on_capacity
 }
 
 /// Returns the rules of some findings, and those whose findings these can have replaced.
-fn rules_behind(findings: &[Finding]) -> BTreeSet<&'static str> {
+fn rules_behind(findings: &[RepositoryFinding]) -> BTreeSet<&'static str> {
     let mut ids: BTreeSet<_> = findings.iter().map(|it| it.rule).collect();
     for (specific, general) in rules::COVERED {
         if ids.contains(specific) {

@@ -20,13 +20,13 @@ use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 
 /// The problems of an update, assuming that the previous version is currently deployed.
 #[derive(Default)]
 pub(crate) struct Consequences {
     /// They rest on that assumption, so they are at most warnings, unless the settings raise them.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<TrackedFinding>,
     /// The findings that comments accept.
     pub accepted: Vec<Diagnostic>,
     /// Those of them that are harms which their comments do not name.
@@ -60,7 +60,7 @@ impl Consequences {
     /// Moves the findings and the unnamed harms to the report of their `stack`, so that it has each fault once.
     fn move_findings_to(&mut self, stack: &mut StackReport, relation: ChangeProximity) {
         let mut findings = std::mem::take(&mut self.findings);
-        let is_old = |own: &Finding| {
+        let is_old = |own: &TrackedFinding| {
             relation == ChangeProximity::CountsInFull
                 || stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(own))
         };

@@ -19,7 +19,7 @@ use crate::deploy::{StackDeploy, relative};
 use crate::repository::disk::revision::Revision;
 use crate::rules::framework::age::Age;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 
 /// Logs a statement about one stack.
 pub(super) fn stack(deploy: &StackDeploy, statement: impl Display) {
@@ -101,16 +101,15 @@ pub(super) fn ages(report: &RepositoryReport) {
     }
 }
 
-fn age_of(finding: &Finding) -> String {
-    match finding.final_age() {
+fn age_of(finding: &TrackedFinding) -> String {
+    match finding.age {
         Age::New(reason) => format!("new, because {}", reason.explanation()),
         Age::Existing(reason) => format!("not new, because {}", reason.explanation()),
-        Age::Undecided => "not new".to_owned(),
     }
 }
 
 /// Logs the findings that are only warnings, because the base might not be what runs.
-pub(super) fn uncertain_base(warnings: &[Finding], sources: &Sources) {
+pub(super) fn uncertain_base(warnings: &[TrackedFinding], sources: &Sources) {
     for warning in warnings {
         debug!(
             "{} is only a warning, because the base might never have been deployed in full",

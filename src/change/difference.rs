@@ -12,13 +12,12 @@ use crate::change::departed::DepartedServices;
 use crate::change::history::StackHistory;
 use crate::change::lost::ReportedVersion;
 use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, excuses, lost};
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 
 /// The results of a comparison, other than the new findings. The keys are the indexes of today's chosen stacks.
 #[derive(Default)]
@@ -39,7 +38,7 @@ pub(crate) struct StackImpact {
     /// Whether it deploys something else, or has a new finding.
     pub is_touched: bool,
     /// Its findings, of which the new ones are marked.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<RepositoryFinding>,
     /// Its changed routes, its lost inputs and its new destination.
     pub facts: ChangeFacts,
     /// The "Not checked" entries that the base already had.
@@ -161,7 +160,8 @@ impl RepositoryChange {
 /// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
 fn count_fixed_problems(gone: &[TallyEntry], report: &RepositoryReport) -> usize {
     // A new mistake that makes Docker refuse the files can hide the other findings.
-    let is_refusal = |it: &Finding| it.is_new() && rules::is_refusal(it.rule, it.severity);
+    let is_refusal =
+        |it: &RepositoryFinding| it.is_new() && rules::is_refusal(it.rule, it.severity);
     let is_repaired = |it: &&TallyEntry| {
         it.severity >= Severity::Warning
             && report.stack(it.home as usize).is_some_and(|it| !it.findings.iter().any(is_refusal))
@@ -348,6 +348,7 @@ fn record_deploy_facts(
 fn fixes_rejection(old: &StackReport, new: &StackReport) -> bool {
     // A file that a commit lacks might still have existed when it was deployed.
     let missing_file = [rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING];
-    let was_rejected = |it: &Finding| it.is_rejection() && !missing_file.contains(&it.rule);
-    old.findings.iter().any(was_rejected) && !new.findings.iter().any(Finding::is_rejection)
+    let was_rejected =
+        |it: &RepositoryFinding| it.is_rejection() && !missing_file.contains(&it.rule);
+    old.findings.iter().any(was_rejected) && !new.findings.iter().any(|it| it.is_rejection())
 }

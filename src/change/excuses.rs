@@ -11,12 +11,11 @@ use crate::analysis::debug_log::rule_and_location;
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::footprint::{Footprint, LoadPurpose};
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::discovery::ingress_ports;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
 /// Marks the stacks between which the change creates a port conflict, so that the conflict is not taken as evidence that
@@ -114,7 +113,7 @@ fn is_about_repair(assumption: &Assumption) -> bool {
 }
 
 /// Whether Docker refuses the file as it is written.
-fn is_refusal(finding: &Finding) -> bool {
+fn is_refusal(finding: &RepositoryFinding) -> bool {
     let stops_deploy = finding.stops == Stops::Deploy && finding.is_certain;
     stops_deploy || finding.assumptions.iter().any(is_about_repair)
 }

@@ -11,7 +11,7 @@ use crate::analysis::Judgment;
 use crate::analysis::outcome::{DeployStatus, failures};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::{Group, Stops};
 
 /// Whether nothing keeps a deploy from succeeding that did not do so before the change, or that a comment accepts.
@@ -78,7 +78,7 @@ impl<'a> ExistingOutage<'a> {
     }
 
     /// Whether a finding only says that one of these services does not run, or why.
-    pub(crate) fn explains(&self, finding: &Finding) -> bool {
+    pub(crate) fn explains(&self, finding: &TrackedFinding) -> bool {
         if self.is_made_worse_by(finding) {
             return false;
         }
@@ -99,7 +99,7 @@ impl<'a> ExistingOutage<'a> {
     }
 
     /// Whether a finding says that the deploy prolongs the outage, or destroys the way out of it.
-    fn is_made_worse_by(&self, finding: &Finding) -> bool {
+    fn is_made_worse_by(&self, finding: &TrackedFinding) -> bool {
         let is_waiting = finding.service.as_deref().is_some_and(|it| self.waiting.contains(it));
         finding.rule == rules::id::FAILING_VERSION_DEPLOYED
             || finding.rule == rules::id::DEPLOY_OVER_PENDING_TASK && is_waiting

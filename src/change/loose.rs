@@ -18,9 +18,9 @@ use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::discovery::{Inventories, Origin, Project};
 use crate::rules;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::change::{ScriptError, UncheckedFile};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 
 /// One such finding, in the form of the report of a stack.
 #[derive(Clone, Debug)]
@@ -32,8 +32,7 @@ pub(crate) struct LooseFinding {
 
 /// A finding before its level is known.
 struct Draft {
-    diagnostic: Diagnostic,
-    doubt: ChangeDoubt,
+    finding: Finding,
     /// The label of the stack that it was about, if there was one.
     stack: Option<String>,
     file: PathBuf,
@@ -80,7 +79,7 @@ impl RepositoryChange {
                 specs: &specs(removed, &self.bases[0].stacks),
                 others: &neighbors(removed, &remaining_stacks),
             };
-            let diagnostic = if is_name_possibly_in_use {
+            let finding = if is_name_possibly_in_use {
                 // `docker stack rm` could hit another stack of this name. Passing no swarm omits that advice.
                 rules::orphaned_stack(&removed.label(), None, &action)
             } else {
@@ -88,8 +87,7 @@ impl RepositoryChange {
                 rules::orphaned_stack(&removed.stack_name(), Some(&swarm_to_remove_from), &action)
             };
             drafts.push(Draft {
-                diagnostic,
-                doubt: ChangeDoubt::Other,
+                finding,
                 stack: Some(removed.label()),
                 file: reported_file.clone(),
                 line: 1,
@@ -112,10 +110,9 @@ impl RepositoryChange {
                 .get(&gap.name)
                 .map_or("which looks like a stack file, but belongs to no stack", String::as_str);
             let unchecked = UncheckedFile { path: gap.name.clone(), reason: reason.to_owned() };
-            let (diagnostic, doubt) = rules::unknown_effect(unchecked, error);
+            let finding = rules::unknown_effect(unchecked, error);
             drafts.push(Draft {
-                diagnostic,
-                doubt,
+                finding,
                 stack: None,
                 file,
                 line: error.map_or(1, ScriptError::line),
@@ -160,17 +157,11 @@ impl BrokenCommand {
 impl Draft {
     fn of_broken_command(command: &BrokenCommand) -> Self {
         let BrokenCommand { script, line, file, new_name, stack, is_certain, .. } = command;
-        let mut diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
+        let mut finding = rules::missing_stack_file(script, file, new_name.as_deref());
         if *is_certain {
-            diagnostic.at_least(Severity::Error);
+            finding.at_least(Severity::Error);
         }
-        Self {
-            diagnostic,
-            doubt: ChangeDoubt::Other,
-            stack: stack.clone(),
-            file: script.into(),
-            line: *line,
-        }
+        Self { finding, stack: stack.clone(), file: script.into(), line: *line }
     }
 
     /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
@@ -191,10 +182,10 @@ impl Draft {
         let source = sources.get(id);
         let line_index = self.line.min(source.lines()).saturating_sub(1);
         let range = source.line_range(line_index);
-        self.diagnostic.span = Span::new(id, range.start, range.end);
+        self.finding.span = Span::new(id, range.start, range.end);
 
-        let mut finding = finding_in_file(self.diagnostic, &sources, &deploy.levels)?;
-        finding.doubt = self.doubt;
+        let mut finding = finding_in_file(self.finding, &sources, &deploy.levels)?;
+
         // This step erases the ignore comments, so it must follow `finding_in_file`.
         finding.span = keep_only_deploy_command(&mut sources, id, line_index);
 

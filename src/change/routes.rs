@@ -9,13 +9,12 @@ use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::read::OrLog;
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::models::reach::ProxyKind;
 use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::models::traefik::side::RoutingState;
-use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
 /// The changed routes, by the indexes of today's stacks that cause them.
@@ -97,7 +96,8 @@ impl ChangeBase {
         let is_same =
             report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
         // Docker does not get a file that it refuses, and the mistake can hide the labels.
-        let is_refused = |it: &Finding| it.is_new() && it.stops == Stops::Deploy && it.is_certain;
+        let is_refused =
+            |it: &RepositoryFinding| it.is_new() && it.stops == Stops::Deploy && it.is_certain;
         if is_same || report.findings.iter().any(is_refused) {
             return None;
         }

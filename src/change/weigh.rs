@@ -15,13 +15,13 @@ use crate::change::old_state::OldState;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::Stops;
 
 /// The problems of one deploy.
 pub(crate) struct WeighedDeploy<'a> {
     /// The most serious first.
-    pub findings: Vec<(&'a Finding, Weight)>,
+    pub findings: Vec<(&'a TrackedFinding, Weight)>,
     /// The failure of the deploy, if no finding explains it. Settings can turn a rule off, but not make Docker comply.
     pub unexplained: Option<Weight>,
 }
@@ -182,22 +182,22 @@ impl Scale {
 }
 
 /// Weighs a finding of the change that belongs to no deploy, or that comes without one.
-pub(crate) fn weigh_alone(finding: &Finding) -> Weight {
+pub(crate) fn weigh_alone(finding: &TrackedFinding) -> Weight {
     Weight::of_listed(finding, Some(finding))
 }
 
 /// Whether a finding says why Docker might reject a change.
-fn might_stop(finding: &Finding, diff: &Diff) -> bool {
+fn might_stop(finding: &TrackedFinding, diff: &Diff) -> bool {
     finding.stops == Stops::Deploy && diff.may_stop().any(|change| is_about(finding, change))
 }
 
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
-fn is_aside(finding: &Finding, diff: &Diff) -> bool {
+fn is_aside(finding: &TrackedFinding, diff: &Diff) -> bool {
     let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
     !(finding.is_new() || finding.harms_new_tasks() && is_deployed())
 }
 
-fn is_about(finding: &Finding, change: &Change) -> bool {
+fn is_about(finding: &TrackedFinding, change: &Change) -> bool {
     match &finding.service {
         Some(_) => change.object == Object::Service && change.key == finding.service,
         None => change.span == Some(finding.span),
@@ -208,7 +208,7 @@ fn is_about(finding: &Finding, change: &Change) -> bool {
 fn unexplained_failure(
     outcome: &Judgment,
     diff: &Diff,
-    findings: &[(&Finding, Weight)],
+    findings: &[(&TrackedFinding, Weight)],
 ) -> Option<Effect> {
     let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
 

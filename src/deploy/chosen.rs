@@ -19,7 +19,7 @@ use crate::deploy::{DeployInputs, InputError, StackDeploy, Workspace};
 use crate::repository::discovery::DeployEvidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::{Group, Stops};
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
@@ -43,7 +43,7 @@ pub(crate) struct RejectedStack {
     pub inputs: DeployInputs,
     pub refused: RejectedFiles,
     /// The errors that stop its deploy or its tasks.
-    pub errors: Vec<Finding>,
+    pub errors: Vec<TrackedFinding>,
 }
 
 /// A chosen stack that Docker accepts, with its judgment.
@@ -204,7 +204,7 @@ pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
 
 /// Whether Docker will accept a stack once its external objects exist. The `errors` must name them,
 /// which they do not if the rule is turned off.
-fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) -> bool {
+fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[TrackedFinding]) -> bool {
     let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
     let mut blockers = errors.iter().filter(|it| it.stops == Stops::Deploy).peekable();
     rejections.all(|it| missing_object(it).is_some())
@@ -229,7 +229,7 @@ fn concerns<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
 
 /// Returns the findings for which a deploy certainly fails, without those in the inventory, which is
 /// not among the `sources`.
-fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<Finding> {
+fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<TrackedFinding> {
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
     let mut findings = analysis::judge(prepared, sources, scope).report.findings;
 

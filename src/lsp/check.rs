@@ -22,7 +22,7 @@ use crate::output::VOCABULARY;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::Check;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
@@ -36,7 +36,7 @@ pub(super) struct CheckSnapshot {
     /// Its part of the report, with absolute paths, before copies and the baseline are settled.
     pub report: StackReport,
     /// The conflicts among its findings that are shown as info; see [`RelatedStacks::listed_elsewhere`].
-    pub listed_elsewhere: Vec<Finding>,
+    pub listed_elsewhere: Vec<TrackedFinding>,
     pub baselines: Arc<[Baseline]>,
     /// What the stack has asked of `tree`, apart from its inventory.
     pub record: AccessRecord,
@@ -83,7 +83,7 @@ pub(super) fn check(
     make_paths_absolute(&mut report, &sources, &inputs.working_dir);
 
     // Fixes work on the analysis.
-    analyzed.report.findings.clone_from(&report.findings);
+    analyzed.report.findings = report.tracked_findings().cloned().collect();
     analyzed.report.silenced = std::mem::take(&mut report.silenced);
 
     let snapshot = CheckSnapshot {
@@ -140,11 +140,16 @@ impl CheckSnapshot {
     }
 
     /// Returns the findings about the change since the last commit, as far as they are known.
-    pub(super) fn consequences(&self) -> &[Finding] {
+    pub(super) fn consequences(&self) -> &[TrackedFinding] {
         match self.known_past() {
             Some(SinceLastCommit::Different(_, findings)) => findings,
             _ => &[],
         }
+    }
+
+    /// Returns the findings about the stack, and then those about its change. Their secrets are not masked.
+    pub(super) fn all_findings(&self) -> impl Iterator<Item = &TrackedFinding> {
+        self.report.tracked_findings().chain(self.consequences())
     }
 
     /// Returns the findings of the analysis without secrets, in the same order.

@@ -11,7 +11,7 @@ use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::Mistake;
 use crate::change::age;
-use crate::deploy::report::RepositoryReport;
+use crate::deploy::report::{RepositoryFinding, RepositoryReport};
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::client::EditorClient;
 use crate::lsp::convert::LineStarts;
@@ -21,7 +21,6 @@ use crate::output;
 use crate::repository::discovery::{Project, SettingsFile};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Mark;
 
 /// Diagnostics grouped by file.
@@ -43,7 +42,7 @@ pub(super) fn of(
 
     let has_finding = |stack: &&CheckSnapshot| {
         let source = stack.source(path);
-        let mut findings = stack.report.findings.iter().chain(stack.consequences());
+        let mut findings = stack.all_findings();
         findings.any(|it| Some(it.span.source) == source)
     };
     if !stacks.iter().any(has_finding) {
@@ -59,7 +58,7 @@ pub(super) fn of(
         let listed = stack
             .findings
             .into_iter()
-            .filter(Finding::is_listed)
+            .filter(RepositoryFinding::is_listed)
             .filter(|it| Some(it.span.source) == source);
         let listed: Vec<_> = listed.map(|it| as_shown(it, snapshot)).collect();
 
@@ -84,7 +83,7 @@ fn settled_report(stacks: &[&CheckSnapshot]) -> RepositoryReport {
 }
 
 /// Returns the diagnostic of a finding, as info if it is listed on the other side of a conflict.
-fn as_shown(mut finding: Finding, snapshot: &CheckSnapshot) -> Diagnostic {
+fn as_shown(mut finding: RepositoryFinding, snapshot: &CheckSnapshot) -> Diagnostic {
     if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
         finding.diagnostic.severity = Severity::Info;
     }

@@ -173,7 +173,7 @@ fn compare_with(
 
 /// Whether the check has already judged why a service is refused or cannot run.
 fn is_failure_told(snapshot: &CheckSnapshot, service: &str) -> bool {
-    let mut findings = snapshot.report.findings.iter().chain(snapshot.consequences());
+    let mut findings = snapshot.all_findings();
     verdict(&snapshot.analysis.stack.problems).is_some()
         || findings.any(|it| it.stops != Stops::Nothing && it.service.as_deref() == Some(service))
 }

@@ -131,7 +131,7 @@ impl Server {
     pub(super) fn checked_files(&self) -> BTreeSet<PathBuf> {
         let mut all: BTreeSet<_> = self.published.settings.keys().cloned().collect();
         for stack in self.snapshots.values() {
-            let findings = stack.report.findings.iter().chain(stack.consequences());
+            let findings = stack.all_findings();
             all.extend(
                 findings
                     .map(|it| it.span.source)

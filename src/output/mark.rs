@@ -1,15 +1,17 @@
 //! The facts about a finding that a report needs, and for which the released [`Diagnostic`] has no fields.
 
+use crate::deploy::report::{ListingFacts, RepositoryFinding};
 use crate::output::{few, fingerprint};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, ListingFacts};
+use crate::rules::framework::finding::{Finding, JudgedFinding, TrackedFinding};
+use crate::rules::framework::rule::{Impact, Stops};
 
 /// The finding behind a diagnostic of a report, and what follows from listing it.
 #[derive(Clone, Debug)]
 pub(crate) struct FindingMetadata {
     /// Its texts are not masked, so reports print those of the diagnostic instead.
-    pub facts: Finding,
+    pub facts: TrackedFinding,
     pub listing: ListingFacts,
     /// The fingerprint of its conflict between stacks, which is the same on each side.
     pub conflict: Option<String>,
@@ -19,8 +21,9 @@ pub(crate) struct FindingMetadata {
 
 impl FindingMetadata {
     /// Returns a listed finding as reports show it, and the facts about it.
-    pub(crate) fn split(mut finding: Finding) -> (Diagnostic, Self) {
-        let listing = finding.listing.take().unwrap_or_default();
+    pub(crate) fn split(finding: RepositoryFinding) -> (Diagnostic, Self) {
+        let listing = finding.listing.unwrap_or_default();
+        let mut finding = finding.tracked;
         let only_in = listing.is_partial.then(|| few(&listing.labels));
         if let Some(stacks) = &only_in {
             finding.essential_note(format!("This applies to {stacks}."));
@@ -32,9 +35,14 @@ impl FindingMetadata {
 
     /// Returns the facts that follow from the rule of a diagnostic alone.
     pub(super) fn of_diagnostic(diagnostic: &Diagnostic) -> Self {
-        let mut facts = Finding::new(diagnostic.clone());
-        facts.harm = rules::definition(diagnostic.rule).impact;
-        facts.stops = facts.harm.stops();
+        let usual = rules::definition(diagnostic.rule).impact;
+        Self::with_impact(diagnostic, usual.of_finding(usual.stops()))
+    }
+
+    /// Returns the facts about a diagnostic of which only the `impact` is known.
+    pub(super) fn with_impact(diagnostic: &Diagnostic, impact: Impact) -> Self {
+        let judged = JudgedFinding::new(Finding::new(diagnostic.clone()), Stops::Nothing, impact);
+        let facts = TrackedFinding::new(judged, Vec::new());
         Self { facts, listing: ListingFacts::default(), conflict: None, only_in: None }
     }
 }

@@ -13,7 +13,7 @@ use crate::output::Comparison;
 use crate::output::{Checked, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, JudgedFinding};
 use crate::rules::framework::suppression::Silenced;
 
 /// The words of our own messages: the pages of all rules, and the words of reports that no page has.
@@ -93,12 +93,13 @@ impl Mask {
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
     pub(super) fn concern(&self, concern: &ReportedFinding) -> ReportedFinding {
         let mut masked = concern.clone();
-        let Finding { diagnostic, effects, outages, docker_notes, doubt, .. } = &mut masked.finding;
-        let texts = diagnostic.texts_mut().chain(effects).chain(outages).chain(docker_notes);
+        let JudgedFinding { stated, effects, outages, .. } = &mut masked.finding.judged;
+        let Finding { diagnostic, cause, .. } = stated;
+        let texts = diagnostic.texts_mut().chain(effects).chain(outages);
         for text in texts.chain(&mut masked.accepted_by).chain(&mut masked.names.subject) {
             *text = self.text(text);
         }
-        *doubt = doubt.map_paths(|it| self.text(it));
+        cause.doubt = cause.doubt.map_paths(|it| self.text(it));
         masked
     }
 

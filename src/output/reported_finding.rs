@@ -11,15 +11,15 @@ use crate::output::status_symbols::Sign;
 use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
 use crate::rules::framework::copies::CopyKeys;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{NoteRole, TrackedFinding};
 use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::{Check, Group, Stops};
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
 #[derive(Clone, Debug)]
 pub(crate) struct ReportedFinding {
-    /// Its diagnostic is masked, and has only the essential notes. Docker's error is in `docker_notes`.
-    pub finding: Finding,
+    /// Its diagnostic is masked.
+    pub finding: TrackedFinding,
     pub path: String,
     /// Starts at 1.
     pub line: usize,
@@ -47,9 +47,9 @@ pub(crate) enum DisprovedPart {
 }
 
 impl Deref for ReportedFinding {
-    type Target = Finding;
+    type Target = TrackedFinding;
 
-    fn deref(&self) -> &Finding {
+    fn deref(&self) -> &TrackedFinding {
         &self.finding
     }
 }
@@ -111,7 +111,8 @@ impl ReportedFinding {
         let ignore_comment =
             self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
         let effects = self.effects.iter().map(|it| format!("Also, {it}."));
-        let error = self.docker_notes.last().cloned();
+        let errors = self.notes().filter(|it| it.role == NoteRole::DockerError);
+        let error = errors.last().map(|it| it.text.to_owned());
         let conflict = self.copies.conflict.as_ref();
 
         FindingBlock {
@@ -119,10 +120,13 @@ impl ReportedFinding {
             locations: vec![location],
             names: self.names.clone(),
             services: Vec::from_iter(self.service.clone()),
-            named_services: self.named_services.clone(),
+            names_services: self.names_service,
             conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),
-            notes: effects.chain(error).chain(self.notes.iter().cloned()).collect(),
-            docker_notes: self.docker_notes.clone(),
+            notes: effects
+                .chain(error.clone())
+                .chain(self.essential_notes().map(str::to_owned))
+                .collect(),
+            docker_notes: Vec::from_iter(error),
             help: self.help.as_deref().map(HelpLine::split).unwrap_or_default(),
             ignore_comments: Vec::from_iter(ignore_comment),
             ..FindingBlock::new(self.severity, &self.message)

@@ -21,7 +21,7 @@ use crate::analysis::indentation::outline::{indent_of, lines_of_objects};
 use crate::analysis::indentation::search::{Reindentation, SuspectFile};
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::rule::Group;
 use crate::rules::{self, id};
 
@@ -29,7 +29,11 @@ use crate::rules::{self, id};
 const MAX_SEARCHES: usize = 3;
 
 /// Replaces the findings that follow from wrong indentation with one error for each mistake.
-pub(super) fn explain_indentation(findings: &mut Vec<Finding>, stack: &Stack, sources: &Sources) {
+pub(super) fn explain_indentation(
+    findings: &mut Vec<JudgedFinding>,
+    stack: &Stack,
+    sources: &Sources,
+) {
     if !findings.iter().any(|it| symptom_rank(it).is_some()) {
         return;
     }
@@ -59,13 +63,13 @@ pub(super) fn explain_indentation(findings: &mut Vec<Finding>, stack: &Stack, so
 }
 
 /// Returns how well an error stands for a mistake of indentation, where 0 is best, or `None` if it cannot follow from one.
-fn symptom_rank(finding: &Finding) -> Option<usize> {
+fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
     let rank = id::SYMPTOMS_OF_INDENTATION.iter().position(|it| it.contains(&finding.rule));
     rank.filter(|_| finding.severity == Severity::Error)
 }
 
 /// Returns the rows near which the indentation might be wrong, from top to bottom.
-fn suspect_rows(file: &SuspectFile, findings: &[Finding], stack: &Stack) -> Vec<usize> {
+fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -> Vec<usize> {
     if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {
         return file.alignment.first_misfit.into_iter().collect();
     }
@@ -135,7 +139,7 @@ impl<'a> Mistake<'a> {
     }
 
     /// Rewords the error that stands best for the mistake, and removes the other findings that follow from it.
-    fn report(&self, findings: &mut Vec<Finding>) {
+    fn report(&self, findings: &mut Vec<JudgedFinding>) {
         let symptoms: Vec<_> = (findings.iter().enumerate())
             .filter(|(_, it)| it.unlisted.is_none() && self.causes(it))
             .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
@@ -152,7 +156,7 @@ impl<'a> Mistake<'a> {
     }
 
     /// Whether a finding might disappear with the correction.
-    fn causes(&self, finding: &Finding) -> bool {
+    fn causes(&self, finding: &JudgedFinding) -> bool {
         let Self { file, correction, affected } = self;
         let group = rules::lookup(finding.rule).map(|it| it.group);
         if finding.span.source != file.source || group == Some(Group::Secrets) {
@@ -181,7 +185,7 @@ impl<'a> Mistake<'a> {
     }
 
     /// Whether the only error about the mistake has a fix that is at least as good as the correction.
-    fn is_explained_by(&self, finding: &Finding) -> bool {
+    fn is_explained_by(&self, finding: &JudgedFinding) -> bool {
         let Some(fix) = &finding.fix else { return false };
         let (rows, shift) = (&self.file.rows, self.correction.shift);
         if self.file.alignment.first_misfit.is_some() {
@@ -196,7 +200,7 @@ impl<'a> Mistake<'a> {
         !regains_children && !shift.is_one_level_deeper(rows)
     }
 
-    fn reword(&self, finding: &mut Finding) {
+    fn reword(&self, finding: &mut JudgedFinding) {
         let Self { file, correction, .. } = self;
         let shift = correction.shift;
         let is_aligned = file.alignment.first_misfit.is_none();

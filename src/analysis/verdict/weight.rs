@@ -3,7 +3,7 @@
 use crate::analysis::outcome::DeployStatus;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::Stops;
 
 /// What a problem does to a deploy, from the least to the most serious.
@@ -68,7 +68,7 @@ impl Effect {
 
 impl Weight {
     /// Weighs a finding that gives its deploy this `status`.
-    pub(crate) fn in_deploy(finding: &Finding, status: DeployStatus, blame: Blame) -> Self {
+    pub(crate) fn in_deploy(finding: &TrackedFinding, status: DeployStatus, blame: Blame) -> Self {
         let effect = match Effect::of_status(status) {
             Effect::Breaks if finding.stops == Stops::Deploy => Effect::Rejects,
             effect => effect,
@@ -77,7 +77,7 @@ impl Weight {
     }
 
     /// Weighs a finding that `check` lists. `facts` is missing if a user of the library has supplied it.
-    pub(crate) fn of_listed(finding: &Diagnostic, facts: Option<&Finding>) -> Self {
+    pub(crate) fn of_listed(finding: &Diagnostic, facts: Option<&TrackedFinding>) -> Self {
         let severity = finding.severity;
         let effect = match facts {
             _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,

@@ -1,7 +1,5 @@
 //! Sets the ages of the findings that `diff` gets from judging the deploy of one stack.
 
-use std::borrow::Cow;
-
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Sources;
 
@@ -11,10 +9,10 @@ use crate::change::age::{age_in_base, compare_with};
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
 
-/// Compares the findings of a deploy with the `old` state. Those below the severity `least` can stay undecided.
+/// Compares the findings of a deploy with the `old` state. Those below the severity `least` need not be compared.
 pub(in crate::change) fn set_ages(
     outcome: &mut Judgment,
     old: &OldState,
@@ -27,13 +25,15 @@ pub(in crate::change) fn set_ages(
 
     if let Some(old_files) = &old.stack {
         // `Change::compare` has already decided on the findings that `check` reports for this stack.
-        let decided = match &old.impact {
-            Some(impact) => Cow::Borrowed(&impact.findings),
-            None => Cow::Owned(findings_on_listed_nodes(inputs, old_files)),
+        let on_listed_nodes;
+        let decided: Vec<_> = if let Some(impact) = &old.impact {
+            impact.findings.iter().map(|it| &it.tracked).collect()
+        } else {
+            on_listed_nodes = findings_on_listed_nodes(inputs, old_files);
+            on_listed_nodes.iter().collect()
         };
-        let decided = &decided[..];
-        compare_remaining(findings, decided, old_files, least);
-        adopt_new_findings(findings, decided, &report.silenced);
+        compare_remaining(findings, &decided, old_files, least);
+        adopt_new_findings(findings, &decided, &report.silenced);
     } else {
         let edits = SwarmEdits::new(diff, sources, inputs);
         for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
@@ -45,7 +45,7 @@ pub(in crate::change) fn set_ages(
 
 /// Returns the findings of `check` with their ages, if there is an inventory. A comparison starts from the tasks of the
 /// `old` files, so it misses what only applies to the listed services, or to a first deploy.
-fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Finding> {
+fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<TrackedFinding> {
     if inputs.cluster.is_none() || inputs.in_editor {
         return Vec::new();
     }
@@ -60,13 +60,13 @@ fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Findin
 /// Looks in the old files for the findings that are not among the `decided` ones. For example, `check` does not report
 /// a finding that depends on the tasks that already run, and `diff old.yml new.yml` has no decided findings at all.
 fn compare_remaining(
-    findings: &mut [Finding],
-    decided: &[Finding],
+    findings: &mut [TrackedFinding],
+    decided: &[&TrackedFinding],
     old: &OldStack,
     least: Severity,
 ) {
     let decided: FxHashSet<_> = decided.iter().map(|it| (it.rule, it.span)).collect();
-    let needs_comparison = |finding: &Finding| {
+    let needs_comparison = |finding: &TrackedFinding| {
         let is_about_update =
             matches!(finding.origin, FindingOrigin::Change | FindingOrigin::Restart);
         !is_about_update && !decided.contains(&(finding.rule, finding.span))
@@ -76,7 +76,7 @@ fn compare_remaining(
         return;
     }
 
-    let are_absent = old.findings().lacks(findings);
+    let are_absent = old.findings().lacks(findings.iter());
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         if needs_comparison(finding) {
             finding.settle_age(age_in_base(is_absent));
@@ -85,8 +85,12 @@ fn compare_remaining(
 }
 
 /// Makes sure that each new one of the `decided` findings is among `findings`, and is marked as new there.
-fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[Finding], silenced: &[Silenced]) {
-    for new in decided.iter().filter(|it| it.is_new()) {
+fn adopt_new_findings(
+    findings: &mut Vec<TrackedFinding>,
+    decided: &[&TrackedFinding],
+    silenced: &[Silenced],
+) {
+    for &new in decided.iter().filter(|it| it.is_new()) {
         let has_more_specific =
             findings.iter().any(|it| it.origin == FindingOrigin::Change && new.is_covered_by(it))
                 || silenced.iter().any(|it| new.is_covered_by(&it.diagnostic));
@@ -95,10 +99,11 @@ fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[Finding], silenced
         }
 
         // Among identical findings, take one that has not been marked yet.
-        let is_same = |it: &&mut Finding| it.is_at_place_of(new) && it.subjects == new.subjects;
+        let is_same =
+            |it: &&mut TrackedFinding| it.is_at_place_of(new) && it.subjects == new.subjects;
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {
             Some(same) if same.highest_level() >= new.severity => {
-                same.settle_age(new.final_age());
+                same.settle_age(new.age);
                 same.outages.clone_from(&new.outages);
                 same.effects.clone_from(&new.effects);
             }

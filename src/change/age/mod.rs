@@ -18,13 +18,13 @@ mod uncovered;
 use crate::analysis::tally::{FindingTally, is_of_leaks};
 use crate::change::old_state::OldState;
 use crate::change::{ChangeProximity, RepositoryChange};
-use crate::deploy::report::{RepositoryReport, StackReport};
+use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport};
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::place;
 
-impl Finding {
+impl TrackedFinding {
     /// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
     fn settle_age(&mut self, age: Age) {
         self.age = age;
@@ -52,7 +52,12 @@ impl RepositoryChange {
         }
     }
 
-    fn initial_age(&self, finding: &Finding, relation: ChangeProximity, least: Severity) -> Age {
+    fn initial_age(
+        &self,
+        finding: &RepositoryFinding,
+        relation: ChangeProximity,
+        least: Severity,
+    ) -> Age {
         match relation {
             ChangeProximity::Unaffected => Age::Existing(WhyExisting::FilesAreUnchanged),
             // An edit to another stack can cause a port conflict here, but not a plaintext password.
@@ -94,8 +99,8 @@ impl RepositoryChange {
 }
 
 /// Sets the ages of one stack's `findings`, given those of its `earlier` version.
-pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [Finding]) {
-    let are_absent = earlier.lacks(findings);
+pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [TrackedFinding]) {
+    let are_absent = earlier.lacks(findings.iter());
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         let age = match finding.origin {
             FindingOrigin::Restart => Age::Existing(WhyExisting::CausedByAnyRestart),
@@ -107,7 +112,7 @@ pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [Finding]) {
 
 /// Sets the ages of the `findings` of a stack that Docker cannot load, if no revision can be compared with it. A swarm
 /// runs, so it cannot have the mistakes. Whether it has the other findings is not known.
-pub(super) fn of_rejected_stack(findings: &mut [Finding], old: &OldState) {
+pub(super) fn of_rejected_stack(findings: &mut [TrackedFinding], old: &OldState) {
     match &old.stack {
         Some(files) => compare_with(files.findings(), findings),
         None => {
@@ -128,11 +133,11 @@ fn age_in_base(is_absent: bool) -> Age {
 
 /// Adds the findings about deploying a stack after its base to the stack's report, as new ones. If both have a finding
 /// of one rule in one location, the more severe one is kept.
-pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Finding>) {
+pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<TrackedFinding>) {
     let age = Age::New(WhyNew::CausedByUpdate);
     let mut added = Vec::new();
     for mut consequence in consequences {
-        let is_duplicate = |known: &&mut Finding| {
+        let is_duplicate = |known: &&mut RepositoryFinding| {
             known.is_at_place_of(&consequence) && known.severity >= consequence.severity
         };
         match stack.findings.iter_mut().find(is_duplicate) {
@@ -140,7 +145,7 @@ pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Findin
             Some(_) => {}
             None => {
                 consequence.age = age;
-                added.push(consequence);
+                added.push(RepositoryFinding::new(consequence, &stack.label));
             }
         }
     }
@@ -154,7 +159,7 @@ pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Findin
 /// Marks the findings as new that came with a base that Docker rejects, because this change is the first to deploy
 /// them. `are_added` says which findings the last deployable version lacks. Returns the highest severity among them.
 pub(super) fn mark_never_deployed(
-    findings: &mut [Finding],
+    findings: &mut [RepositoryFinding],
     are_added: Vec<bool>,
     fail_on: Severity,
 ) -> Option<Severity> {

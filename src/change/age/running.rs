@@ -24,7 +24,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::{Check, Group, Stops};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
@@ -55,7 +55,7 @@ impl<'a> SwarmEdits<'a> {
     }
 
     /// Decides whether these edits introduce a finding.
-    pub(super) fn age_of(&self, finding: &Finding) -> Age {
+    pub(super) fn age_of(&self, finding: &TrackedFinding) -> Age {
         if self.breaks_what_works(finding) {
             return Age::New(WhyNew::BreaksRunningService);
         }
@@ -84,7 +84,7 @@ impl<'a> SwarmEdits<'a> {
 
     /// Whether an error will stop the deploy, or the tasks that it starts for a service that is not already down. The
     /// running version cannot have that error, whatever an export of it shows.
-    fn breaks_what_works(&self, finding: &Finding) -> bool {
+    fn breaks_what_works(&self, finding: &TrackedFinding) -> bool {
         let service = finding.service.as_ref().and_then(|key| {
             let mut changes = self.diff.changes();
             changes.find(|it| it.object == diff::Object::Service && it.key.as_ref() == Some(key))
@@ -93,7 +93,7 @@ impl<'a> SwarmEdits<'a> {
         finding.fails_deploy() && (finding.stops == Stops::Deploy || gets_tasks)
     }
 
-    fn edits_location_of(&self, finding: &Finding) -> bool {
+    fn edits_location_of(&self, finding: &TrackedFinding) -> bool {
         // A finding about a whole service, such as a missing health check, points at `image`. A new tag does not cause it.
         let fields = self
             .edited_fields
@@ -139,7 +139,7 @@ impl ExportComparison {
     }
 
     /// Returns the age of a finding in the real files, or `None` if the export has none for its rule and service.
-    fn age_of(&self, finding: &Finding) -> Option<Age> {
+    fn age_of(&self, finding: &TrackedFinding) -> Option<Age> {
         let has_new_finding =
             *self.has_new_finding.get(&(finding.rule, finding.service.clone()))?;
         let is_in_both =

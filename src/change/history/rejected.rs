@@ -17,10 +17,11 @@ use crate::change::history::timeline::{BASE, FailureFilter, NEW, VersionTimeline
 use crate::change::old_state::OldState;
 use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
+use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::repository::disk::{Disk, clean, is_in_index};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::Stops;
 
 /// How far Docker gets with a version of a stack, whatever was deployed before it.
@@ -90,7 +91,7 @@ impl Acceptance {
 }
 
 /// Whether one of the `certain_errors` confirms a problem that would stop Docker at `failing_step`.
-fn is_confirmed(problem: &Problem, failing_step: Step, certain_errors: &[Finding]) -> bool {
+fn is_confirmed(problem: &Problem, failing_step: Step, certain_errors: &[TrackedFinding]) -> bool {
     let first_step_after_loading = Step::Networks;
     if failing_step < first_step_after_loading {
         // We can report a mistake in loading on another line than Docker does, so any error counts.
@@ -229,7 +230,7 @@ impl StackHistory {
     pub(crate) fn added_since_deployable(
         &self,
         new: &DeployInputs,
-        findings: &[Finding],
+        findings: &[RepositoryFinding],
     ) -> Option<Vec<bool>> {
         self.timeline_of_errors(new)?.added_since_deployable(new, findings)
     }
@@ -240,7 +241,7 @@ impl VersionTimeline<'_> {
     pub(super) fn added_since_deployable(
         &mut self,
         new: &DeployInputs,
-        findings: &[Finding],
+        findings: &[RepositoryFinding],
     ) -> Option<Vec<bool>> {
         if self.versions[BASE].acceptance != Acceptance::Rejected {
             return None;
@@ -248,7 +249,7 @@ impl VersionTimeline<'_> {
 
         let index = self.previous(BASE)?;
         let deployable = self.reportable_state(index, new)?.stack?;
-        Some(deployable.findings().lacks(findings))
+        Some(deployable.findings().lacks(findings.iter().map(|it| &it.tracked)))
     }
 
     /// Returns the version before the base if Docker rejects the update from it to the base, but not to the new one.

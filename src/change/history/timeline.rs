@@ -19,7 +19,7 @@ use crate::repository::disk::history::{self, CommitChanges};
 use crate::repository::disk::revision::Revision;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::rule::Subjects;
 
 /// The maximum number of versions that one search goes back.
@@ -86,14 +86,14 @@ pub(super) struct FailureKey {
 }
 
 impl FailureKey {
-    pub(super) fn of(finding: &Finding, diff: &Diff) -> Self {
+    pub(super) fn of(finding: &TrackedFinding, diff: &Diff) -> Self {
         let object = changed_object(finding, diff).map(|it| vec![it.name.clone()]);
         Self { rule: finding.rule, subject: object.unwrap_or_else(|| finding.losses.clone()) }
     }
 }
 
 /// Returns the change of the object that a finding is about.
-pub(super) fn changed_object<'a>(finding: &Finding, diff: &'a Diff) -> Option<&'a Change> {
+pub(super) fn changed_object<'a>(finding: &TrackedFinding, diff: &'a Diff) -> Option<&'a Change> {
     diff.changes().find(|change| match &finding.service {
         Some(_) => change.object == Object::Service && change.key == finding.service,
         None => change.span == Some(finding.span),
@@ -103,7 +103,7 @@ pub(super) fn changed_object<'a>(finding: &Finding, diff: &'a Diff) -> Option<&'
 /// The result of deploying one version after another.
 #[derive(Default)]
 pub(super) struct Transition {
-    pub failures: Vec<(FailureKey, Finding)>,
+    pub failures: Vec<(FailureKey, TrackedFinding)>,
     /// Whether Docker stops before it updates any service.
     stops_early: bool,
     /// Whether Docker stops, or might stop, at any step.

@@ -15,15 +15,15 @@ use crate::change::history::timeline::{
 };
 use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
-use crate::rules::framework::acceptance;
+use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::rule::Stops;
 
 /// The corrections for a base that might not be what runs.
 pub(in crate::change) struct UncertainBase {
     /// They replace the findings at the same locations.
-    pub warnings: Vec<Finding>,
+    pub warnings: Vec<TrackedFinding>,
     /// The specs of the base, without the updates that Docker has probably rejected.
     pub specs: Specs,
 }
@@ -62,7 +62,7 @@ impl UncertainBase {
         new: &DeployInputs,
         history: &StackHistory,
         diff: &Diff,
-        findings: &[Finding],
+        findings: &[TrackedFinding],
     ) {
         let failing = findings.iter().filter(|it| would_fail(it));
         let rules = failing.clone().map(|it| it.rule).collect();
@@ -97,7 +97,7 @@ impl UncertainBase {
         new: &DeployInputs,
         history: &StackHistory,
         diff: &Diff,
-        findings: &[Finding],
+        findings: &[TrackedFinding],
     ) {
         let filter = FailureFilter::from_level(Severity::Warning);
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
@@ -142,7 +142,7 @@ impl UncertainBase {
     }
 
     /// Adds a warning that replaces any finding at the same place. Its message is `condition`, then that of `finding`.
-    fn add_warning(&mut self, finding: &Finding, condition: &str) {
+    fn add_warning(&mut self, finding: &TrackedFinding, condition: &str) {
         if !self.warnings.iter().any(|it| it.is_at_place_of(finding)) {
             let mut warning = conditional_warning(finding, condition);
             warning.help("run `swarm-plan diff --live` to compare with what is running");
@@ -181,11 +181,11 @@ fn specs_before_rejected_base(
     new: &DeployInputs,
     old: &OldState,
     history: &StackHistory,
-    findings: &[Finding],
+    findings: &[TrackedFinding],
 ) -> Option<Specs> {
     let is_repair = old.impact.as_ref().is_some_and(|it| it.facts.fixes_rejection);
     if !is_repair
-        || !findings.iter().any(Finding::is_consequence)
+        || !findings.iter().any(TrackedFinding::is_consequence)
         || findings.iter().any(would_fail)
     {
         return None;
@@ -203,24 +203,23 @@ fn specs_before_rejected_base(
 }
 
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
-fn would_fail(finding: &Finding) -> bool {
+fn would_fail(finding: &TrackedFinding) -> bool {
     finding.origin == FindingOrigin::Change
         && (finding.severity == Severity::Error || finding.stops != Stops::Nothing)
 }
 
 /// Returns a warning that a finding applies under a `condition`, which starts the message.
-pub(super) fn conditional_warning(finding: &Finding, condition: &str) -> Finding {
+pub(super) fn conditional_warning(finding: &TrackedFinding, condition: &str) -> TrackedFinding {
     let message = format!("{condition}, {}", finding.message());
     let mut warning = finding.clone();
     warning.diagnostic = Diagnostic::new(finding.rule, Severity::Warning, finding.span, message);
     warning.service.clone_from(&finding.service);
-    warning.docker_notes.clear();
+    warning.clear_notes();
     warning.is_certain = false;
     warning.is_error_in_diff = false;
     warning.stops = Stops::Nothing;
 
-    if finding.can_be_planned() {
-        warning.note(acceptance::advice(&finding.name_in_comment()));
-    }
+    warning.impact = rules::definition(finding.rule).impact.of_finding(Stops::Nothing);
+    warning.offer_ignore_comment();
     warning
 }

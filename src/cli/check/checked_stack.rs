@@ -47,7 +47,7 @@ impl CheckedStack {
                 marks.push(mark);
             } else {
                 accepted += usize::from(finding.listing.is_some());
-                unshown.push(finding.diagnostic);
+                unshown.push(finding.tracked.into_diagnostic());
             }
         }
 

@@ -6,7 +6,7 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::output::Corrections;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::{self, id};
 
 /// Returns the corrections that could change the listed findings, or the stacks themselves.
@@ -70,7 +70,7 @@ fn looks_like_template(line: &str) -> bool {
 }
 
 /// Whether Docker refuses the file as it is, for another reason than a typo.
-fn is_repairable_refusal(finding: &Finding) -> bool {
+fn is_repairable_refusal(finding: &TrackedFinding) -> bool {
     finding.severity >= Severity::Warning
         && rules::is_refusal(finding.rule, Severity::Error)
         && !finding.has_spelling_fix()

@@ -387,7 +387,7 @@ fn shared_files(stacks: &StacksToCheck) -> BTreeSet<String> {
 }
 
 fn old_findings(stack: &StackReport) -> FindingTally<'static> {
-    FindingTally::of(stack.findings.iter().filter(|it| !it.is_new()))
+    FindingTally::of(stack.tracked_findings().filter(|it| !it.is_new()))
 }
 
 /// Fails if a file that the fixes change must not be written.

@@ -14,7 +14,7 @@ use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
 use crate::deploy::StackDeploy;
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::output::views::status_findings::located;
 use crate::output::{ChangeOmissions, Checked, OldFailure, masked, place};
 use crate::repository::discovery::root_of;
@@ -22,7 +22,6 @@ use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
 /// Finds the base of the change, and which of `today`'s stacks the change touches.
@@ -163,7 +162,7 @@ fn reduce_bystanders(report: &mut RepositoryReport, change: &RepositoryChange) {
         }
 
         stack.not_checked = NotChecked::default();
-        stack.findings.retain(Finding::is_new);
+        stack.findings.retain(|it| it.is_new());
         !stack.findings.is_empty()
     });
 }
@@ -189,7 +188,7 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
         old.filter(|it| it.stops != Stops::Tasks || !it.service.as_ref().is_some_and(is_idle));
     let worst = old.min_by_key(|it| it.stops != Stops::Deploy);
 
-    let is_new_harm = |it: &Finding| it.is_new() && it.severity >= Severity::Warning;
+    let is_new_harm = |it: &RepositoryFinding| it.is_new() && it.severity >= Severity::Warning;
     if worst.is_none() && (!fails || stack.findings.iter().any(is_new_harm)) {
         return None;
     }
@@ -201,7 +200,7 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
     })
 }
 
-fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
+fn place_and_rule(finding: &RepositoryFinding, stack: &StackReport) -> String {
     let (line, _) = place(&stack.sources, finding.span, finding.span.start());
     format!("{}:{line} (rule {})", stack.file_of(finding.span), finding.rule)
 }

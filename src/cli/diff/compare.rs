@@ -27,7 +27,6 @@ use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptio
 use crate::output::views::outside_inputs::image_variables;
 use crate::output::{ComparedStack, PlanFormat, ReportOptions, ReviewedComparison, StackState};
 use crate::repository::disk::shown;
-use crate::rules::framework::finding::Finding;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -307,7 +306,7 @@ fn options(args: &Arguments, global: &Global) -> Result<ComparisonOptions, Error
 }
 
 fn has_concern(impact: &StackImpact) -> bool {
-    impact.findings.iter().any(Finding::is_concern)
+    impact.findings.iter().any(|it| it.is_concern())
 }
 
 fn old_state(

@@ -125,11 +125,11 @@ impl<'a> Findings<'a> {
     /// Moves the findings of a built-in check to the caller's list, at the severities that no settings have changed.
     pub(super) fn publish(&mut self) {
         self.inner.finish();
-        for mut finding in std::mem::take(&mut self.inner.out).into_vec() {
-            decide(&mut finding, None, |_, level| Some(level));
+        for finding in std::mem::take(&mut self.inner.out).into_vec() {
+            let (finding, _) = decide(finding, None, |_, level| Some(level));
             match finding.unlisted {
                 Some(_) => self.out.unlisted_mut().push(finding.as_unlisted()),
-                None => self.out.listed_mut().push(finding.diagnostic),
+                None => self.out.listed_mut().push(finding.stated.diagnostic),
             }
         }
         self.apply_limit();

@@ -133,7 +133,9 @@ impl Baseline {
     pub(super) fn accept(&self, stacks: &mut [StackReport]) -> usize {
         let findings = stacks.iter().flat_map(|stack| {
             let listed = stack.findings.iter().filter(|it| it.listing.is_some());
-            listed.map(|it| (home(&absolute(stack.file_of(it.span)), it.conflict().is_some()), it))
+            listed.map(|it| {
+                (home(&absolute(stack.file_of(it.span)), it.conflict().is_some()), &it.tracked)
+            })
         });
         let mut are_new = self.tally(stacks).matches(findings).are_new;
         if !self.without_subjects.is_empty() {

@@ -2,10 +2,10 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::deploy::report::StackReport;
+use crate::deploy::report::{ListingFacts, RepositoryFinding, StackReport};
 use crate::rules;
 use crate::rules::framework::copies::{CopyKeys, first_holders};
-use crate::rules::framework::finding::{Finding, FindingOrigin, ListingFacts};
+use crate::rules::framework::finding::FindingOrigin;
 
 /// Where a finding is in a report, as indexes.
 #[derive(Clone, Copy)]
@@ -111,7 +111,7 @@ fn drop_false_unused_ignores(
     stacks: &mut [StackReport],
     stacks_per_file: &FxHashMap<String, usize>,
 ) {
-    let is_unused_ignore = |finding: &Finding| finding.rule == rules::id::UNUSED_IGNORE;
+    let is_unused_ignore = |finding: &RepositoryFinding| finding.rule == rules::id::UNUSED_IGNORE;
     let mut reports_per_comment: FxHashMap<_, usize> = FxHashMap::default();
     for stack in &*stacks {
         for finding in stack.findings.iter().filter(|finding| is_unused_ignore(finding)) {

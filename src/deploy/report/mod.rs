@@ -6,11 +6,13 @@
 mod baseline;
 mod batch;
 mod copies;
+mod finding;
 mod reads;
 mod stack;
 mod unproven;
 
 pub(crate) use baseline::{Baseline, SavedFinding};
+pub(crate) use finding::{ListingFacts, RepositoryFinding};
 pub(crate) use reads::StackReads;
 pub(crate) use stack::StackReport;
 

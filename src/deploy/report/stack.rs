@@ -10,12 +10,13 @@ use swarm_plan_core::stack::Fact;
 
 use crate::analysis::AnalyzedDeploy;
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::models::traefik;
 use crate::models::traefik::side;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, ListingFacts};
+use crate::rules::framework::finding::{Finding, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack, and the files that they refer to.
@@ -26,7 +27,7 @@ pub(crate) struct StackReport {
     pub label: String,
     pub sources: Sources,
     /// Sorted by file and position.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<RepositoryFinding>,
     /// The findings that comments in the files suppress.
     pub silenced: Vec<Silenced>,
     /// The harms of its change that comments silence without naming them.
@@ -93,11 +94,12 @@ impl StackReport {
             stack.problems.iter().any(|problem| matches!(problem.fact, Fact::Shape(_)));
         let traefik_labels_hash = side::digest(stack);
 
+        let label = inputs.deploy.label();
         Self {
             index,
-            label: inputs.deploy.label(),
+            findings: findings.into_iter().map(|it| RepositoryFinding::new(it, &label)).collect(),
+            label,
             sources,
-            findings,
             silenced: std::mem::take(&mut analysis.report.silenced),
             unnamed_harms: std::mem::take(&mut analysis.report.unnamed_harms),
             not_checked,
@@ -116,10 +118,14 @@ impl StackReport {
     }
 
     /// Returns the report of a file that belongs to no stack. Its `sources` must not have a secret.
-    pub(crate) fn of_file(label: String, sources: Sources, mut finding: Finding) -> Self {
-        finding.listing =
-            Some(ListingFacts { labels: vec![label.clone()], is_partial: false, is_new: true });
+    pub(crate) fn of_file(label: String, sources: Sources, finding: TrackedFinding) -> Self {
+        let finding = RepositoryFinding::new(finding, &label);
         Self { label, sources, findings: vec![finding], ..Self::default() }
+    }
+
+    /// Returns its findings, whether or not they are listed.
+    pub(crate) fn tracked_findings(&self) -> impl Iterator<Item = &TrackedFinding> {
+        self.findings.iter().map(|it| &it.tracked)
     }
 
     /// Returns the name of the file that has a span.
@@ -157,7 +163,7 @@ fn assumed_nodes_gap(finding: &Finding, sources: &Sources) -> Option<Gap> {
 }
 
 /// Names the service in each finding of an exported stack, which has no file in which the user could look up a line.
-fn name_running_services(findings: &mut [Finding], stack_name: &str) {
+fn name_running_services(findings: &mut [TrackedFinding], stack_name: &str) {
     for finding in findings {
         if let Some(service) = finding.service.clone() {
             finding.note(format!("This is the running service `{stack_name}_{service}`."));

@@ -19,7 +19,7 @@ const MAX_FINDINGS: usize = 20;
 /// Returns a quick fix for each fixable finding in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
-    let findings = snapshot.report.findings.iter().chain(snapshot.consequences());
+    let findings = snapshot.all_findings();
     let here: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
     let diagnostics: Vec<_> = here.iter().map(|it| it.diagnostic.clone()).collect();
 

@@ -19,7 +19,6 @@ use crate::output::{
     ReportedStack, check, fingerprint, place,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, ListingFacts};
 
 /// The part of the verdict for a job that has no changes to show.
 const NO_BASE: &str = "could not compare with a base, so the changes are not checked";
@@ -302,11 +301,8 @@ fn add(concern: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
             finding.help(help);
         }
 
-        let mut finding = Finding::new(finding);
-        finding.harm = concern.harm;
-        finding.stops = concern.stops;
-        finding.listing = Some(ListingFacts { is_new: true, ..ListingFacts::default() });
-        let (finding, mark) = FindingMetadata::split(finding);
+        let mut mark = FindingMetadata::with_impact(&finding, concern.impact);
+        mark.listing.is_new = true;
         findings.push(finding);
         marks.push(mark);
         Some(Position { stack, at: findings.len() - 1 })

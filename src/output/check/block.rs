@@ -6,9 +6,8 @@ use crate::analysis::verdict::Reason;
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint, OwnNames};
 use crate::output::outline::Outlines;
-use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, NoteRole};
+use crate::rules::framework::finding::{NoteRole, TrackedFinding};
 use crate::rules::framework::rule::Stops;
 
 impl ListedFinding<'_> {
@@ -26,21 +25,20 @@ impl ListedFinding<'_> {
         }
 
         for (index, note) in finding.notes.iter().enumerate() {
-            // The name in the mark is not masked, so use it only if masking has left its note unchanged.
-            if let Some(name) =
-                facts.intentional_name().filter(|it| acceptance::advice(it) == *note)
-            {
-                if self.needs_ignore_comment(report) {
-                    let location = block.locations[0].clone();
-                    block.ignore_comments.push(IgnoreHint { location, name });
-                }
-                continue;
-            }
             match facts.note_role(index) {
-                NoteRole::Background if is_doubted_rejection => {}
-                NoteRole::Background => block.notes.push(note.clone()),
+                // The name in the facts is not masked, so use it only if masking has left its note unchanged.
+                NoteRole::IgnoreComment if *note == facts.notes[index] => {
+                    if self.needs_ignore_comment(report) {
+                        let location = block.locations[0].clone();
+                        block
+                            .ignore_comments
+                            .push(IgnoreHint { location, name: facts.name_in_comment() });
+                    }
+                }
+                NoteRole::Background | NoteRole::IgnoreComment if is_doubted_rejection => {}
+                NoteRole::Background | NoteRole::IgnoreComment => block.notes.push(note.clone()),
                 NoteRole::DockerError if !report.options.shows_all => {}
-                NoteRole::Essential | NoteRole::DockerError => {
+                NoteRole::Essential | NoteRole::Caveat | NoteRole::DockerError => {
                     block.pinned_notes.push(note.clone());
                 }
             }
@@ -59,7 +57,7 @@ impl ListedFinding<'_> {
             locations: vec![FindingLocation::of(stack.sources, span)],
             names: OwnNames::of(finding, facts, span, &stack),
             services: Vec::from_iter(finding.service.clone()),
-            named_services: facts.named_services.clone(),
+            names_services: facts.names_service,
             ..FindingBlock::new(finding.severity, &finding.message)
         }
     }
@@ -73,7 +71,7 @@ impl ListedFinding<'_> {
     pub(in crate::output) fn is_doubted_rejection(self) -> bool {
         let facts = &self.mark.facts;
         self.severity < Severity::Error
-            && !facts.docker_notes.is_empty()
+            && facts.notes().any(|it| it.role == NoteRole::DockerError)
             && !facts.assumptions.is_empty()
     }
 
@@ -89,13 +87,13 @@ impl ListedFinding<'_> {
     /// Whether the finding points at the top-level `services:` only because its service was removed.
     pub(super) fn is_line_deleted(self) -> bool {
         let sources = self.stack.unmasked().sources;
-        self.mark.facts.removed_service.is_some()
+        self.mark.facts.cause.removed_service.is_some()
             && FindingLocation::of(sources, self.unmasked().span).column == 1
     }
 }
 
 /// Warns that a commit which passes the hook will not pass the later checks.
-fn note_about_diff(finding: &Finding) -> Option<&'static str> {
+fn note_about_diff(finding: &TrackedFinding) -> Option<&'static str> {
     finding.is_error_in_diff.then_some(match finding.stops {
         Stops::Nothing => "`swarm-plan diff` will report this as an error, and CI will fail.",
         Stops::Deploy | Stops::Tasks => {

@@ -144,7 +144,7 @@ fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
     let help = diagnostic.help.as_deref().unwrap_or_default();
     let remedy = Remedy::new(Some(finding.rule), finding.severity, help, &names);
     let context = (mark.listing.is_new, facts.is_error_in_diff, &mark.only_in);
-    (remedy, context, facts.essential_notes().len(), facts.intentional_name())
+    (remedy, context, facts.essential_notes().count(), facts.intentional_name())
 }
 
 /// Returns the block that shows the `first` finding, and names the other places of all.

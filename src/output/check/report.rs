@@ -177,7 +177,7 @@ impl<'a> CheckReport<'a> {
         let mut all: Vec<_> = self.findings().collect();
         all.sort_by_key(|ListedFinding { severity, mark, .. }| {
             let tier = (*severity).min(Severity::Warning);
-            Reverse((tier, mark.listing.is_new, *severity, mark.facts.harm()))
+            Reverse((tier, mark.listing.is_new, *severity, mark.facts.impact))
         });
         all
     }

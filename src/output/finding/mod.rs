@@ -43,8 +43,8 @@ pub(crate) struct FindingBlock {
     pub names: OwnNames,
     /// The services that have the problem.
     pub services: Vec<String>,
-    /// The services that the message already names.
-    pub named_services: Vec<String>,
+    /// Whether the message already names them.
+    pub names_services: bool,
     /// The labels of the stacks that have the problem.
     pub stacks: Vec<String>,
     /// Whether the stacks are listed after the locations.
@@ -165,7 +165,7 @@ impl FindingBlock {
             locations: Vec::new(),
             names: OwnNames::default(),
             services: Vec::new(),
-            named_services: Vec::new(),
+            names_services: false,
             stacks: Vec::new(),
             shows_stacks: false,
             is_existing: false,
@@ -187,20 +187,16 @@ impl FindingBlock {
 
     /// Returns what follows the locations in the compact form, such as ` (service db) (not new)`.
     pub(crate) fn context(&self) -> String {
-        let list = |lead: &str, noun, names: &[String]| {
-            format!(" ({lead}{} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
+        let list = |noun, names: &[String]| {
+            format!(" ({} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
         };
 
         let mut context = String::new();
-        let mut unnamed = self.services.clone();
-        unnamed.retain(|it| !self.named_services.contains(it));
-        if !unnamed.is_empty() {
-            // The message of a group names only the service of its first finding.
-            let lead = if unnamed.len() < self.services.len() { "same problem in " } else { "" };
-            context += &list(lead, "service", &unnamed);
+        if !self.names_services && !self.services.is_empty() {
+            context += &list("service", &self.services);
         }
         if self.shows_stacks && !self.stacks.is_empty() {
-            context += &list("", "stack", &self.stacks);
+            context += &list("stack", &self.stacks);
         }
         if self.is_existing {
             context += " (not new)";

@@ -31,7 +31,7 @@ impl OwnNames {
         let text = stack.sources.get(span.source).text.get(span.range());
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
         // Unlike the diagnostic, the facts are not masked.
-        let removed_service = || facts.removed_service.as_ref().map(|it| masked(stack, it));
+        let removed_service = || facts.cause.removed_service.as_ref().map(|it| masked(stack, it));
         Self {
             subject: finding.service.clone().or_else(removed_service),
             keys: Vec::new(),

@@ -143,7 +143,7 @@ fn doubts(report: &CheckReport) -> Doubts {
     let mut doubts = Doubts::default();
     for finding in report.findings().filter(|it| is_doubt(it.rule, it.severity)) {
         let stack = finding.stack.masked();
-        let cause = finding.mark.facts.doubt.map_paths(|it| masked(&stack, it));
+        let cause = finding.mark.facts.cause.doubt.map_paths(|it| masked(&stack, it));
         let finding = finding.masked();
         doubts.add(&cause, Some(finding.rule), &finding.message, finding.help_lines().next());
     }

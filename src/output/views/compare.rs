@@ -14,6 +14,7 @@ use crate::change::old_state::{OldStack, OldState};
 use crate::change::settings::WrittenStack;
 use crate::change::weigh::Scale;
 use crate::deploy::refused::RejectedFiles;
+use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::output::needs::{required_variables, variable_uses};
@@ -24,7 +25,6 @@ use crate::output::{
 };
 use crate::rules::framework::change::WrittenEdit;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
@@ -244,7 +244,7 @@ pub(crate) struct UnchangedStackOptions<'a> {
     /// The stack and its sources, if it has been loaded.
     pub parsed: Option<(Sources, Stack)>,
     /// Its findings in the report of the repository.
-    pub reported: &'a [Finding],
+    pub reported: &'a [RepositoryFinding],
     /// Whether the calls are listed.
     pub with_calls: bool,
     /// Whether the stack gets at most one line, which names its worst problem.

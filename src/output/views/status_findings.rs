@@ -14,7 +14,7 @@ use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::outline::Outlines;
 use crate::output::{self, Checked, ReportedFinding, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, NoteRole};
+use crate::rules::framework::finding::TrackedFinding;
 
 /// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
@@ -44,7 +44,8 @@ pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
 
 /// Describes the findings of a change that belong to no stack. They quote no secret.
 pub(crate) fn of_loose(loose: &LooseFinding) -> Vec<ReportedFinding> {
-    let findings: Vec<_> = loose.report.findings.iter().map(|it| (it, weigh_alone(it))).collect();
+    let findings: Vec<_> =
+        loose.report.tracked_findings().map(|it| (it, weigh_alone(it))).collect();
     let described = weighed(&findings, &loose.report.sources, None, false).into_iter();
     // A removed stack has no line for a comment.
     described.map(|it| ReportedFinding { accepted_by: None, ..it }).collect()
@@ -57,7 +58,10 @@ pub(crate) fn located(finding: &Diagnostic, sources: &Sources) -> String {
 }
 
 /// Describes findings that come without a diff. Their secrets are not masked.
-pub(crate) fn of_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<ReportedFinding> {
+pub(crate) fn of_findings(
+    findings: Vec<TrackedFinding>,
+    sources: &Sources,
+) -> Vec<ReportedFinding> {
     let mut outcome = Judgment::default();
     outcome.report.findings = findings;
     shown(&outcome.concerns(), sources, None, false)
@@ -76,7 +80,7 @@ pub(super) fn shown(
 
 /// Like [`shown`], for findings that have been weighed.
 pub(super) fn weighed(
-    concerns: &[(&Finding, Weight)],
+    concerns: &[(&TrackedFinding, Weight)],
     sources: &Sources,
     hidden: Option<&Hidden>,
     is_relative: bool,
@@ -107,22 +111,14 @@ pub(super) fn weighed(
 
 /// Describes a concern with the texts of its `masked` diagnostic.
 fn describe_one(
-    original: &Finding,
+    original: &TrackedFinding,
     weight: Weight,
-    mut masked: Diagnostic,
+    masked: Diagnostic,
     keys: Vec<String>,
     stack: &Checked,
 ) -> ReportedFinding {
     let sources = stack.sources;
     let mut finding = original.clone();
-    finding.docker_notes.clear();
-    for (index, note) in std::mem::take(&mut masked.notes).into_iter().enumerate() {
-        match original.note_role(index) {
-            NoteRole::Background => {}
-            NoteRole::Essential => masked.notes.push(note),
-            NoteRole::DockerError => finding.docker_notes.push(note),
-        }
-    }
     finding.diagnostic = masked;
 
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);

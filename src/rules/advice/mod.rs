@@ -38,7 +38,7 @@ use crate::models::calls::published::PublishedPort;
 use crate::models::calls::{ServiceCall, incoming};
 use crate::models::services::{may_be_global, replicas};
 use crate::rules::advice::loss::CostRole;
-use crate::rules::framework::diagnostic::with_caveat;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Findings;
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
@@ -239,13 +239,13 @@ impl SuggestedAction<'_> {
 
     /// Returns the help of a rule that tells people to take the action. A further step gets a line of its own, and a
     /// risk to data becomes a note.
-    pub(crate) fn in_help(&self, advice: impl Into<String>) -> String {
+    pub(crate) fn in_help(&self, advice: impl Into<Help>) -> Help {
         let mut losses = self.losses();
         losses.sort_by_key(ActionCost::role);
         losses.iter().fold(advice.into(), |help, loss| match loss.role() {
-            CostRole::Consequence => loss.appended_to(&help),
-            CostRole::Step => format!("{help}\n{loss}"),
-            CostRole::DataCaveat => with_caveat(&help, &loss.sentence()),
+            CostRole::Consequence => help.map(|it| loss.appended_to(&it)),
+            CostRole::Step => help.map(|it| format!("{it}\n{loss}")),
+            CostRole::DataCaveat => help.with_caveat(loss.sentence()),
         })
     }
 
@@ -349,7 +349,7 @@ fn callers(port: &Port, found: &Findings) -> Vec<String> {
 }
 
 /// Returns `help`, which changes the address of a call, with the cost of editing the file that has it.
-pub(crate) fn for_call(call: &ServiceCall, stack: &Stack, help: impl Into<String>) -> String {
+pub(crate) fn for_call(call: &ServiceCall, stack: &Stack, help: impl Into<Help>) -> Help {
     match &call.file {
         Some(file) => SuggestedAction::EditFile(&file.path, stack).in_help(help),
         None => help.into(),

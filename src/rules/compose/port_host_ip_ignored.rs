@@ -67,11 +67,8 @@ fn check(problem: &Problem, found: &mut Findings) {
     let port = service
         .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
     let help = port.map_or_else(
-        || firewall.to_owned(),
-        |port| {
-            let removal = SuggestedAction::ClosePort(port, found).in_help("remove the port");
-            format!("{removal}\nor {firewall}")
-        },
+        || firewall.into(),
+        |port| SuggestedAction::ClosePort(port, found).in_help("remove the port").or(firewall),
     );
 
     let message =

@@ -44,8 +44,9 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::compose::command_in_one_word::shell;
-use crate::rules::framework::diagnostic::{Severity, with_caveat};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -76,9 +77,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
 
         let help = if is_secret_name(name) {
-            with_caveat(REMOVE, CHANGES_SECRET)
+            Help::from(REMOVE).with_caveat(CHANGES_SECRET)
         } else {
-            REMOVE.to_owned()
+            REMOVE.into()
         };
         let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));

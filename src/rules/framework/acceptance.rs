@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, JudgedFinding, NoteRole};
 use crate::rules::framework::suppression::{Directive, Name, Silenced, Standing};
 
 impl Name {
@@ -21,6 +21,13 @@ impl Name {
 }
 
 impl Finding {
+    /// Adds the note with the comment that accepts it, if a change can have this effect on purpose.
+    pub(crate) fn offer_ignore_comment(&mut self) {
+        if let Some(name) = self.intentional_name() {
+            self.add_note(NoteRole::IgnoreComment, advice(&name));
+        }
+    }
+
     /// Returns its [`Self::name_in_comment`], if a change can have this effect on purpose.
     pub(crate) fn intentional_name(&self) -> Option<String> {
         self.can_be_planned().then(|| self.name_in_comment())
@@ -59,11 +66,11 @@ pub(crate) fn accept(
     directives: &mut [Directive],
     stack: &str,
     line_of: impl Fn(Span) -> usize,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<JudgedFinding>,
 ) -> Vec<Silenced> {
     let places = places_of_losses(directives, stack);
     // Finds the name in a comment that accepts one loss of a finding.
-    let accepting_name = |finding: &Finding, loss: &String| {
+    let accepting_name = |finding: &JudgedFinding, loss: &String| {
         let candidates = places.get(&(finding.span.source, finding.rule, loss.clone()))?;
         let applies =
             |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));

@@ -1,11 +1,10 @@
-//! Whether a change introduces a finding, and why we think so. Only `change::age` makes that decision.
+//! Whether a change introduces a finding, and why we think so. Only `change::age` compares findings with a base.
+
+use crate::rules::framework::finding::FindingOrigin;
 
 /// The result of looking for a finding in the state before a change.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Age {
-    /// No comparison has decided. The finding is then new only if its rule compares two versions itself.
-    #[default]
-    Undecided,
     New(WhyNew),
     Existing(WhyExisting),
 }
@@ -27,6 +26,7 @@ pub(crate) enum WhyNew {
 /// The reason why a finding is not attributed to a change. [`Self::explanation`] describes each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum WhyExisting {
+    NotCompared,
     FilesAreUnchanged,
     TooMildToCompare,
     PresentInBase,
@@ -36,6 +36,16 @@ pub(crate) enum WhyExisting {
     CausedByAnyRestart,
     PresentInSwarm,
     NotAtEditedSetting,
+}
+
+impl Age {
+    /// Returns the age that follows from the rule alone. A rule that compares two versions reports only what is new.
+    pub(crate) fn without_base(origin: FindingOrigin) -> Self {
+        match origin {
+            FindingOrigin::Change => Self::New(WhyNew::CausedByUpdate),
+            _ => Self::Existing(WhyExisting::NotCompared),
+        }
+    }
 }
 
 impl WhyNew {
@@ -65,6 +75,7 @@ impl WhyExisting {
     /// Returns a clause that follows "it is not new, because".
     pub(crate) fn explanation(self) -> &'static str {
         match self {
+            Self::NotCompared => "no comparison attributes it to a change",
             Self::FilesAreUnchanged => "the files that it depends on are unchanged",
             Self::TooMildToCompare => {
                 "its stack is unchanged, and its severity is too low to compare it"

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
 use crate::rules::framework::rule::{Group, Rule, Stops};
 
 /// Something that a finding rests on, and that the files do not prove.
@@ -95,7 +95,7 @@ impl Assumption {
     }
 
     /// Lowers a finding to the `limit` of this assumption, and records and explains the assumption if it matters.
-    fn apply(self, limit: Severity, finding: &mut Finding) {
+    fn apply(self, limit: Severity, finding: &mut JudgedFinding) {
         let lowers = finding.severity > limit;
         // A finding that is mild anyway does not need to explain why it is.
         let matters = lowers || limit == Severity::Warning && !self.doubts_text();
@@ -190,21 +190,21 @@ impl Assumption {
 /// `rule` is `None` for a policy. `configured` takes the usual level of the rule and that of the finding. It returns the level that the
 /// settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
-    finding: &mut Finding,
+    stated: Finding,
     rule: Option<&Rule>,
     configured: impl Fn(Severity, Severity) -> Option<Severity>,
-) -> FindingVisibility {
-    let mut usual = rule.map_or(finding.severity, |it| it.severity);
+) -> (JudgedFinding, FindingVisibility) {
+    let mut usual = rule.map_or(stated.severity, |it| it.severity);
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
-    finding.harm = impact;
     // Only a milder case has a lower level so far. One that is less certain has an assumption.
-    let stops = if finding.severity < usual { Stops::Nothing } else { impact.stops() };
-    finding.stops = finding.stated_stops.unwrap_or(stops);
+    let usual_stops = if stated.severity < usual { Stops::Nothing } else { impact.stops() };
+    let stops = stated.stated_stops.unwrap_or(usual_stops);
+    let mut finding = JudgedFinding::new(stated, stops, impact.of_finding(stops));
 
     // Each assumption either limits the level or hides the finding.
     let mut is_hidden = false;
     for assumption in std::mem::take(&mut finding.assumptions) {
-        let Some(limit) = assumption.limit(finding, rule) else {
+        let Some(limit) = assumption.limit(&finding, rule) else {
             is_hidden = true;
             finding.assumptions.push(assumption);
             continue;
@@ -215,11 +215,11 @@ pub(crate) fn decide(
                 && configured(usual, Severity::Error) == Some(Severity::Error);
             usual = usual.min(limit);
         }
-        assumption.apply(limit, finding);
+        assumption.apply(limit, &mut finding);
     }
 
     // Such a finding has its full level only in the change that adds it.
-    if finding.level_if_added.is_some() {
+    if finding.is_mild_unless_added {
         finding.level_if_added = configured(usual, finding.severity);
         finding.at_most(Severity::Info);
     }
@@ -229,8 +229,8 @@ pub(crate) fn decide(
         Some(level) if !is_hidden => {
             finding.severity = level;
             finding.is_error_in_diff &= level == Severity::Warning;
-            FindingVisibility::Shown
+            (finding, FindingVisibility::Shown)
         }
-        _ => FindingVisibility::Hidden,
+        _ => (finding, FindingVisibility::Hidden),
     }
 }

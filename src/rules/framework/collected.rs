@@ -6,9 +6,10 @@ use std::sync::Arc;
 use rustc_hash::FxHashMap;
 
 use crate::deploy_tools::command::SwarmSelection;
+use crate::rules::framework::age::Age;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic};
+use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::{self, MOST, Unlisted, place};
 use crate::rules::framework::shared_cause;
 
@@ -56,7 +57,7 @@ impl Finding {
         self.unlisted.get_or_insert(1);
         self.related = Vec::new();
         self.help = None;
-        self.notes = Vec::new();
+        self.clear_notes();
         self.fix = None;
         self
     }
@@ -69,47 +70,100 @@ impl Finding {
     }
 }
 
+/// A phase in which one finding can stand for several.
+pub(crate) trait Mergeable {
+    /// Returns what its rule has stated.
+    fn stated(&self) -> &Finding;
+
+    /// Like [`Self::stated`], for editing.
+    fn stated_mut(&mut self) -> &mut Finding;
+
+    /// Makes it stand for the subjects of `other` too.
+    fn take_subjects(&mut self, other: &mut Self);
+}
+
+impl Mergeable for Finding {
+    fn stated(&self) -> &Finding {
+        self
+    }
+
+    fn stated_mut(&mut self) -> &mut Finding {
+        self
+    }
+
+    fn take_subjects(&mut self, other: &mut Self) {
+        self.subjects.append(&mut other.subjects);
+    }
+}
+
+impl Mergeable for TrackedFinding {
+    fn stated(&self) -> &Finding {
+        self
+    }
+
+    fn stated_mut(&mut self) -> &mut Finding {
+        self
+    }
+
+    fn take_subjects(&mut self, other: &mut Self) {
+        self.subjects.append(&mut other.subjects);
+        self.identities.append(&mut other.identities);
+    }
+}
+
 /// Returns the findings sorted by location, with duplicates merged, and those of the rules in `with_one_cause`
 /// [`joined`]. The unlisted ones become one summary for each rule and file.
-pub(crate) fn listed(findings: Vec<Finding>, with_one_cause: &[&str]) -> Vec<Finding> {
+pub(crate) fn listed(
+    findings: Vec<TrackedFinding>,
+    with_one_cause: &[&str],
+) -> Vec<TrackedFinding> {
     let (unlisted, listed): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|it| it.unlisted.is_some());
-    let mut listed = shared_cause::join(joined(merged(listed), with_one_cause));
+    // A merged finding can have taken the origin of its duplicate.
+    let listed = merged(listed)
+        .into_iter()
+        .map(|it| TrackedFinding { age: Age::without_base(it.origin), ..it });
+    let mut listed = shared_cause::join(joined(listed.collect(), with_one_cause));
     if unlisted.is_empty() {
         return listed;
     }
 
-    let summaries = found::summaries(unlisted.iter().map(Finding::as_unlisted).collect());
+    let summaries = found::summaries(unlisted.iter().map(|it| it.as_unlisted()).collect());
     listed.extend(summaries.into_iter().filter_map(|it| summary(it, &unlisted)));
     merged(listed)
 }
 
 /// Gives the `diagnostic` that counts some `unlisted` findings the facts of the first, and the identities of all.
-fn summary(diagnostic: Diagnostic, unlisted: &[Finding]) -> Option<Finding> {
+fn summary(diagnostic: Diagnostic, unlisted: &[TrackedFinding]) -> Option<TrackedFinding> {
     let Diagnostic { rule, span, .. } = diagnostic;
     let counted = || unlisted.iter().filter(|it| it.rule == rule && it.span.source == span.source);
 
     let first = counted().find(|it| it.span == span)?;
-    let identities = counted().flat_map(|it| &it.identities).copied().collect();
-    Some(Finding { diagnostic, identities, unlisted: None, ..first.clone() })
+    let mut summary = first.clone();
+    summary.identities = counted().flat_map(|it| &it.identities).copied().collect();
+    summary.clear_notes();
+    summary.diagnostic = diagnostic;
+    summary.unlisted = None;
+    Some(summary)
 }
 
 /// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
-pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
-    findings.sort_by(|a, b| place(a).cmp(&place(b)));
+pub(crate) fn merged<F: Mergeable>(mut findings: Vec<F>) -> Vec<F> {
+    findings.sort_by(|a, b| place(a.stated()).cmp(&place(b.stated())));
     findings.dedup_by(|other, first| {
-        if place(first) != place(other) {
+        if place(first.stated()) != place(other.stated()) {
             return false;
         }
 
+        first.take_subjects(other);
+        let first = first.stated_mut();
+        let other = other.stated_mut();
         share_fix(first, other);
         // A rule can report a standing fault again for the deploy that runs into it.
         if other.origin == FindingOrigin::Change {
             first.origin = other.origin;
         }
 
-        first.subjects.append(&mut other.subjects);
-        first.identities.append(&mut other.identities);
         for label in std::mem::take(&mut other.related) {
             if !first.related.contains(&label) && first.related.len() < MAX_RELATED {
                 first.related.push(label);
@@ -132,25 +186,25 @@ fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
 
 /// Combines the findings of `rules` that have the same subject and no fix. The first one is kept, with the locations
 /// of the others as labels.
-pub(crate) fn joined(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
+pub(crate) fn joined<F: Mergeable>(findings: Vec<F>, rules: &[&str]) -> Vec<F> {
     let mut first = FxHashMap::default();
-    let mut joined: Vec<Finding> = Vec::with_capacity(findings.len());
+    let mut joined: Vec<F> = Vec::with_capacity(findings.len());
     for mut finding in findings {
-        if !rules.contains(&finding.rule) || finding.fix.is_some() {
+        let stated = finding.stated();
+        if !rules.contains(&stated.rule) || stated.fix.is_some() {
             joined.push(finding);
             continue;
         }
 
-        match first.entry((finding.rule, finding.subjects.first().cloned())) {
+        match first.entry((stated.rule, stated.subjects.first().cloned())) {
             Entry::Vacant(entry) => {
                 entry.insert(joined.len());
                 joined.push(finding);
             }
             Entry::Occupied(entry) => {
                 let first = &mut joined[*entry.get()];
-                first.related.push(Label::new(finding.span, ALSO_HERE));
-                first.subjects.append(&mut finding.subjects);
-                first.identities.append(&mut finding.identities);
+                first.stated_mut().related(stated.span, ALSO_HERE);
+                first.take_subjects(&mut finding);
             }
         }
     }

@@ -95,14 +95,6 @@ pub(crate) fn help_lines(help: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Starts a line of a help that is not an action, but protects data. The rule engine turns it into an essential note.
-const CAVEAT: &str = "note: ";
-
-/// Adds a caveat that protects data to a help. Reports show it as a note, which must make sense on its own.
-pub(crate) fn with_caveat(help: &str, sentence: &str) -> String {
-    format!("{help}\n{CAVEAT}{sentence}")
-}
-
 /// A location related to a finding, with a short explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
@@ -217,17 +209,6 @@ impl Diagnostic {
     /// Returns each action of the help.
     pub(crate) fn help_lines(&self) -> impl Iterator<Item = &str> {
         self.help.as_deref().into_iter().flat_map(help_lines)
-    }
-
-    /// Removes the caveats that [`with_caveat`] has added from the help, and returns them.
-    pub(crate) fn take_caveats(&mut self) -> Vec<String> {
-        let caveats = self.help_lines().filter_map(|it| it.strip_prefix(CAVEAT));
-        let caveats: Vec<_> = caveats.map(str::to_owned).collect();
-        if !caveats.is_empty() {
-            let actions: Vec<_> = self.help_lines().filter(|it| !it.starts_with(CAVEAT)).collect();
-            self.help = Some(actions.join("\n"));
-        }
-        caveats
     }
 
     /// Returns additional information, such as Docker's own error message.

@@ -6,8 +6,9 @@
 use indexmap::IndexMap;
 
 use crate::models::words::together;
+use crate::rules::framework::collected::Mergeable;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Fix, Label};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Note, NoteRole, TrackedFinding};
 
 /// The most other locations that a joined finding shows.
 const MAX_LABELS: usize = 5;
@@ -24,15 +25,15 @@ pub(crate) struct SharedCause {
 }
 
 /// Replaces the findings that have the same cause, file and severity with the first of them. The order is kept.
-pub(super) fn join(findings: Vec<Finding>) -> Vec<Finding> {
-    if findings.iter().all(|it| it.shared_cause.is_none()) {
+pub(super) fn join(findings: Vec<TrackedFinding>) -> Vec<TrackedFinding> {
+    if findings.iter().all(|it| it.cause.shared.is_none()) {
         return findings;
     }
 
     let mut joined = Vec::new();
-    let mut groups: IndexMap<_, (usize, Vec<Finding>)> = IndexMap::new();
+    let mut groups: IndexMap<_, (usize, Vec<TrackedFinding>)> = IndexMap::new();
     for finding in findings {
-        if let Some(cause) = &finding.shared_cause {
+        if let Some(cause) = &finding.cause.shared {
             let key = (finding.rule, finding.span.source, finding.severity, cause.key.clone());
             if let Some((_, others)) = groups.get_mut(&key) {
                 others.push(finding);
@@ -49,9 +50,9 @@ pub(super) fn join(findings: Vec<Finding>) -> Vec<Finding> {
     joined
 }
 
-fn absorb(first: &mut Finding, others: Vec<Finding>) {
-    let Some(cause) = first.shared_cause.take() else { return };
-    let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.shared_cause));
+fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
+    let Some(cause) = first.cause.shared.take() else { return };
+    let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.cause.shared));
     first.message = (cause.message)(&together(causes.map(|it| it.affected.as_str())));
 
     for mut other in others {
@@ -61,15 +62,15 @@ fn absorb(first: &mut Finding, others: Vec<Finding>) {
         if !is_shown && first.related.len() < MAX_LABELS {
             first.related.push(Label::new(other.span, ALSO_HERE));
         }
-        for note in &other.notes {
-            if !first.notes.contains(note) {
-                first.notes.push(note.clone());
+        for Note { text, role } in other.notes() {
+            if !first.notes.iter().any(|it| it == text) {
+                // Compact reports explain only the first location.
+                let role = if role.is_essential() { NoteRole::Background } else { role };
+                first.add_note(role, text.to_owned());
             }
         }
 
-        first.docker_notes.append(&mut other.docker_notes);
-        first.subjects.append(&mut other.subjects);
-        first.identities.append(&mut other.identities);
+        first.take_subjects(&mut other);
         first.fix = first.fix.take().into_iter().chain(other.fix.take()).reduce(combine_fixes);
     }
 }

@@ -10,7 +10,7 @@ use swarm_plan_core::source::{Source, SourceId, Span};
 use swarm_plan_core::yaml::Comment;
 
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::found::{self, Unlisted};
 
 pub use crate::compat::found::apply;
@@ -208,7 +208,7 @@ impl<'a> Layout<'a> {
 pub(crate) fn silence(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<JudgedFinding>,
 ) -> Vec<Silenced> {
     let (taken, kept) =
         split(directives, line_of, std::mem::take(findings), |it| (it.rule, it.span));
@@ -217,7 +217,7 @@ pub(crate) fn silence(
     let (counted, listed): (Vec<_>, Vec<_>) =
         taken.into_iter().partition(|(finding, _)| finding.unlisted.is_some());
     let counted = counted.into_iter().map(|(finding, reason)| (finding.as_unlisted(), reason));
-    let listed = listed.into_iter().map(|(finding, reason)| (finding.diagnostic, reason));
+    let listed = listed.into_iter().map(|(finding, reason)| (finding.stated.diagnostic, reason));
     let all = listed.chain(summaries(counted.collect()));
     all.map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
 }

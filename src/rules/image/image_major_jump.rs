@@ -80,7 +80,8 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::models::mounts::data_mount;
 use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::shared::data::{chosen_directory, data_writer, gets_same_data, major_jump};
@@ -159,7 +160,7 @@ fn report<'f>(
     jump: &VersionJump,
     may_be_return: bool,
     found: &'f mut Findings,
-) -> &'f mut Diagnostic {
+) -> &'f mut Finding {
     let VersionJump { from: was, to: is, skipped } = jump;
     let product = known.title();
     let message = format!("{product} {is} will not start with data from {product} {was}");

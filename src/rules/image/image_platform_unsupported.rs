@@ -114,7 +114,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         found.draft().assuming_if(may_run, Assumption::Likely).report(head(service), message);
     finding.help(if is_total {
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
-            .to_owned()
+            .into()
     } else {
         SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(
             "build the image for all platforms, or add a constraint on `node.platform.arch`",

@@ -70,7 +70,8 @@ use crate::models::services::networks;
 use crate::models::subject::FindingSubject;
 use crate::models::words::{code, together};
 use crate::rules::advice::for_call;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity, Spot};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -188,7 +189,7 @@ fn report_calls(
     }
 }
 
-fn point_at_other_calls(finding: &mut Diagnostic, calls: &[&ServiceCall]) {
+fn point_at_other_calls(finding: &mut Finding, calls: &[&ServiceCall]) {
     let mut spans = BTreeSet::from([finding.span]);
     let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
     for span in others.take(MAX_OTHER_CALLS) {

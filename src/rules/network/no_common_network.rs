@@ -54,6 +54,7 @@ use crate::models::words::{code, listed};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 
@@ -111,12 +112,7 @@ fn report(
 }
 
 /// Returns the help that puts the calling `service` on a network of its `target`.
-fn help(
-    service: &Named<Service>,
-    call: &ServiceCall,
-    target: &CallTarget,
-    stack: &Stack,
-) -> String {
+fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack: &Stack) -> Help {
     let name = code(&service.name.value);
     let choices = networks_with_name(call, target, stack);
     if !choices.is_empty() {

@@ -47,7 +47,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::first_host;
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -85,12 +86,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-fn report<'a>(
-    name: &str,
-    what: &str,
-    written: &Text,
-    found: &'a mut Findings,
-) -> &'a mut Diagnostic {
+fn report<'a>(name: &str, what: &str, written: &Text, found: &'a mut Findings) -> &'a mut Finding {
     found
         .report(written, format!("the node cannot resolve the service {} to {what}", code(name)))
         .note("Only containers on the same network know the names of services.")

@@ -72,6 +72,7 @@ use crate::models::words::{code, listed};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -145,7 +146,7 @@ fn peer_of<'a>(view: &ProxyView, peers: &[PeerService<'a>]) -> Option<PeerServic
 struct Fault {
     place: Place,
     message: String,
-    help: String,
+    help: Help,
     /// Whether no other way can lead to the tasks.
     is_certain: bool,
 }
@@ -193,7 +194,7 @@ fn join_help(
     service: &Named<Service>,
     labels: &TraefikLabels,
     stack: &Stack,
-) -> String {
+) -> Help {
     // On any other network than the one that Traefik is told to use, it has to guess.
     let wanted = labels.setting("network").or_else(|| provider.filled("network"));
     let is_wanted = |network: &&str| {
@@ -245,7 +246,7 @@ fn label_fault(
     Some(Fault {
         place: label.value_at.place,
         message,
-        help,
+        help: help.into(),
         is_certain: has_fixed_networks(stack),
     })
 }
@@ -278,7 +279,7 @@ fn default_fault(
     Some(Fault {
         place: labels.router()?.name_at.place,
         message,
-        help: add_network_label(service, labels, stack),
+        help: add_network_label(service, labels, stack).into(),
         is_certain: false,
     })
 }

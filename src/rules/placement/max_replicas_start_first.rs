@@ -102,5 +102,5 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
         .draft()
         .assuming(assumption)
         .report(order, message)
-        .help(format!("{help}\nor increase `max_replicas_per_node`"));
+        .help(help.or("increase `max_replicas_per_node`"));
 }

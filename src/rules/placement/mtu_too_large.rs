@@ -52,7 +52,8 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::inventory_facts::real_name;
 
@@ -112,7 +113,7 @@ fn message(network: &str, sent: u32, node: &str, accepted: u32) -> String {
     )
 }
 
-fn add_advice(finding: &mut Diagnostic, least: &Spanned<u32>) {
+fn add_advice(finding: &mut Finding, least: &Spanned<u32>) {
     let overlay = least.value.saturating_sub(50);
     let encrypted = overlay.saturating_sub(26) / 4 * 4;
     finding

@@ -41,6 +41,7 @@ use crate::models::services::{host_port, image, may_be_global};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::node_agent::node_mounts;
 
@@ -88,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Says how to run the agent on every node.
-fn help(service: &Named<Service>) -> String {
+fn help(service: &Named<Service>) -> Help {
     let mode = if service.deploy.iter().any(|it| it.replicas.is_some()) {
         "replace `replicas` with `mode: global`"
     } else {

@@ -65,7 +65,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{may_skip_virtual_ip, replicas};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::amounts::count;
@@ -155,7 +156,7 @@ fn addresses(size: u64) -> String {
 }
 
 /// Adds what the addresses are needed for, and the help.
-fn explain(finding: &mut Diagnostic, needs: &Addresses) {
+fn explain(finding: &mut Finding, needs: &Addresses) {
     finding.note(format!(
         "It needs 1 IP address for each of {}, {} and {}.",
         count(needs.tasks, "task"),

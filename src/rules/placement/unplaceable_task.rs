@@ -53,7 +53,8 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Port, Resource};
 
 use crate::models::words::{code, listed, tried_orders};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::first_obstacle;
@@ -164,7 +165,7 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 }
 
 /// Adds a note for each group of nodes that reject the tasks for the same reasons.
-fn note_reasons(finding: &mut Diagnostic, verdicts: &[Reason], deployment: &Deployment) {
+fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &Deployment) {
     let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for verdict in verdicts {
         let words: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).map(why).collect();

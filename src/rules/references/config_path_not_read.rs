@@ -49,8 +49,9 @@ use crate::models::files::{config_path, secret_path};
 use crate::models::mounts::{data_mount, ending, has_unknown_target, holds};
 use crate::models::services::{command_line, image, known};
 use crate::models::words::path;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch, quoted};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -227,12 +228,7 @@ fn moved(reference: &FileReference, target: &str, found: &Findings) -> Option<Pa
     }
 }
 
-fn report<'f>(
-    at: Place,
-    target: &str,
-    reason: Unread,
-    found: &'f mut Findings,
-) -> &'f mut Diagnostic {
+fn report<'f>(at: Place, target: &str, reason: Unread, found: &'f mut Findings) -> &'f mut Finding {
     let help = match reason {
         Unread::Path(usual) => format!("use the path `{usual}`"),
         Unread::Command => format!("add the path to the command: {}", path(target)),

@@ -59,6 +59,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact, Stops};
 
 pub(crate) const RULE: Rule = Rule {
@@ -123,10 +124,11 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Returns the finding for a command in `script` that deploys a missing `file`. It may have a `new_name`.
-pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Diagnostic {
+pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Finding {
     let fate = new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", path(it)));
     let message = format!("{} deploys {}, which is {fate}", path(script), path(file));
-    let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
+    let mut finding =
+        Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
     finding.help("change or remove the command\nor restore the file");
     finding
 }

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(stack: &Stack, found: &mut Findings) {
     let help = "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
     let help = if stack.configs.is_empty() {
-        help.to_owned()
+        help.into()
     } else {
         SuggestedAction::EditConfig.in_help(help)
     };

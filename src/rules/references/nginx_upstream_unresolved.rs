@@ -137,7 +137,9 @@ fn check_upstream(
     let host = code(&call.host);
     let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
     let (message, help) = match &call.resolution {
-        _ if is_stopped => (because("has no replicas"), format!("start the service, or {later}")),
+        _ if is_stopped => {
+            (because("has no replicas"), format!("start the service, or {later}").into())
+        }
         HostResolution::Service(target) if target.shares_network == Some(false) => (
             because("is on another network"),
             SuggestedAction::JoinNetwork { service, call: Some(call), stack }

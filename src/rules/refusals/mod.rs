@@ -40,6 +40,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group, Rule, RulePageSource};
 
@@ -150,7 +151,7 @@ impl ProblemReporter<'_, '_, '_> {
 /// The content of a finding: its message, help and optional details.
 struct FindingWording {
     message: Sentence,
-    help: Sentence,
+    help: Help,
     /// Additional information for the user.
     note: Option<&'static str>,
     /// The location, if it differs from that of the problem.
@@ -164,7 +165,7 @@ struct FindingWording {
     doubt: Option<Assumption>,
 }
 
-fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> FindingWording {
+fn words(message: impl Into<Sentence>, help: impl Into<Help>) -> FindingWording {
     let message = message.into();
     let help = help.into();
     FindingWording {

@@ -56,7 +56,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, may_be_job};
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -80,7 +81,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports that a service has no memory limit.
-pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &'f mut Diagnostic {
+pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &'f mut Finding {
     let message = format!(
         "{} has no memory limit and might use all memory of its node",
         code(&service.name.value)

@@ -69,6 +69,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::{code, path, together};
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::id;
 
@@ -281,10 +282,7 @@ pub(crate) fn is_unchecked_input(rule: &str, level: Severity) -> bool {
 }
 
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.
-pub(crate) fn of_file(
-    unchecked: UncheckedFile,
-    error: Option<ScriptError>,
-) -> (Diagnostic, ChangeDoubt) {
+pub(crate) fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding {
     let file = unchecked.path.clone();
     let doubt = match error {
         Some(_) => ChangeDoubt::BrokenScript(file.clone()),
@@ -308,7 +306,9 @@ pub(crate) fn of_file(
         ),
     };
 
-    let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
+    let mut finding =
+        Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
     finding.help(help);
-    (finding, doubt)
+    finding.cause.doubt = doubt;
+    finding
 }

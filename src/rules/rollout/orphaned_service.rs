@@ -49,6 +49,7 @@ use crate::models::services::{guessed_stack, services_key};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -90,7 +91,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Returns the choices for removing a service.
-fn help(spec: &ServiceSpec, diff: &Diff, deployment: &Deployment, found: &Findings) -> String {
+fn help(spec: &ServiceSpec, diff: &Diff, deployment: &Deployment, found: &Findings) -> Help {
     let swarm = found.swarm();
     // Another stack could have an inferred name, so no command contains it.
     let is_name_known = guessed_stack(diff, deployment.stack).is_none();
@@ -124,14 +125,15 @@ pub(crate) fn of_stack(
     name: &str,
     swarm: Option<&SwarmSelection>,
     action: &SuggestedAction,
-) -> Diagnostic {
+) -> Finding {
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
     let message =
         format!("no file deploys {} any more, but it will keep running{doubt}", code(name));
-    let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
+    let mut finding =
+        Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
     finding.help(match swarm.map(|it| SuggestedCommand::docker(it, "stack rm").argument(name)) {
         Some(removal) => action.in_help(format!("run `{removal}`")),
-        None => "check which name the stack is running under".to_owned(),
+        None => "check which name the stack is running under".into(),
     });
     finding
 }

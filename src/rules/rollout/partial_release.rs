@@ -9,7 +9,7 @@ use swarm_plan_core::stack::Stack;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::models::words::listed;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Findings;
 use crate::rules::rollout::prospect::down_callee;
 
@@ -49,7 +49,7 @@ impl PartialRelease {
     }
 
     /// Adds the command to the help of a finding.
-    pub(super) fn offer(&self, finding: &mut Diagnostic) {
+    pub(super) fn offer(&self, finding: &mut Finding) {
         let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
         finding.help(help + &self.help);
     }

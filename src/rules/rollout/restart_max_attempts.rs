@@ -48,8 +48,9 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::models::services::may_be_job;
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::lifetime;
 
@@ -96,7 +97,7 @@ fn report<'f>(
     most: &Spanned<u64>,
     is_mild: bool,
     found: &'f mut Findings,
-) -> &'f mut Diagnostic {
+) -> &'f mut Finding {
     let restarts = if most.value == 1 { "restart" } else { "restarts" };
     let name = code(&service.name.value);
     let message = format!(

@@ -97,7 +97,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     let help = if has_files {
         wait
     } else {
-        format!("deploy without removing the stack first\nor, {wait}")
+        wait.map(|it| format!("deploy without removing the stack first\nor, {it}"))
     };
     found
         .report(&service.name, format!("the deploy might fail, because `docker stack rm` at {place} does not wait"))

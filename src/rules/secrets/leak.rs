@@ -10,7 +10,8 @@ use swarm_plan_core::stack::{Service, Stack, VariableUse};
 use crate::models::services::command_line;
 use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::Findings;
 use crate::rules::secrets::rotation::with_rotation;
 
@@ -29,9 +30,9 @@ const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 pub(super) fn report<'f>(
     exposure: &Exposure,
     stack: &Stack,
-    help: &str,
+    help: impl Into<Help>,
     found: &'f mut Findings,
-) -> Option<&'f mut Diagnostic> {
+) -> Option<&'f mut Finding> {
     let leak = &exposure.leak;
     if leak.name.as_ref().is_some_and(|it| found.allows(it)) {
         return None;
@@ -39,7 +40,11 @@ pub(super) fn report<'f>(
 
     // A file that SOPS encrypts belongs in Git.
     let is_encrypted = found.whole_text(exposure.span).contains(SOPS_VALUE);
-    let help = if is_encrypted { "encrypt this value with SOPS, like the others" } else { help };
+    let help = if is_encrypted {
+        "encrypt this value with SOPS, like the others".into()
+    } else {
+        help.into()
+    };
     let help = with_rotation(help, exposure, stack);
 
     let draft = if is_certain(exposure) {

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::Exposure;
 
 use crate::models::services::known;
-use crate::rules::framework::diagnostic::with_caveat;
+use crate::rules::framework::finding::Help;
 
 /// Parts of the names of keys that applications use to encrypt or hash the data that they store.
 const DATA_KEYS: &[&str] = &[
@@ -37,22 +37,22 @@ pub(super) const ANY_SECRET: &str = "Before you change the value, check whether 
      is encrypted with it.";
 
 /// Adds the advice to replace a leaked secret to the `help` of its finding. Git keeps the old value, wherever it moves.
-pub(super) fn with_rotation(help: &str, exposure: &Exposure, stack: &Stack) -> String {
+pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> Help {
     let leak = &exposure.leak;
     if leak.gravity == Gravity::Placeholder {
-        return help.to_owned();
+        return help;
     }
 
-    let help = format!("{help}\n{ROTATE}");
+    let help = help.map(|it| format!("{it}\n{ROTATE}"));
     let name = leak.name.as_deref().unwrap_or_default().to_ascii_uppercase().replace('-', "_");
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let is_database =
         service.and_then(|it| known(it)).is_some_and(|it| it.product.kind == Kind::Database);
 
     if DATA_KEYS.iter().any(|it| name.contains(it)) {
-        with_caveat(&help, DATA_KEY)
+        help.with_caveat(DATA_KEY)
     } else if is_database && name.contains("PASS") {
-        with_caveat(&help, DATABASE_PASSWORD)
+        help.with_caveat(DATABASE_PASSWORD)
     } else {
         help
     }

@@ -55,7 +55,8 @@ use swarm_plan_core::value::shell::argument;
 
 use crate::models::files::as_typed;
 use crate::models::words::{advice, code};
-use crate::rules::framework::diagnostic::{Severity, with_caveat};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::secrets::rotation::ANY_SECRET;
 
@@ -88,7 +89,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             found
                 .report(file, message)
                 .note("The history of the repository keeps the old secret.")
-                .help(with_caveat(&help, ANY_SECRET));
+                .help(Help::from(help).with_caveat(ANY_SECRET));
         }
     }
 }

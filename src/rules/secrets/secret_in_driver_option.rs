@@ -77,7 +77,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.in_help(
             "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
         ),
-        _ => "use a variable to keep the secret out of the repository\nor configure the driver on each node".to_owned(),
+        _ => "use a variable to keep the secret out of the repository\nor configure the driver on each node".into(),
     };
-    report(exposure, stack, &help, found);
+    report(exposure, stack, help, found);
 }

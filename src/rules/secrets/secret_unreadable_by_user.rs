@@ -41,8 +41,9 @@ use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -132,7 +133,7 @@ fn report<'f>(
     file: &FileReference,
     mode: &Spanned<u32>,
     found: &'f mut Findings,
-) -> &'f mut Diagnostic {
+) -> &'f mut Finding {
     let name = user.name;
     let shown = if user.is_number { name.to_owned() } else { code(name) };
     let source = code(text(file.source.as_ref()));

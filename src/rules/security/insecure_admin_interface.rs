@@ -56,7 +56,8 @@ use crate::models::services::{has_unknown_option, image, named, published_at};
 use crate::models::traefik::{TraefikSection, arguments, labels_of, options, proxy_of, table};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::shared::texts;
@@ -321,10 +322,10 @@ fn opening(service: &Service, option: &str) -> Option<&'static AdminOption> {
 fn report<'a>(
     place: Place,
     message: &str,
-    help: String,
+    help: impl Into<Help>,
     is_internal: bool,
     found: &'a mut Findings,
-) -> &'a mut Diagnostic {
+) -> &'a mut Finding {
     found.draft().milder_if(is_internal, Severity::Info).report(place, message).help(help)
 }
 

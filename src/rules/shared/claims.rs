@@ -2,7 +2,8 @@
 
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Spot};
+use crate::rules::framework::diagnostic::Spot;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Findings;
 
 /// Reports a claim of two stacks, of which Docker refuses the second if they run in the same swarm.
@@ -12,7 +13,7 @@ pub(crate) fn second_is_refused<'f>(
     is_same_swarm: bool,
     at: impl Into<Spot>,
     message: String,
-) -> &'f mut Diagnostic {
+) -> &'f mut Finding {
     let assumption = (!is_same_swarm).then_some(Assumption::SameSwarm);
     let finding = found.draft().about(subject).assuming(assumption).report(at, message);
     if is_same_swarm {

@@ -16,8 +16,9 @@ use swarm_plan_core::yaml::{Entry, Node};
 use crate::models::calls::{CallTarget, ServiceCall, ServiceId, incoming};
 use crate::models::services::update;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::diagnostic::{Diagnostic, Fix};
+use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Findings;
 
 /// Returns how long a service is meant to run. The table of calls tells whether it has callers.
@@ -105,7 +106,7 @@ impl JobRecipe {
         Self { help, fix: Patch::risky(patch, "make it a job") }
     }
 
-    pub(crate) fn add_to(self, finding: &mut Diagnostic) {
+    pub(crate) fn add_to(self, finding: &mut Finding) {
         finding.help(SuggestedAction::ChangeMode.in_help(self.help)).fix(self.fix);
     }
 }

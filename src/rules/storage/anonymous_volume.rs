@@ -53,6 +53,7 @@ use crate::models::words::{advice, code};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::data::{is_data_directory, is_scratch};
 use crate::rules::storage::windows_path::may_be_for_windows;
@@ -166,7 +167,7 @@ fn holds_data(service: &Service, target: &str) -> bool {
 }
 
 /// Suggests a name that is free, because a second user of a volume would share its files.
-fn help(service: &Named<Service>, target: &str, stack: &Stack) -> String {
+fn help(service: &Named<Service>, target: &str, stack: &Stack) -> Help {
     let directory = target.rsplit(|it: char| !it.is_ascii_alphanumeric()).find(|it| !it.is_empty());
     let mut name = format!("{}-{}", service.name.value, directory.unwrap_or("data"));
     while volume(stack, &name).is_some() {

@@ -43,6 +43,7 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 
 /// Entries of `/dev` that every container may use, or that are not devices.
@@ -97,10 +98,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns the help for a service that needs the device with this `path` on its node.
-pub(crate) fn help(path: &str) -> String {
+pub(crate) fn help(path: &str) -> Help {
     let name = path.strip_prefix("/dev/").unwrap_or(path);
     if name.starts_with("nvidia") {
-        return RESERVE_GPU.to_owned();
+        return RESERVE_GPU.into();
     }
 
     let is_serial = ["tty", "serial/"].iter().any(|it| name.starts_with(it));

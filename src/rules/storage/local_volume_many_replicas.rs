@@ -56,6 +56,7 @@ use crate::models::traefik::{is_traefik, options};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::storage::local_volume_unpinned::single_node_choice;
 use crate::rules::storage::single_writer_many_replicas::second_writer;
@@ -103,7 +104,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Returns the help that makes a local volume available on all nodes.
-fn share(volume: &str, stack: &Stack) -> String {
+fn share(volume: &str, stack: &Stack) -> Help {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
     let uses = mounts.filter(|it| text(it.source.as_ref()) == volume).count();
     let everywhere = if uses > 1 { " in all mounts" } else { "" };
@@ -111,7 +112,7 @@ fn share(volume: &str, stack: &Stack) -> String {
     let help = format!(
         "replace it{everywhere} with a volume that has a new name and that every node can reach, such as an NFS share"
     );
-    SuggestedAction::ReplaceMount.in_help(help) + single_node_choice(stack)
+    SuggestedAction::ReplaceMount.in_help(help).map(|it| it + single_node_choice(stack))
 }
 
 /// Whether a mount holds the `acme.json` in which Traefik stores its certificates.

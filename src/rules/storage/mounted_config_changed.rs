@@ -129,7 +129,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 SuggestedCommand::docker(&swarm, "service update --force")
                     .service(&Namespace(deployment.name).name_of(key), guessed_stack)
             ));
-        finding.help(format!("{help}\nor use a config with a new name"));
+        finding.help(help.or("use a config with a new name"));
     }
 }
 

@@ -57,6 +57,7 @@ use crate::models::services::may_be_global;
 use crate::models::words::path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::fixes::version_for;
 
@@ -126,7 +127,7 @@ fn report(
 }
 
 /// Returns the help for a mount. `moves` says whether its service can change nodes.
-fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings) -> String {
+fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings) -> Help {
     let source = text(mount.source.as_ref());
     let kind = ending(source).filter(|it| *it != "d");
     if is_settings(mount) {
@@ -137,8 +138,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings)
         };
         return format!(
             "use {section}, so that Swarm sends the file to the nodes{}; each later edit needs a new name",
-            version_for(CONFIGS_SINCE, found)
-        );
+            version_for(CONFIGS_SINCE, found)).into();
     }
 
     let pin = if moves == HoldsOnNodes::No {

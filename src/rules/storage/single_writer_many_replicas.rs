@@ -97,7 +97,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
             version_for(MAX_REPLICAS_SINCE, found)
         );
-        (help, Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"))
+        (
+            help.into(),
+            Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"),
+        )
     } else {
         (SuggestedAction::ReplaceMount.in_help("give each member its own data directory"), None)
     };

@@ -47,6 +47,7 @@ use crate::models::services::guessed_stack;
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -107,7 +108,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> String {
+fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> Help {
     SuggestedAction::Recreate(spec).in_help(format!(
         "run `{}` first{}",
         SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),

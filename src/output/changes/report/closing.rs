@@ -46,7 +46,7 @@ pub(super) fn doubts<'a>(
 
     let mut doubts = Doubts::default();
     for Problem { finding, block, .. } in problems {
-        let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| &it.doubt);
+        let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| &it.cause.doubt);
         if !(has_doubtful_row && matches!(cause, ChangeDoubt::ShownInRows)) {
             let help = block.help.first().map(|it| it.text.as_str());
             doubts.add(cause, block.rule, &block.message, help);

@@ -219,7 +219,10 @@ impl ComparedStack {
     pub(crate) fn assume_same_values(&mut self, service: &str, variables: &BTreeSet<String>) {
         self.rows.retain(|it| !it.is_of_service(service));
         self.problems.retain(|problem| {
-            !problem.finding.as_ref().is_some_and(|it| matches!(it.doubt, ChangeDoubt::ShownInRows))
+            !problem
+                .finding
+                .as_ref()
+                .is_some_and(|it| matches!(it.cause.doubt, ChangeDoubt::ShownInRows))
         });
         self.image_variables.extend(variables.iter().cloned());
     }

@@ -44,7 +44,7 @@ impl ProblemText {
         let message = self.waiting.as_ref().map_or(self.message, pending_message);
         let mut finding = FindingBlock::new(severity, message);
         finding.notes = self.notes;
-        finding.named_services.clone_from(&self.services);
+        finding.names_services = true;
         finding.services = self.services;
 
         let omitted = self.fixes.len().saturating_sub(MAX_FIXES);

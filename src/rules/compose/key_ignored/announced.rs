@@ -8,6 +8,7 @@ use crate::models::words::{advice, code};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::tmpfs::{for_shm_size, replace_shm_size};
@@ -34,14 +35,14 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_dispensable = found.is_established() && has_only(|it| hardens(it) || is_unconfined(it));
 
     let help = match value {
-        Some(links) if key == "links" && !is_harmless => as_alias(links),
+        Some(links) if key == "links" && !is_harmless => as_alias(links).map(Help::from),
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
         _ if is_default || is_replaced => None,
-        Some(_) if key == "shm_size" => Some(for_shared_memory(problem, found)),
-        Some(value) => instead(key, value).map(str::to_owned),
+        Some(_) if key == "shm_size" => Some(for_shared_memory(problem, found).into()),
+        Some(value) => instead(key, value).map(Help::from),
         None => None,
     };
-    let help = help.unwrap_or_else(|| format!("remove {}", code(key)));
+    let help = help.unwrap_or_else(|| format!("remove {}", code(key)).into());
     let fix = found.site(problem.span).and_then(|site| fix(key, &site, is_default, is_harmless));
 
     let finding = found
@@ -83,7 +84,7 @@ fn fix(key: &str, site: &Site, is_default: bool, is_harmless: bool) -> Option<Fi
 }
 
 /// Returns the help for the first of the `devices` that a mount cannot replace.
-fn for_devices(devices: &Node) -> String {
+fn for_devices(devices: &Node) -> Help {
     const TUNNEL: &str = "/dev/net/tun";
     let items = devices.as_list().unwrap_or_default().iter();
     let mut paths = items.map(|it| it.as_text().and_then(|it| it.split(':').next()));
@@ -91,7 +92,9 @@ fn for_devices(devices: &Node) -> String {
     match paths.find(|it| *it != Some(TUNNEL)) {
         Some(path) => device_as_bind::help(path.unwrap_or("/dev/…")),
         // Every container has the permission to use this device.
-        None => format!("replace `devices` with the mount `{TUNNEL}:{TUNNEL}` under `volumes`"),
+        None => {
+            format!("replace `devices` with the mount `{TUNNEL}:{TUNNEL}` under `volumes`").into()
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Severity, Spot};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
 
@@ -20,15 +20,11 @@ pub(super) struct FindingOverrides {
     pub(super) assumptions: Vec<Assumption>,
     pub(super) level: Option<Severity>,
     pub(super) is_mild_unless_added: bool,
-    pub(super) route_faults: Vec<RouteFault>,
     pub(super) stops: Option<Stops>,
     pub(super) origin: Option<FindingOrigin>,
-    pub(super) removed_service: Option<String>,
-    pub(super) shared_cause: Option<SharedCause>,
     pub(super) losses: Vec<String>,
-    pub(super) doubt: ChangeDoubt,
     pub(super) caveat: Option<String>,
-    pub(super) is_typo: bool,
+    pub(super) cause: FindingCause,
 }
 
 /// A finding that is not reported yet.
@@ -91,7 +87,7 @@ impl<'f> Draft<'f, '_> {
 
     /// Says which faults of the routing table the finding is about.
     pub(crate) fn of_route_faults(mut self, faults: impl IntoIterator<Item = RouteFault>) -> Self {
-        self.facts.route_faults.extend(faults);
+        self.facts.cause.route_faults.extend(faults);
         self
     }
 
@@ -109,13 +105,13 @@ impl<'f> Draft<'f, '_> {
 
     /// Says that the finding is one effect of taking the service with this full name out of the stack.
     pub(crate) fn of_removed(mut self, service: Option<&str>) -> Self {
-        self.facts.removed_service = service.map(str::to_owned);
+        self.facts.cause.removed_service = service.map(str::to_owned);
         self
     }
 
     /// Names the cause of the finding, so that all findings with this cause are reported as one.
     pub(crate) fn caused_by(mut self, cause: SharedCause) -> Self {
-        self.facts.shared_cause = Some(cause);
+        self.facts.cause.shared = Some(cause);
         self
     }
 
@@ -133,13 +129,13 @@ impl<'f> Draft<'f, '_> {
 
     /// If `condition` holds, says that the fix corrects a misspelled word, which no step of a deploy would do.
     pub(crate) fn of_typo_if(mut self, condition: bool) -> Self {
-        self.facts.is_typo = condition;
+        self.facts.cause.is_typo = condition;
         self
     }
 
     /// Says why the effect of a change is unknown.
     pub(crate) fn with_doubt(mut self, doubt: ChangeDoubt) -> Self {
-        self.facts.doubt = doubt;
+        self.facts.cause.doubt = doubt;
         self
     }
 

@@ -14,7 +14,6 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::models::calls::{ServiceCall, ServiceCalls};
 use crate::models::reach::known_name;
-use crate::models::subject::step;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
@@ -238,20 +237,15 @@ impl<'a> Findings<'a> {
 
         finding.subjects.extend(facts.subject);
         finding.assumptions = facts.assumptions;
-        finding.route_faults = facts.route_faults;
-        finding.level_if_added = facts.is_mild_unless_added.then_some(severity);
+        finding.cause = facts.cause;
+        finding.is_mild_unless_added = facts.is_mild_unless_added;
         finding.stated_stops = facts.stops;
-        finding.removed_service = facts.removed_service;
-        finding.shared_cause = facts.shared_cause;
         finding.losses = facts.losses;
-        finding.doubt = facts.doubt;
-        finding.is_typo = facts.is_typo;
-        finding.named_services = self.services_named_in(finding.message());
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
         if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
-            finding.values = step(0, name);
+            finding.cause.missing_object = Some(name.clone());
         }
         if let Some(caveat) = facts.caveat {
             finding.essential_note(caveat);
@@ -268,18 +262,6 @@ impl<'a> Findings<'a> {
         let index = self.out.listed.len();
         self.out.listed.push(finding);
         &mut self.out.listed[index]
-    }
-
-    /// Returns the keys of the services that a message quotes, either as `db` or as `shop_db`.
-    fn services_named_in(&self, message: &Sentence) -> Vec<String> {
-        // Findings beyond the limit of the rule are only counted.
-        let Some(stack) = self.stack().filter(|_| !self.is_full) else { return Vec::new() };
-        let is_service = |name: &&str| stack.services.iter().any(|it| it.name.value == *name);
-
-        let names = message.pieces().skip(1).step_by(2).filter_map(|name| {
-            Some(name).filter(is_service).or_else(|| Namespace(known_name(stack)?).key_of(name))
-        });
-        names.map(str::to_owned).collect()
     }
 
     /// Returns the root node of each file for which [`Self::top`] has one.
@@ -309,15 +291,16 @@ impl<'a> Findings<'a> {
 
     /// Completes the findings that a check has reported.
     pub(crate) fn finish(&mut self) {
+        // Findings beyond the limit of the rule are only counted.
+        let stack = self.stack().filter(|_| !self.is_full);
         for finding in &mut self.out.listed[self.before..] {
             debug_assert!(
                 finding.help.is_some() || finding.severity < Severity::Warning,
                 "`{}` reports an error or a warning without a help",
                 finding.rule
             );
-            for caveat in finding.take_caveats() {
-                finding.essential_note(caveat);
-            }
+            finding.put_caveats_last();
+            finding.names_service = stack.is_some_and(|it| names_service(finding, it));
         }
     }
 
@@ -345,4 +328,12 @@ impl<'a> Findings<'a> {
     pub(crate) fn allows(&self, name: &str) -> bool {
         self.options.allow.is_match(name)
     }
+}
+
+/// Whether the message of a finding has the name of its service, either as `db` or as `shop_db`.
+fn names_service(finding: &Finding, stack: &Stack) -> bool {
+    let Some(key) = &finding.service else { return false };
+    let has = |name: &str| finding.message.contains(&format!("`{name}`"));
+    has(key) && stack.service(key).is_some()
+        || known_name(stack).is_some_and(|it| has(&Namespace(it).name_of(key)))
 }

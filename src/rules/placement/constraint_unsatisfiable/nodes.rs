@@ -12,8 +12,9 @@ use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::services::may_be_global;
 use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::advice::{Workload, label_command, misspelled_label};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
 use crate::rules::shared::amounts::nodes_named;
@@ -107,7 +108,7 @@ fn message(culprit: &Culprit) -> String {
 }
 
 /// Says what happens to the tasks, and what the nodes have instead.
-fn add_notes(finding: &mut Diagnostic, service: &Service, culprit: &Culprit) {
+fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
     if may_be_global(service) {
         finding.note("A global service then has no tasks.");
     } else {

@@ -150,7 +150,7 @@ fn report(fault: &EngineFault, place: Place, nodes: &Nodes, peer: &str, found: &
 
     let help = match fault.remedy {
         EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.in_help(help),
-        EngineRemedy::EditStack(help) => help.to_owned(),
+        EngineRemedy::EditStack(help) => help.into(),
     };
     finding.note(format!("Source: {}.", fault.source)).help(help);
 }

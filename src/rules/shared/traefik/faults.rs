@@ -13,8 +13,9 @@ use crate::models::traefik::version::shown;
 use crate::models::words::change_to;
 use crate::rules::advice::{ActionCost, SuggestedAction};
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::shared::texts;
 
@@ -89,7 +90,7 @@ impl TraefikFault {
     }
 
     /// Adds what Traefik does about the fault, and why that may not be certain.
-    fn add_notes(&self, finding: &mut Diagnostic, stack: &Stack) {
+    fn add_notes(&self, finding: &mut Finding, stack: &Stack) {
         let has_proxy = table(stack).proxies().next().is_some();
         match self.effect {
             FaultEffect::Other("") => {}
@@ -145,7 +146,7 @@ impl TraefikLocation {
     }
 
     /// Returns `help` with the cost of an edit here.
-    pub(in crate::rules) fn advise(&self, help: impl Into<String>, stack: &Stack) -> String {
+    pub(in crate::rules) fn advise(&self, help: impl Into<Help>, stack: &Stack) -> Help {
         let Some(file) = self.file() else { return help.into() };
         let edit = SuggestedAction::EditFile(&file.path, stack);
         if edit.losses() == [ActionCost::NeedsRestart]
@@ -157,7 +158,7 @@ impl TraefikLocation {
     }
 
     /// Adds the line to a finding about one of Traefik's files.
-    pub(in crate::rules) fn explain<'d>(&self, finding: &'d mut Diagnostic) -> &'d mut Diagnostic {
+    pub(in crate::rules) fn explain<'d>(&self, finding: &'d mut Finding) -> &'d mut Finding {
         let Some(file) = self.file() else { return finding };
         finding.note(format!("This is in line {} of `{}`.", file.line, file.name()))
     }

@@ -12,7 +12,7 @@ use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name}
 use crate::models::traefik::side::RoutingState;
 use crate::models::words::together;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::network::{
     docker_api_unreachable, route_removed, traefik_network_unshared, traefik_without_docker,
 };
@@ -25,7 +25,7 @@ const CUT_OFF: [&str; 3] = [
     traefik_without_docker::RULE.id,
 ];
 
-impl Finding {
+impl JudgedFinding {
     fn is_about(&self, stack: &str, id: &ServiceId) -> bool {
         id.stack == stack && self.service.as_ref() == Some(&id.service)
     }
@@ -40,7 +40,7 @@ impl Finding {
             return self.explain_logins(stack, routes);
         }
 
-        let can_explain = !self.route_faults.is_empty() && self.severity >= Severity::Warning;
+        let can_explain = !self.cause.route_faults.is_empty() && self.severity >= Severity::Warning;
         if !can_explain || self.rule == route_removed::RULE.id {
             return;
         }
@@ -48,7 +48,8 @@ impl Finding {
         let mut names = Vec::new();
         let mut is_exposed = false;
         for route in routes {
-            let Some(fault) = self.route_faults.iter().find(|it| route.faults.contains(it)) else {
+            let Some(fault) = self.cause.route_faults.iter().find(|it| route.faults.contains(it))
+            else {
                 continue;
             };
             let goes = route.change == RouteEvent::Goes;

@@ -13,7 +13,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::services::named;
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::shared::data::is_scratch;
 
@@ -123,7 +123,7 @@ fn can_move(
 
 /// Says where the data is, and how to keep the service there.
 fn advise_pin(
-    finding: &mut Diagnostic,
+    finding: &mut Finding,
     old: &ServiceSpec,
     new: &ServiceSpec,
     homes: &BTreeSet<usize>,

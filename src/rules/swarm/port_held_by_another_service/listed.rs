@@ -87,6 +87,6 @@ fn report(
             SuggestedCommand::remove_service(&swarm, name, None)
         ))
     } else {
-        "publish a different port".to_owned()
+        "publish a different port".into()
     });
 }

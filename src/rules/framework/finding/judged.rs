@@ -1,0 +1,65 @@
+//! A finding whose severity and consequences are decided.
+
+use std::ops::{Deref, DerefMut};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Impact, Stops};
+
+/// A finding after its assumptions and the settings have been applied.
+#[derive(Clone, Debug)]
+pub(crate) struct JudgedFinding {
+    pub stated: Finding,
+    /// What does not work if it holds.
+    pub stops: Stops,
+    /// How bad it is, for the order of a report.
+    pub impact: Impact,
+    /// Whether it is an error whatever the settings say.
+    pub is_certain: bool,
+    /// Its level in the change that adds it, if it is milder in a stack that already has it.
+    pub level_if_added: Option<Severity>,
+    /// Whether it is a warning only because the hook cannot know which version is deployed.
+    pub is_error_in_diff: bool,
+    /// The messages of the other findings that it stands for.
+    pub effects: Vec<String>,
+    /// The lesser findings that it makes redundant. They are not reported, but they are not new once it is fixed.
+    pub covered: Vec<Self>,
+    /// The addresses that worked before the change which adds it, and that it takes down.
+    pub outages: Vec<String>,
+}
+
+impl JudgedFinding {
+    /// Creates a finding that is not certain, and that stands for no other.
+    pub(crate) fn new(stated: Finding, stops: Stops, impact: Impact) -> Self {
+        Self {
+            stated,
+            stops,
+            impact,
+            is_certain: false,
+            level_if_added: None,
+            is_error_in_diff: false,
+            effects: Vec::new(),
+            covered: Vec::new(),
+            outages: Vec::new(),
+        }
+    }
+
+    /// Returns the level that it has if a change adds it.
+    pub(crate) fn highest_level(&self) -> Severity {
+        self.level_if_added.map_or(self.severity, |it| it.max(self.severity))
+    }
+}
+
+impl Deref for JudgedFinding {
+    type Target = Finding;
+
+    fn deref(&self) -> &Finding {
+        &self.stated
+    }
+}
+
+impl DerefMut for JudgedFinding {
+    fn deref_mut(&mut self) -> &mut Finding {
+        &mut self.stated
+    }
+}

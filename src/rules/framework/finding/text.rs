@@ -1,0 +1,159 @@
+//! Adds a help, notes, related locations and a fix to a finding.
+
+use std::fmt::Display;
+
+use swarm_plan_core::source::Span;
+
+use crate::rules::framework::diagnostic::{Fix, docker_note};
+use crate::rules::framework::finding::Finding;
+
+/// How to resolve a finding. A string converts to a help without caveats.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Help {
+    /// One action on each line.
+    pub actions: String,
+    /// Warnings that protect data. Reports show them as notes, so each must make sense on its own.
+    caveats: Vec<String>,
+}
+
+/// A note of a finding.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Note<'a> {
+    pub text: &'a str,
+    pub role: NoteRole,
+}
+
+/// What a note is for, which decides where reports show it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NoteRole {
+    /// An explanation that compact reports omit.
+    Background,
+    /// A fact that every report needs, such as an assumption.
+    Essential,
+    /// A caveat of the help, which every report needs too.
+    Caveat,
+    /// A quotation of the error that Docker will print.
+    DockerError,
+    /// The ignore comment that accepts the finding.
+    IgnoreComment,
+}
+
+impl Help {
+    /// Adds a warning that protects data.
+    pub(crate) fn with_caveat(mut self, sentence: impl Into<String>) -> Self {
+        self.caveats.push(sentence.into());
+        self
+    }
+
+    /// Adds an alternative on a line of its own.
+    pub(crate) fn or(self, action: &str) -> Self {
+        self.map(|it| format!("{it}\nor {action}"))
+    }
+
+    /// Rewrites the actions, and keeps the caveats.
+    pub(crate) fn map(self, rewrite: impl FnOnce(String) -> String) -> Self {
+        Self { actions: rewrite(self.actions), ..self }
+    }
+}
+
+impl<T: Into<String>> From<T> for Help {
+    fn from(actions: T) -> Self {
+        Self { actions: actions.into(), caveats: Vec::new() }
+    }
+}
+
+impl NoteRole {
+    /// Whether every report shows such a note.
+    pub(crate) fn is_essential(self) -> bool {
+        matches!(self, Self::Essential | Self::Caveat)
+    }
+}
+
+impl Finding {
+    /// Sets the advice on how to resolve the finding. It replaces an earlier help and the caveats of that.
+    pub(crate) fn help(&mut self, help: impl Into<Help>) -> &mut Self {
+        self.set_help(help.into());
+        self
+    }
+
+    fn set_help(&mut self, Help { actions, caveats }: Help) {
+        self.diagnostic.help = Some(actions);
+        self.take_caveats();
+        for caveat in caveats {
+            self.add_note(NoteRole::Caveat, caveat);
+        }
+    }
+
+    /// Adds a related location.
+    pub(crate) fn related(&mut self, span: Span, text: impl Into<String>) -> &mut Self {
+        self.diagnostic.related(span, text);
+        self
+    }
+
+    /// Attaches a fix. Does nothing if `fix` is `None`.
+    pub(crate) fn fix(&mut self, fix: impl Into<Option<Fix>>) -> &mut Self {
+        self.diagnostic.fix(fix);
+        self
+    }
+
+    /// Adds an explanation that compact reports omit.
+    pub(crate) fn note(&mut self, text: impl Into<String>) -> &mut Self {
+        self.diagnostic.note(text);
+        self
+    }
+
+    /// Adds a note that compact reports keep, such as an assumption.
+    pub(crate) fn essential_note(&mut self, text: String) {
+        self.add_note(NoteRole::Essential, text);
+    }
+
+    /// Adds a note that quotes Docker's error. Reports for people show it with `-v`.
+    pub(crate) fn quote_docker(&mut self, error: impl Display) {
+        self.add_note(NoteRole::DockerError, docker_note(error));
+    }
+
+    /// Adds a note with any role.
+    pub(crate) fn add_note(&mut self, role: NoteRole, text: String) {
+        self.note_roles.resize(self.diagnostic.notes.len(), NoteRole::Background);
+        self.note_roles.push(role);
+        self.diagnostic.notes.push(text);
+    }
+
+    /// Returns the notes with their roles.
+    pub(crate) fn notes(&self) -> impl Iterator<Item = Note<'_>> {
+        let notes = self.diagnostic.notes.iter().enumerate();
+        notes.map(|(index, text)| Note { text, role: self.note_role(index) })
+    }
+
+    /// Returns the notes that every report shows.
+    pub(crate) fn essential_notes(&self) -> impl Iterator<Item = &str> {
+        self.notes().filter(|it| it.role.is_essential()).map(|it| it.text)
+    }
+
+    /// Returns the role of the note with this index, which is the same in a masked copy of the diagnostic.
+    pub(crate) fn note_role(&self, index: usize) -> NoteRole {
+        self.note_roles.get(index).copied().unwrap_or(NoteRole::Background)
+    }
+
+    /// Removes all notes.
+    pub(crate) fn clear_notes(&mut self) {
+        self.diagnostic.notes = Vec::new();
+        self.note_roles = Vec::new();
+    }
+
+    /// Moves the caveats after the other notes, so that reports print them next to the help.
+    pub(in crate::rules::framework) fn put_caveats_last(&mut self) {
+        for caveat in self.take_caveats() {
+            self.add_note(NoteRole::Caveat, caveat);
+        }
+    }
+
+    fn take_caveats(&mut self) -> Vec<String> {
+        let mut caveats = Vec::new();
+        while let Some(index) = self.note_roles.iter().position(|it| *it == NoteRole::Caveat) {
+            self.note_roles.remove(index);
+            caveats.push(self.diagnostic.notes.remove(index));
+        }
+        caveats
+    }
+}
