@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
-use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::change::earlier::EarlierProject;
 use crate::change::read::OrLog;
@@ -15,7 +14,7 @@ use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{
     InputError, ParseCache, SharedFileSource, StackDeploy, Workspace, full_path, relative,
 };
-use crate::repository::discovery::{DeployEvidence, Inventories, Project, Reason};
+use crate::repository::discovery::{Inventories, Project, Reason};
 
 /// One base of a change.
 pub(super) struct ChangeBase {
@@ -173,7 +172,7 @@ impl ChangeBase {
         // The specs are the same. The findings can still differ if a shared script has changed for another stack, or if
         // other inputs are unknown now. A bystander is checked again for that, and an unaffected stack is not.
         let findings_can_differ =
-            inputs == InputComparison::OnlyUnusedDiffer || old.unknown != new.unknown;
+            inputs == InputComparison::OnlyUnusedDiffer || old.source.unknown != new.source.unknown;
         if findings_can_differ { ChangeProximity::Bystander } else { ChangeProximity::Unaffected }
     }
 
@@ -198,7 +197,8 @@ impl ChangeBase {
         }
 
         let stack = StackText::of(new, tree);
-        if stack.used_part(&old_with_new_settings).has_same_inputs(&stack.used_part(new)) {
+        let used_part = |deploy: StackDeploy| deploy.used_part(|name| stack.may_use(name));
+        if used_part(old_with_new_settings).has_same_inputs(&used_part(new.clone())) {
             InputComparison::OnlyUnusedDiffer
         } else {
             InputComparison::Different
@@ -236,10 +236,8 @@ fn find_predecessors(
 
         if let Some(index) = old_index {
             let old = &mut old_deploys[index];
-            if new.name.is_none() {
-                new.name.clone_from(&old.name);
-            }
-            old.copy_selection_from(new);
+            *new = new.clone().or_name_of(old);
+            *old = std::mem::take(old).selected_like(new);
             predecessors.push(Predecessor::SameStack(index));
         } else {
             // A new `staging` deploy of an existing stack file does not make the findings in that file new.
@@ -263,7 +261,7 @@ fn stacks_of_commit(
     let mut others = Vec::new();
     for (index, deploy) in deploys.into_iter().enumerate() {
         let mut deploy = with_relative_paths(deploy);
-        deploy.nodes = request.nodes.clone().or(deploy.nodes);
+        deploy.swarm.nodes = request.nodes.clone().or(deploy.swarm.nodes);
         if wanted.contains(&index) {
             (request.apply_options)(&mut deploy);
             chosen.push(deploy);
@@ -276,7 +274,7 @@ fn stacks_of_commit(
     for deploy in chosen.iter_mut().chain(&mut others) {
         // Nodes that come from a pipe are in no commit, but still apply. Such a deploy cannot be loaded ahead.
         if deploy.can_load_ahead() {
-            deploy.nodes.take_if(|inventory| files.size(&full_path(inventory)).is_err());
+            deploy.swarm.nodes.take_if(|inventory| files.size(&full_path(inventory)).is_err());
         }
     }
 
@@ -290,8 +288,7 @@ fn stacks_of_commit(
 
 /// Returns a deploy with its paths as the user sees them.
 fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
-    deploy.nodes = deploy.nodes.map(relative);
-    deploy.skipped_nodes = deploy.skipped_nodes.map(|it| it.map(relative));
+    deploy.swarm.make_paths_relative();
     deploy.map_paths(relative)
 }
 
@@ -306,34 +303,20 @@ fn hidden_stack(
 ) -> Option<StackDeploy> {
     let files = &*today.workspace.files;
     let exists = |it: &PathBuf| files.size(it).is_ok();
-    let has_deleted_file = !old.files.iter().all(exists);
+    let has_deleted_file = !old.source.files.iter().all(exists);
     let is_part_of_other_stacks =
-        || old.files.iter().all(|it| project.stacks_with(it).next().is_some());
+        || old.source.files.iter().all(|it| project.stacks_with(it).next().is_some());
     let is_excluded_by_user = || {
         let mut excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
-        excluded.any(|it| old.files.contains(&project.path(&it.path)))
+        excluded.any(|it| old.source.files.contains(&project.path(&it.path)))
     };
     if has_deleted_file || is_part_of_other_stacks() || is_excluded_by_user() {
         return None;
     }
 
-    let mut kept = StackDeploy {
-        // Forget how the stack was deployed, because no known command deploys it today.
-        evidence: DeployEvidence::Resembles,
-        routes: Vec::new(),
-        // The inventory named in the old settings would override today's inventory.
-        listed_nodes: None,
-        ..old.clone()
-    };
-    // An env file that the change deletes can no longer be read.
-    kept.sourced.retain(exists);
-    kept.env_files.retain(exists);
-    // Without the old command and its `-c base.yml -c prod.yml`, merging the files is only a guess.
-    if kept.files.len() > 1 {
-        kept.unknown.doubt = Some(Doubt::GuessedMerge);
-    }
-
-    kept.configured_in(project, &mut Inventories::default(), files)
+    old.clone()
+        .without_command(files)
+        .configured_in(project, &mut Inventories::default(), files)
         .or_log("a stack that discovery no longer finds counts as removed")
         .map(with_relative_paths)
 }
@@ -348,7 +331,7 @@ enum NameReuse {
 
 /// Whether the stack's name is stated, instead of guessed from a directory or hidden in a variable such as `$NAME`.
 fn has_known_name(deploy: &StackDeploy) -> bool {
-    deploy.name.is_some() && !deploy.unknown.name
+    deploy.source.name.is_some() && !deploy.source.unknown.name
 }
 
 /// Looks for the name of the `old` stack among today's. We must not suggest `docker stack rm` for a name that is in use.
@@ -385,23 +368,9 @@ fn name_reuse(
 impl StackDeploy {
     /// Returns the name of this earlier version if `new` has another. Two such stacks are paired only if one name is inferred.
     pub(super) fn other_inferred_name(&self, new: &Self) -> Option<&String> {
-        self.name.as_ref().filter(|name| new.name.as_ref().is_some_and(|it| it != *name))
-    }
-
-    /// Gives this earlier version what follows from the way in which the user has chosen `new`.
-    fn copy_selection_from(&mut self, new: &Self) {
-        if new.has_known_inputs {
-            *self = std::mem::take(self).with_known_inputs();
-            self.strict |= new.strict;
-        }
-        self.is_named = new.is_named;
-        self.is_unrelated_to_repository = new.is_unrelated_to_repository;
-
-        // No command deploys either version, so an edit to some script must not make old faults look new.
-        let stays_guessed =
-            self.evidence == DeployEvidence::Resembles && new.evidence == DeployEvidence::Resembles;
-        if stays_guessed && new.unknown.doubt.is_none() {
-            self.unknown.doubt.take_if(|it| matches!(it, Doubt::UnfollowedDeploy(_)));
-        }
+        self.source
+            .name
+            .as_ref()
+            .filter(|name| new.source.name.as_ref().is_some_and(|it| it != *name))
     }
 }

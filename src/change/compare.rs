@@ -15,6 +15,7 @@ use crate::analysis::{
     self, ContentLoading, DeployContext, Judgment, JudgmentScope, PlanRequest, PreparedDeploy,
 };
 use crate::change::age::deploy::set_ages;
+use crate::change::context::ChangedDeploy;
 use crate::change::history::FixedRejection;
 use crate::change::history::uncertain::UncertainBase;
 use crate::change::old_state::OldState;
@@ -137,7 +138,7 @@ pub(super) fn judge_versions<T>(
     work: impl FnOnce(&Diff, Vec<TrackedFinding>) -> T,
 ) -> Option<T> {
     let inputs = &new.inputs;
-    let mut levels = inputs.deploy.levels.clone();
+    let mut levels = inputs.deploy.options.levels.clone();
     levels.run_only(rules.clone());
 
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
@@ -184,7 +185,7 @@ fn context_after<'a>(
     };
     DeployContext {
         earlier: old.facts(),
-        in_swarm: in_swarm.or(inputs.deploy.in_swarm.as_ref()),
+        in_swarm: in_swarm.or(inputs.deploy.swarm.in_swarm.as_ref()),
         can_reuse_simulation,
         depth,
         ..inputs.context_on(old.on(inputs))
@@ -281,7 +282,8 @@ fn observe(
 
     // A running swarm and a new stack have no old files.
     if let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
-        add_edits_outside_specs(&mut facts, inputs, old_inputs, stack, diff);
+        let new = ChangedDeploy { inputs, context: old.change_context() };
+        add_edits_outside_specs(&mut facts, new, old_inputs, stack, diff);
     }
     facts
 }
@@ -289,21 +291,21 @@ fn observe(
 /// Records the file edits that `diff` does not show, such as a new default in `${TAG:-2}` while the shell sets `TAG`.
 fn add_edits_outside_specs(
     facts: &mut ChangeFacts,
-    inputs: &DeployInputs,
+    new: ChangedDeploy,
     old_inputs: &DeployInputs,
     stack: &Stack,
     diff: &Diff,
 ) {
     // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
-    if !inputs.in_editor {
-        inputs.add_unfollowed(stack, old_inputs.tree(), diff, facts);
+    if !new.in_editor {
+        new.add_unfollowed(stack, old_inputs.tree(), diff, facts);
     }
-    facts.overridden = inputs.overridden_edits(stack, old_inputs);
+    facts.overridden = new.overridden_edits(stack, old_inputs);
 
     // Only an update can hide an edit. The diff of a first deploy shows everything as created.
     let is_update = !diff.running.services.is_empty();
     if is_update {
-        facts.unshown_edits = inputs.unshown_edits(stack, old_inputs, diff);
+        facts.unshown_edits = new.unshown_edits(stack, old_inputs, diff);
     }
 }
 

@@ -149,7 +149,12 @@ impl RepositoryChange {
     ) -> Option<Consequences> {
         let after = |base: &ChangeBase, history| {
             let facts = facts.cloned().unwrap_or_default();
-            let impact = StackImpact { facts, history, ..StackImpact::default() };
+            let impact = StackImpact {
+                facts,
+                context: self.context(index),
+                history,
+                ..StackImpact::default()
+            };
             base.consequences(index, &today.chosen[index], impact, &today.workspace)
         };
 
@@ -170,11 +175,13 @@ impl ChangeBase {
         relations: &[ChangeProximity],
     ) {
         for (index, new) in today.chosen.iter().enumerate() {
-            if let Some(in_swarm) = &new.in_swarm
+            if let Some(in_swarm) = &new.swarm.in_swarm
                 && relations[index] >= ChangeProximity::Touched
             {
                 in_swarm.set_earlier(|nodes| {
-                    if let Some(known) = self.version(index).and_then(|it| it.in_swarm.as_ref()) {
+                    if let Some(known) =
+                        self.version(index).and_then(|it| it.swarm.in_swarm.as_ref())
+                    {
                         return known.shared_member();
                     }
                     let old = self.before(index, new);

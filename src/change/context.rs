@@ -1,16 +1,17 @@
-//! The facts about a change that travel with each deploy, so that a stack can be compared on its own later.
+//! The facts about a change that a stack needs to be compared on its own.
 
 use std::collections::BTreeSet;
+use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::change::departed::DepartedServices;
 use crate::change::reach::ChangeReach;
-use crate::deploy::StackDeploy;
+use crate::deploy::DeployInputs;
 
 /// The changed files and removed services that might affect one stack.
-#[derive(Clone, Default)]
-pub(super) struct ChangeContext {
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ChangeContext {
     /// The absolute paths of all files that Git lists as changed, if it was asked.
     pub changed_files: Option<Arc<BTreeSet<PathBuf>>>,
     /// The changed files that might affect a deploy through its scripts, if there are any.
@@ -19,18 +20,17 @@ pub(super) struct ChangeContext {
     pub departed: Vec<Arc<DepartedServices>>,
 }
 
-impl StackDeploy {
-    /// Returns the facts about the change. They are empty if no change is being analyzed.
-    pub(super) fn change_context(&self) -> &ChangeContext {
-        static EMPTY: ChangeContext =
-            ChangeContext { changed_files: None, reach: None, departed: Vec::new() };
-        self.change_context.as_deref().and_then(|it| it.downcast_ref()).unwrap_or(&EMPTY)
-    }
+/// Today's deploy of a stack, as a part of a change.
+#[derive(Clone, Copy)]
+pub(super) struct ChangedDeploy<'a> {
+    pub inputs: &'a DeployInputs,
+    pub context: &'a ChangeContext,
+}
 
-    /// Edits the facts about the change, without affecting the clones of this deploy.
-    pub(super) fn edit_change_context(&mut self, edit: impl FnOnce(&mut ChangeContext)) {
-        let mut context = self.change_context().clone();
-        edit(&mut context);
-        self.change_context = Some(Arc::new(context));
+impl Deref for ChangedDeploy<'_> {
+    type Target = DeployInputs;
+
+    fn deref(&self) -> &DeployInputs {
+        self.inputs
     }
 }

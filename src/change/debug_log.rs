@@ -27,8 +27,12 @@ pub(super) fn stack(deploy: &StackDeploy, statement: impl Display) {
 }
 
 fn files_of(deploy: &StackDeploy) -> String {
-    let files: Vec<_> =
-        deploy.files.iter().map(|file| relative(file.clone()).display().to_string()).collect();
+    let files: Vec<_> = deploy
+        .source
+        .files
+        .iter()
+        .map(|file| relative(file.clone()).display().to_string())
+        .collect();
     files.join(" + ")
 }
 

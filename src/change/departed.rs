@@ -44,7 +44,7 @@ impl DepartedServices {
         files: &SharedFileSource,
         today: &SharedFileSource,
     ) -> bool {
-        old.files.iter().any(|it| read::differs(&**files, &**today, &full_path(it)))
+        old.source.files.iter().any(|it| read::differs(&**files, &**today, &full_path(it)))
     }
 
     /// The first call loads the stack.
@@ -58,7 +58,7 @@ impl DepartedServices {
 
 /// Returns the services that today's files of a stack have, or `None` if they cannot be read.
 fn services_today(old: &StackDeploy, today: &SharedFileSource) -> Option<BTreeSet<String>> {
-    if old.files.iter().any(|it| today.size(it).is_err()) {
+    if old.source.files.iter().any(|it| today.size(it).is_err()) {
         return Some(BTreeSet::new());
     }
     let mut inputs = old

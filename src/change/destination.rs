@@ -14,7 +14,7 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
     // `DOCKER_HOST=ssh://${HOST}` might still be the same swarm.
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
     // A play always has hosts, so a role without any only means that we cannot tell which play runs it.
-    let changes_default = new.method.tool() != Tool::Ansible
+    let changes_default = new.source.method.tool() != Tool::Ansible
         && old.script() == new.script()
         && (from.name().is_none() && to.selects_swarm()
             || to.name().is_none() && from.selects_swarm());
@@ -24,14 +24,14 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
         old: from.name().cloned(),
         new: to.name().cloned(),
         is_certain: from.differs_from(to) && !has_variable,
-        script: relative(new.root.join(script)).display().to_string(),
+        script: relative(new.source.root.join(script)).display().to_string(),
     })
 }
 
 /// Returns the first route of the deploy `own` whose target the `other` lacks.
 fn exclusive_route<'a>(own: &'a StackDeploy, other: &StackDeploy) -> Option<&'a DeployRoute> {
-    own.routes.iter().find(|DeployRoute { target, .. }| {
-        let mut others = other.routes.iter().map(|route| &route.target);
+    own.source.routes.iter().find(|DeployRoute { target, .. }| {
+        let mut others = other.source.routes.iter().map(|route| &route.target);
         others.all(|it| it.name() != target.name() || it.differs_from(target))
     })
 }

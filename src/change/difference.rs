@@ -8,6 +8,7 @@ use swarm_plan_core::source::Files;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::tally::TallyEntry;
 use crate::change::base::{ChangeBase, Predecessor};
+use crate::change::context::ChangeContext;
 use crate::change::departed::DepartedServices;
 use crate::change::history::StackHistory;
 use crate::change::lost::ReportedVersion;
@@ -41,6 +42,7 @@ pub(crate) struct StackImpact {
     pub findings: Vec<RepositoryFinding>,
     /// Its changed routes, its lost inputs and its new destination.
     pub facts: ChangeFacts,
+    pub context: ChangeContext,
     /// The "Not checked" entries that the base already had.
     pub old_gaps: NotChecked,
     /// The way to its earlier versions, if the base has the stack.
@@ -52,7 +54,7 @@ impl RepositoryChange {
     /// change does not edit, only findings of at least the severity `least` are compared.
     pub(crate) fn compare(
         &mut self,
-        today: &mut StacksToCheck,
+        today: &StacksToCheck,
         report: &mut RepositoryReport,
         least: Severity,
     ) -> Difference {
@@ -79,7 +81,7 @@ impl RepositoryChange {
     /// Returns the number of fixed problems, and the differences in routes and inputs.
     fn compare_with_first_base(
         &mut self,
-        today: &mut StacksToCheck,
+        today: &StacksToCheck,
         report: &mut RepositoryReport,
     ) -> Difference {
         let mut difference = Difference::default();
@@ -103,7 +105,7 @@ impl RepositoryChange {
 
         // Each deploy is later simulated on its own, and needs to know what its neighbors ran before.
         base.give_old_specs_to_simulations(today, relations);
-        base.record_services_leaving_neighbors(&old_report, report, today);
+        self.departed = base.services_leaving_neighbors(&old_report, report, today);
 
         for (index, routes) in base.compare_routes(&old_report, today, report, relations) {
             difference.facts.entry(index).or_default().routes = routes;
@@ -208,20 +210,20 @@ impl ChangeBase {
         gone.retain(|it| !obscured.contains(&it.home));
     }
 
-    /// Tells each of today's deploys which services have left the other stacks of its swarm. If `db` moves from one
+    /// Returns for each of today's deploys which services have left the other stacks of its swarm. If `db` moves from one
     /// stack to another, the rules can then see that its volume stays behind.
-    fn record_services_leaving_neighbors(
+    fn services_leaving_neighbors(
         &self,
         earlier: &RepositoryReport,
         report: &RepositoryReport,
-        today: &mut StacksToCheck,
-    ) {
+        today: &StacksToCheck,
+    ) -> Vec<Vec<Arc<DepartedServices>>> {
         let departures = self.possible_departures(earlier, report, &today.workspace.files);
-        for deploy in &mut today.chosen {
+        let by_stack = today.chosen.iter().map(|deploy| {
             let from_neighbors = departures.iter().filter(|it| it.is_from_neighbor_of(deploy));
-            let services: Vec<_> = from_neighbors.map(|it| Arc::clone(&it.services)).collect();
-            deploy.edit_change_context(|context| context.departed.extend(services));
-        }
+            from_neighbors.map(|it| Arc::clone(&it.services)).collect()
+        });
+        by_stack.collect()
     }
 
     /// Returns an entry for each stack of the base that has lost a service, or might have.
@@ -340,7 +342,7 @@ fn record_deploy_facts(
     facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();
     facts.fixes_rejection = fixes_rejection(old.report, new.report);
 
-    let already_ran_stack_rm = old.deploy.method.removal.is_some();
+    let already_ran_stack_rm = old.deploy.source.method.removal.is_some();
     facts.would_removal_be_new = !already_ran_stack_rm;
 }
 

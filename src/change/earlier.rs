@@ -5,9 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
-use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
@@ -162,7 +160,7 @@ impl EarlierProject {
         let workspace = Workspace { memory: Arc::default(), ..today.with_files(self.texts()) };
         let mut deploys = self.deploys()?;
         neighbors::swarms(&mut deploys, &[], &workspace);
-        Ok(deploys.into_iter().map(|it| it.neighbors).collect())
+        Ok(deploys.into_iter().map(|it| it.swarm.neighbors).collect())
     }
 
     /// The index of the stack that had most of the files of `new`, if any had one.
@@ -185,14 +183,14 @@ impl EarlierProject {
             return Ok(None);
         }
         let files = files.iter().map(|it| self.project.path(it)).collect();
-        let old = StackDeploy { files, ..new.clone() };
+        let old = new.clone().with_files(files);
         old.configured_in(&mut self.project, &mut self.inventories, &*self.revision).map(Some)
     }
 
     /// The paths from the root that the stack files of a deploy had in the revision.
     #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     fn old_paths(&self, deploy: &StackDeploy) -> Vec<String> {
-        let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
+        let absolute = deploy.source.files.iter().filter_map(|it| std::path::absolute(it).ok());
         let old = |path: String| match self.files.binary_search(&path) {
             Ok(_) => path,
             Err(_) => self
@@ -239,7 +237,9 @@ impl EarlierProject {
             None if names_stacks => self.deploy_of_same_files(new)?,
             None => None,
         };
-        new.name = new.name.take().or_else(|| old.as_ref()?.name.clone());
+        if let Some(old) = &old {
+            *new = new.clone().or_name_of(old);
+        }
         Ok(old.map(|it| it.described_like(new).before(new, &new.stack_name())))
     }
 
@@ -280,8 +280,8 @@ impl EarlierProject {
         let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
         Identity {
             name: deploy.stack_name(),
-            is_guess: deploy.name.is_none(),
-            is_example: deploy.evidence == DeployEvidence::Described,
+            is_guess: deploy.source.name.is_none(),
+            is_example: deploy.source.evidence == DeployEvidence::Described,
             files: self.old_paths(deploy),
             label: deploy.label(),
             env_files: env_files.map(|it| self.project.relative(&it)).collect(),
@@ -323,96 +323,5 @@ impl EarlierProject {
         );
         deploy.find_nodes(&directory, &mut self.inventories, &*self.revision);
         Ok(deploy)
-    }
-}
-
-impl StackDeploy {
-    /// Adds what the settings of `new` say about its deploy, if they did not say it before. Settings only
-    /// describe a deploy, so writing them changes nothing.
-    pub(super) fn described_like(mut self, new: &Self) -> Self {
-        let is_listed = |it: &Self| matches!(it.from, Some(Origin::Settings { .. }));
-        if self.settings.is_none() && new.settings.is_some() {
-            self.method.tool = new.method.tool;
-        }
-
-        if is_listed(new) && !is_listed(&self) {
-            // The old stack was only recognized by its content, so nothing was known about how it is deployed.
-            if self.from == Some(Origin::Look) {
-                self.sourced.clone_from(&new.sourced);
-                self.method.clone_from(&new.method);
-            }
-            for (name, value) in &new.method.variables {
-                self.method.variables.entry(name.clone()).or_insert_with(|| value.clone());
-            }
-            self.env_files.clone_from(&new.env_files);
-            self.from.clone_from(&new.from);
-        }
-        self
-    }
-
-    /// Assumes that the variables which `new` gets at deploy time, such as `$TAG` from CI, were set for this deploy too.
-    /// The exceptions are the variables that this deploy loses through `sudo`.
-    fn adopt_deploy_time_variables(&mut self, new: &Self) {
-        let lost = &self.method.lost_variables;
-        for name in &new.given.names {
-            let is_dropped_by_sudo =
-                lost.iter().any(|it| it.cause == VariableLoss::Sudo && it.name == *name);
-            if !is_dropped_by_sudo {
-                self.given.names.insert(name.clone());
-            }
-        }
-    }
-
-    /// Adds the settings `placeholders` and `rewritten-by` of `new`. This deploy's own `rewritten-by` takes precedence.
-    fn adopt_rendering_settings(&mut self, new: &Self) {
-        self.rendering.placeholders.extend(new.rendering.placeholders.iter().cloned());
-        if self.rendering.rewritten_by.is_none() {
-            self.rendering.rewritten_by.clone_from(&new.rendering.rewritten_by);
-        }
-    }
-
-    /// Makes this deploy the old side of a comparison with `new`. Both sides then share the stack name, deploy-time
-    /// variables, settings, nodes and neighbors, so that their findings differ only because of the files.
-    pub(crate) fn before(mut self, new: &Self, stack_name: &str) -> Self {
-        self.adopt_deploy_time_variables(new);
-        self.adopt_rendering_settings(new);
-
-        Self {
-            name: Some(stack_name.to_owned()),
-            strict: new.strict,
-            // If `$TAG` were unknown on only one side, `image: web:$TAG` would look like a change.
-            unknown: Unknown {
-                variables: new.unknown.variables,
-                is_name_inferred: new.is_name_inferred(),
-                ..self.unknown.clone()
-            },
-            levels: new.levels.clone(),
-            nodes: new.nodes.clone(),
-            neighbors: new.neighbors.clone(),
-            in_swarm: new.in_swarm.clone(),
-            node_signs: new.node_signs,
-            created_earlier: Arc::clone(&new.created_earlier),
-            ..self
-        }
-    }
-
-    /// Whether this deploy, the old side of a comparison, runs like `new` if the files that they read
-    /// have the same content.
-    pub(crate) fn has_same_inputs(&self, new: &Self) -> bool {
-        let unknown = |it: &Self| Unknown {
-            candidates: None,
-            name: false,
-            is_name_inferred: false,
-            shared: false,
-            ..it.unknown.clone()
-        };
-
-        self.files == new.files
-            && self.sourced == new.sourced
-            && self.env_files == new.env_files
-            && self.given == new.given
-            && self.method == new.method
-            && self.rendering == new.rendering
-            && unknown(self) == unknown(new)
     }
 }

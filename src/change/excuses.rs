@@ -27,10 +27,10 @@ pub(super) fn mark_disputed_ports(
 ) {
     for at in stacks_with_disputed_ports(base, today, relations) {
         if let Some(Predecessor::SameStack(old)) = base.predecessors.get(at) {
-            base.stacks.chosen[*old].has_disputed_port = true;
+            base.stacks.chosen[*old].swarm.has_disputed_port = true;
         }
         if let Some(deploy) = today.chosen.iter_mut().chain(&mut today.others).nth(at) {
-            deploy.has_disputed_port = true;
+            deploy.swarm.has_disputed_port = true;
         }
     }
 }
@@ -132,12 +132,13 @@ pub(super) fn raise_new_refusals_to_errors(
         let Predecessor::SameStack(old_index) = base.predecessors[stack.index] else { continue };
         let deploy = &today.chosen[stack.index];
         // A program that the settings name, as in `rewritten-by = "expand.py"`, might also repair a new mistake.
-        if deploy.rendering.rewritten_by.is_some() {
+        if deploy.source.rendering.rewritten_by.is_some() {
             continue;
         }
 
         let old_deploy = &base.stacks.chosen[old_index];
-        let passes_through_same_programs = old_deploy.unknown.steps == deploy.unknown.steps;
+        let passes_through_same_programs =
+            old_deploy.source.unknown.steps == deploy.source.unknown.steps;
         let was_accepted =
             earlier.stack(old_index).is_some_and(|it| !it.findings.iter().any(is_refusal));
         if was_accepted && passes_through_same_programs {

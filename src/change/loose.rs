@@ -70,8 +70,8 @@ impl RepositoryChange {
 
         let mut drafts = Vec::new();
         for (removed, is_name_possibly_in_use) in self.removed() {
-            let Some(reported_file) = removed.files.last() else { continue };
-            if removed.files.iter().any(is_named_by_broken_command) {
+            let Some(reported_file) = removed.source.files.last() else { continue };
+            if removed.source.files.iter().any(is_named_by_broken_command) {
                 continue;
             }
 
@@ -83,7 +83,7 @@ impl RepositoryChange {
                 // `docker stack rm` could hit another stack of this name. Passing no swarm omits that advice.
                 rules::orphaned_stack(&removed.label(), None, &action)
             } else {
-                let swarm_to_remove_from = removed.swarm().cloned().unwrap_or_default();
+                let swarm_to_remove_from = removed.swarm_selection().cloned().unwrap_or_default();
                 rules::orphaned_stack(&removed.stack_name(), Some(&swarm_to_remove_from), &action)
             };
             drafts.push(Draft {
@@ -137,7 +137,9 @@ fn specs(deploy: &StackDeploy, stacks: &StacksToCheck) -> Specs {
 
 /// Returns the services that are deployed to the same swarm as a removed stack, by their full names.
 fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Specs {
-    let stacks = remaining.iter().filter(|(deploy, _)| deploy.swarm() == removed.swarm());
+    let stacks = remaining
+        .iter()
+        .filter(|(deploy, _)| deploy.swarm_selection() == removed.swarm_selection());
     let services = stacks.flat_map(|(_, specs)| specs.services.values());
     Specs {
         services: services.map(|it| (it.name.clone(), it.clone())).collect(),
@@ -148,8 +150,8 @@ fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Spec
 impl BrokenCommand {
     /// Whether it is the command that deploys a stack.
     pub(super) fn is_of(&self, deploy: &StackDeploy) -> bool {
-        let is_its_origin = matches!(&deploy.from, Some(Origin::Deployed { path, line })
-            if *line == self.line && full_path(self.script.as_ref()) == deploy.root.join(path));
+        let is_its_origin = matches!(&deploy.source.from, Some(Origin::Deployed { path, line })
+            if *line == self.line && full_path(self.script.as_ref()) == deploy.source.root.join(path));
         is_its_origin || self.stack.as_ref().is_some_and(|it| *it == deploy.label())
     }
 }
@@ -184,7 +186,7 @@ impl Draft {
         let range = source.line_range(line_index);
         self.finding.span = Span::new(id, range.start, range.end);
 
-        let mut finding = finding_in_file(self.finding, &sources, &deploy.levels)?;
+        let mut finding = finding_in_file(self.finding, &sources, &deploy.options.levels)?;
 
         // This step erases the ignore comments, so it must follow `finding_in_file`.
         finding.span = keep_only_deploy_command(&mut sources, id, line_index);
@@ -203,8 +205,7 @@ fn stand_in_deploy(
     request: &ChangeRequest,
     project: &mut Project,
 ) -> StackDeploy {
-    let unconfigured =
-        StackDeploy { files: vec![file], name: Some(label.to_owned()), ..StackDeploy::default() };
+    let unconfigured = StackDeploy::of_file(file).with_name(label.to_owned());
     let mut deploy = unconfigured
         .clone()
         .configured_in(project, &mut Inventories::default(), &request.searched.checkout)

@@ -203,7 +203,7 @@ pub(super) struct ReportedVersion<'a> {
 impl ReportedVersion<'_> {
     /// Returns the env files that the deploy loads, but that do not exist.
     fn absent_env_files(self, root: &Path) -> BTreeSet<PathBuf> {
-        let method = &self.deploy.method;
+        let method = &self.deploy.source.method;
         let of_compose = method.pipeline.iter().flat_map(|it| &it.absent_env_files);
         of_compose.chain(&method.absent_env_files).map(|it| root.join(it)).collect()
     }
@@ -214,9 +214,9 @@ impl ReportedVersion<'_> {
         known: &BTreeSet<PathBuf>,
         other: ReportedVersion,
     ) -> BTreeSet<PathBuf> {
-        let mut files = &self.absent_env_files(&self.deploy.root) - known;
+        let mut files = &self.absent_env_files(&self.deploy.source.root) - known;
         // A `.env` outside Git moves together with the folder of its stack.
-        if self.deploy.files != other.deploy.files {
+        if self.deploy.source.files != other.deploy.source.files {
             files.retain(|file| known.iter().all(|it| it.file_name() != file.file_name()));
         }
         files
@@ -239,7 +239,7 @@ pub(super) fn inputs(
 ) -> Vec<LostInput> {
     // An example command in a README can leave out env files and variables.
     let is_only_documented =
-        [old, new].iter().any(|it| it.deploy.evidence == DeployEvidence::Described);
+        [old, new].iter().any(|it| it.deploy.source.evidence == DeployEvidence::Described);
 
     let files = lost_files(old, new, is_only_documented, current_files, base);
     if !files.is_empty() {
@@ -251,7 +251,7 @@ pub(super) fn inputs(
     }
 
     // A new wrapper such as `doppler run` might provide the variables that the script used to set.
-    let has_unread_variables = |deploy: &StackDeploy| deploy.given.others;
+    let has_unread_variables = |deploy: &StackDeploy| deploy.source.given.others;
     let gains_unread_variables =
         has_unread_variables(new.deploy) && !has_unread_variables(old.deploy);
     if is_only_documented || gains_unread_variables {
@@ -263,11 +263,11 @@ pub(super) fn inputs(
 /// Returns the script that deployed a stack before the change, if no script deploys the stack today.
 fn script_that_stops_deploying(old: &StackDeploy, new: &StackDeploy) -> Option<PathBuf> {
     // Files that the user names with `-c` say nothing about what the script deploys.
-    if new.is_unrelated_to_repository {
+    if new.options.is_unrelated_to_repository {
         return None;
     }
     let old_script = old.script()?;
-    new.script().is_none().then(|| new.root.join(old_script))
+    new.script().is_none().then(|| new.source.root.join(old_script))
 }
 
 /// Returns the files that the `new` deploy still refers to, and that are missing because of the change. An env file
@@ -279,7 +279,7 @@ fn lost_files(
     current_files: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
-    let root = &new.deploy.root;
+    let root = &new.deploy.source.root;
     let checkout = &current_files.checkout;
     let mut candidates = BTreeSet::new();
 
@@ -319,19 +319,19 @@ fn lost_files(
 
 /// Whether a deploy loads an env file only if that exists.
 fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
-    let is_among = |files: &[String]| files.iter().any(|it| deploy.root.join(it) == file);
-    let pipeline = deploy.method.pipeline.as_ref();
+    let is_among = |files: &[String]| files.iter().any(|it| deploy.source.root.join(it) == file);
+    let pipeline = deploy.source.method.pipeline.as_ref();
     let is_default_of_compose =
         pipeline.is_some_and(|it| !it.names_env_files && is_among(&it.absent_env_files));
-    if is_default_of_compose && !is_among(&deploy.method.absent_env_files) {
+    if is_default_of_compose && !is_among(&deploy.source.method.absent_env_files) {
         return true;
     }
 
     let name = file.file_name().unwrap_or_default().to_string_lossy();
-    let callers = deploy.routes.iter().filter_map(|it| it.run.split(' ').next());
-    let libraries = deploy.method.loaded.files.iter().map(|it| it.path.as_str());
+    let callers = deploy.source.routes.iter().filter_map(|it| it.run.split(' ').next());
+    let libraries = deploy.source.method.loaded.files.iter().map(|it| it.path.as_str());
     callers.chain(deploy.script()).chain(libraries).any(|script| {
-        let text = read::bytes(checkout, &deploy.root.join(script)).unwrap_or_default();
+        let text = read::bytes(checkout, &deploy.source.root.join(script)).unwrap_or_default();
         is_optional(&name, script, &String::from_utf8_lossy(&text))
     })
 }
@@ -342,7 +342,7 @@ pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Ve
         return Vec::new();
     }
 
-    let root = &new.deploy.root;
+    let root = &new.deploy.source.root;
 
     let mut files = Vec::new();
     for (own, other, is_loaded_now) in [(new, old, true), (old, new, false)] {
@@ -381,15 +381,15 @@ fn removed_env_files_still_named(
     new: &StackDeploy,
     checkout: &Checkout,
 ) -> Vec<PathBuf> {
-    let Some(script) = new.script().map(|it| new.root.join(it)) else { return Vec::new() };
+    let Some(script) = new.script().map(|it| new.source.root.join(it)) else { return Vec::new() };
     let removed = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
-    removed.filter(|file| is_named_by(file, &script, &new.root, checkout)).collect()
+    removed.filter(|file| is_named_by(file, &script, &new.source.root, checkout)).collect()
 }
 
 /// Whether the `base` has an env file without which the script of `deploy` certainly fails.
 fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: &Checkout) -> bool {
     let Some(script) = deploy.script() else { return false };
-    let root = &deploy.root;
+    let root = &deploy.source.root;
 
     !base.committed(file).is_empty()
         && is_named_by(file, &root.join(script), root, checkout)
@@ -401,7 +401,7 @@ fn lost_variables(old: ReportedVersion, new: ReportedVersion) -> Vec<LostInput> 
     let mut lost = Vec::new();
     for (name, is_set) in &new.report.variables {
         let was_set = old.report.variables.get(name) == Some(&true);
-        if was_set && !is_set && !new.deploy.given.names.contains(name) {
+        if was_set && !is_set && !new.deploy.source.given.names.contains(name) {
             lost.push(LostInput::Variable(name.clone()));
         }
     }

@@ -52,6 +52,8 @@ use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::change::base::ChangeBase;
+use crate::change::context::ChangeContext;
+use crate::change::departed::DepartedServices;
 use crate::change::earlier::EarlierProject;
 use crate::change::history::{BaseBranch, StackHistory};
 use crate::change::lost::BrokenCommand;
@@ -129,6 +131,8 @@ pub(crate) struct RepositoryChange {
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
     broken: Vec<BrokenCommand>,
+    /// For each of today's chosen stacks, the services that leave the other stacks of its swarm. Set by [`Self::compare`].
+    departed: Vec<Vec<Arc<DepartedServices>>>,
     /// Why each changed file among the `gaps` might affect a deploy, by its path as the user sees it.
     reasons: BTreeMap<String, String>,
     /// The commits that lead to the first base.
@@ -181,7 +185,7 @@ impl RepositoryChange {
         project: &mut Project,
     ) {
         // A file that is listed as not checked can belong to a stack that `add_bases` has added since.
-        let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
+        let checked_files = || today.chosen.iter().flat_map(|it| &it.source.files);
         self.gaps.remove_files(|file| checked_files().any(|it| it == file));
         self.gaps.add_commands(&self.broken);
 
@@ -192,19 +196,19 @@ impl RepositoryChange {
         self.loose = self.loose_findings(request, today, project);
     }
 
-    /// Starts the analysis by finding the paths that differ from `base`, and stores the paths in `today`'s stacks.
+    /// Starts the analysis by finding the paths that differ from `base`.
     /// Changed files that might affect a deploy without a known stack are listed under "Not checked".
     fn of_paths(
         request: &ChangeRequest,
         base: Option<Arc<Revision>>,
-        today: &mut StacksToCheck,
+        today: &StacksToCheck,
         project: &Project,
     ) -> Self {
         let base_history = base
             .clone()
             .map(|it| Arc::new(BaseBranch::new(&project.root, it, request.settings.clone())));
         let mut paths = ChangedPaths::new(request, &project.root, base);
-        let files_without_stack = paths.record_changed_files(project, &mut today.chosen);
+        let files_without_stack = paths.record_changed_files(project, &today.chosen);
 
         let mut reasons = BTreeMap::new();
         // There is no directory if the user asks only about specific stacks, as in `diff -c shop.yml`.
@@ -222,6 +226,7 @@ impl RepositoryChange {
             only_neighbors_differ: false,
             gaps,
             broken: Vec::new(),
+            departed: Vec::new(),
             reasons,
             base_history,
             loose: Vec::new(),
@@ -299,9 +304,11 @@ impl RepositoryChange {
 
     /// Adds the relations that follow from what the stacks read, for those that have none yet.
     fn relate_by_paths(&mut self, today: &StacksToCheck) {
-        let open = today.chosen[self.relations.len()..].iter().collect();
+        let open = (self.relations.len()..today.chosen.len()).collect();
         let paths = &self.paths;
-        self.relations.extend(in_parallel(open, |it| paths.relation(it, &today.workspace)));
+        self.relations.extend(in_parallel(open, |index| {
+            paths.relation(index, &today.chosen[index], &today.workspace)
+        }));
     }
 
     fn reaches_a_stack(&self) -> bool {
@@ -326,6 +333,12 @@ impl RepositoryChange {
     /// Returns the deploy that the chosen stack `new` with this index follows, or `None` if the stack is new.
     pub(crate) fn before(&self, index: usize, new: &StackDeploy) -> Option<StackDeploy> {
         self.bases.first()?.before(index, new)
+    }
+
+    /// Returns the changed files and removed services that might affect the chosen stack with this index.
+    pub(crate) fn context(&self, index: usize) -> ChangeContext {
+        let departed = self.departed.get(index).cloned().unwrap_or_default();
+        ChangeContext { departed, ..self.paths.context(index) }
     }
 
     /// Returns the history of the chosen stack with this index, if the first base has that stack.

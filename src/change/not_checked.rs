@@ -38,7 +38,7 @@ pub(crate) fn not_checked(
         gaps.add(GapKind::HiddenObjects, created.map(|it| &it.name));
     }
     // Some tools have options such as "Prune services" in their web interface, where we cannot see them.
-    if inputs.deploy.method.tool().has_switches() {
+    if inputs.deploy.source.method.tool().has_switches() {
         add_unknown_switches(&mut gaps, inputs, old, diff);
     }
 

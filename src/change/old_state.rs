@@ -23,6 +23,7 @@ use crate::analysis::swarm::earlier::EarlierSwarm;
 use crate::analysis::tally::FindingTally;
 use crate::analysis::{self, ContentLoading, DeployContext};
 use crate::change::StackImpact;
+use crate::change::context::ChangeContext;
 use crate::change::history::FixedRejection;
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
@@ -254,6 +255,12 @@ impl OldState {
         }
     }
 
+    /// The other parts of the change that follows this state. There are none unless the state is a revision.
+    pub(super) fn change_context(&self) -> &ChangeContext {
+        static NONE: LazyLock<ChangeContext> = LazyLock::new(ChangeContext::default);
+        self.impact.as_ref().map_or(&NONE, |it| &it.context)
+    }
+
     /// The facts about the running services that only their stack files have.
     pub(super) fn facts(&self) -> &SpecFacts {
         self.stack.as_ref().filter(|it| !it.is_refused).map_or(SpecFacts::NONE, |it| &it.facts)
@@ -267,7 +274,7 @@ impl OldState {
 
     /// Leaves the old tasks unplaced if the deploy of `inputs` has the same specs. Returns whether it has.
     pub(crate) fn skip_simulation(&mut self, inputs: &DeployInputs) -> bool {
-        let in_swarm = inputs.deploy.in_swarm.as_ref();
+        let in_swarm = inputs.deploy.swarm.in_swarm.as_ref();
         let same = in_swarm.and_then(|it| EarlierSwarm::unless_changed(self.specs(), it));
         same.is_some_and(|it| self.earlier.set(it).is_ok())
     }
@@ -282,7 +289,7 @@ impl OldState {
 
     /// Returns the place of a deploy among the others that follow these stack files.
     pub(super) fn place(&self, inputs: &DeployInputs) -> Option<StackInSwarm> {
-        Some(self.earlier(inputs)?.place(inputs.deploy.in_swarm.as_ref()?))
+        Some(self.earlier(inputs)?.place(inputs.deploy.swarm.in_swarm.as_ref()?))
     }
 
     /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
@@ -302,9 +309,7 @@ impl OldState {
                     inputs.return_edited_objects(&mut running, name);
                 }
             }
-            for service in
-                inputs.deploy.change_context().departed.iter().flat_map(|it| it.services())
-            {
+            for service in self.change_context().departed.iter().flat_map(|it| it.services()) {
                 running
                     .services
                     .entry(service.spec.name.clone())

@@ -28,7 +28,7 @@ impl DeployInputs {
         let shell = variables::of_process();
         // The caller overrides a variable in the shell or with `--env-file`, which gives both versions the same value.
         let may_be_overridden = |used: &&VariableUse| {
-            let has_named_env_files = !self.deploy.env_files.is_empty();
+            let has_named_env_files = !self.deploy.source.env_files.is_empty();
             let caller_may_set = shell.contains_key(&used.name) || has_named_env_files;
             let value = self.environment.get(&used.name);
             caller_may_set && value.is_some() && value == old.environment.get(&used.name)
@@ -149,7 +149,11 @@ impl DeployInputs {
 
     /// Whether the stack files are read from a commit, unlike `old.yml` in `diff old.yml new.yml`.
     fn is_from_commit(&self) -> bool {
-        self.deploy.files.iter().any(|file| !self.tree().committed(&full_path(file)).is_empty())
+        self.deploy
+            .source
+            .files
+            .iter()
+            .any(|file| !self.tree().committed(&full_path(file)).is_empty())
     }
 
     /// Whether the file of the config or secret `name` is known to differ from the `old` content.
@@ -239,7 +243,7 @@ impl StackReport {
         // If the change adds `${TAG}` to the stack, the earlier value of `TAG` does not matter.
         if !names.is_empty() {
             let old_text: String =
-                old.files.iter().filter_map(|it| text_of(it, revision)).collect();
+                old.source.files.iter().filter_map(|it| text_of(it, revision)).collect();
             names.retain(|it| old_text.contains(it));
         }
         names

@@ -8,11 +8,12 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
 
+use crate::change::context::{ChangeContext, ChangedDeploy};
 use crate::change::reach::ChangeReach;
 use crate::change::unused_inputs::edits_only_unused_variables;
 use crate::change::{ChangeProximity, ChangeRequest, prose, read};
 use crate::deploy::report::{StackReads, StacksToCheck};
-use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
+use crate::deploy::{StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{FileAccess, ReadAhead};
@@ -27,6 +28,8 @@ pub(super) struct ChangedPaths {
     pub searched: Arc<ReadAhead>,
     /// Set by [`Self::record_changed_files`], if a changed file can reach a deploy.
     pub reach: Option<Arc<ChangeReach>>,
+    /// One for each stack that [`Self::record_changed_files`] was given.
+    contexts: Vec<ChangeContext>,
     given: Option<BTreeSet<PathBuf>>,
     counts_any_script_edit: bool,
     is_merge: bool,
@@ -96,6 +99,7 @@ impl ChangedPaths {
             is_merge,
             has_several_stacks: false,
             reach: None,
+            contexts: Vec::new(),
             compared: Mutex::default(),
         }
     }
@@ -122,7 +126,7 @@ impl ChangedPaths {
         })
     }
 
-    /// Lists the changed files, and stores them in the `deploys` so that each can later work out which ones affect it.
+    /// Lists the changed files, so that each of the `deploys` can later work out which ones affect it.
     /// Also sets the two fields that need the `project`: `reach` and `has_several_stacks`.
     ///
     /// Returns the absolute paths of the changed files that might affect a deploy for which discovery has found no stack,
@@ -130,7 +134,7 @@ impl ChangedPaths {
     pub(super) fn record_changed_files(
         &mut self,
         project: &Project,
-        deploys: &mut [StackDeploy],
+        deploys: &[StackDeploy],
     ) -> BTreeMap<PathBuf, String> {
         let Some(base) = &self.base else { return BTreeMap::new() };
         if self.is_only_prose() {
@@ -142,13 +146,18 @@ impl ChangedPaths {
         let changed = self.list_changed_files(project, base);
         let absolute_paths = Arc::new(changed.iter().map(|it| project.path(it)).collect());
         self.reach = ChangeReach::new(project, deploys, base, changed).map(Arc::new);
-        for deploy in deploys {
-            deploy.edit_change_context(|context| {
-                context.reach.clone_from(&self.reach);
-                context.changed_files = Some(Arc::clone(&absolute_paths));
-            });
-        }
+        let context = ChangeContext {
+            changed_files: Some(absolute_paths),
+            reach: self.reach.clone(),
+            departed: Vec::new(),
+        };
+        self.contexts = vec![context; deploys.len()];
         self.reach.as_ref().map(|it| it.changes_to_unfollowed_deploys(project)).unwrap_or_default()
+    }
+
+    /// Returns the changed files that might affect the chosen stack with this index.
+    pub(super) fn context(&self, index: usize) -> ChangeContext {
+        self.contexts.get(index).cloned().unwrap_or_default()
     }
 
     /// Returns the files that count as changed since `base`, relative to the root.
@@ -206,12 +215,17 @@ impl ChangedPaths {
             !(self.searched.checkout.is_in_git(&full_path(it))
                 || self.given.is_some() && self.has(it))
         };
-        self.is_commit && deploy.script().is_none() && deploy.files.iter().all(is_outside)
+        self.is_commit && deploy.script().is_none() && deploy.source.files.iter().all(is_outside)
     }
 
-    /// Returns the relation that follows from the paths that a stack reads.
-    pub(super) fn relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> ChangeProximity {
-        let relation = self.closest_relation(deploy, workspace);
+    /// Returns the relation that follows from the paths that the chosen stack with this index reads.
+    pub(super) fn relation(
+        &self,
+        index: usize,
+        deploy: &StackDeploy,
+        workspace: &Workspace,
+    ) -> ChangeProximity {
+        let relation = self.closest_relation(deploy, &self.context(index), workspace);
         match self.base {
             Some(_) => relation,
             // With nothing to compare, either all findings of a stack count or none.
@@ -221,11 +235,16 @@ impl ChangedPaths {
     }
 
     /// Looks for a changed path among the stack files and the script, and then among the other inputs of a deploy.
-    fn closest_relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> ChangeProximity {
-        let mut stack_files = deploy.files.iter().filter(|it| self.has(it)).peekable();
-        let has_script = match &deploy.from {
+    fn closest_relation(
+        &self,
+        deploy: &StackDeploy,
+        context: &ChangeContext,
+        workspace: &Workspace,
+    ) -> ChangeProximity {
+        let mut stack_files = deploy.source.files.iter().filter(|it| self.has(it)).peekable();
+        let has_script = match &deploy.source.from {
             Some(Origin::Deployed { path, .. }) if self.counts_any_script_edit => {
-                self.has(&deploy.root.join(path))
+                self.has(&deploy.source.root.join(path))
             }
             _ => false,
         };
@@ -240,11 +259,16 @@ impl ChangedPaths {
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
-        let by_reads = self.of_reads(deploy, &StackReads::of(deploy, workspace));
+        let by_reads = self.of_reads(deploy, context, &StackReads::of(deploy, workspace));
         if is_reconfigured { by_reads.max(ChangeProximity::Reconfigured) } else { by_reads }
     }
 
-    fn of_reads(&self, deploy: &StackDeploy, reads: &StackReads) -> ChangeProximity {
+    fn of_reads(
+        &self,
+        deploy: &StackDeploy,
+        context: &ChangeContext,
+        reads: &StackReads,
+    ) -> ChangeProximity {
         let questions = reads.record.questions();
         let relations = questions.filter_map(|(question, path)| {
             let relation = self.of_question(question, path)?;
@@ -258,7 +282,7 @@ impl ChangedPaths {
 
         if relation < ChangeProximity::Touched
             && let Some((inputs, stack)) = &reads.stack
-            && self.has_unread_input(inputs, stack)
+            && self.has_unread_input(ChangedDeploy { inputs, context }, stack)
         {
             return ChangeProximity::Touched;
         }
@@ -288,9 +312,9 @@ impl ChangedPaths {
     }
 
     /// Whether a file has changed that only the deploy or a container reads.
-    fn has_unread_input(&self, inputs: &DeployInputs, stack: &Stack) -> bool {
+    fn has_unread_input(&self, deploy: ChangedDeploy, stack: &Stack) -> bool {
         let old = self.base.as_deref().map(|it| it as &dyn Files);
-        let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
+        let mut mounts = deploy.mounted(stack, old, &|_| false).into_iter();
         if mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it)) {
             return true;
         }
@@ -301,7 +325,7 @@ impl ChangedPaths {
         }
 
         let is_given = self.given.is_some();
-        let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
+        let changed = deploy.unfollowed_changes(stack, base, &|_| is_given);
         changed.iter().any(|it| !is_given || self.has(Path::new(it)))
     }
 }

@@ -4,6 +4,7 @@
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::{DeployContext, JudgmentScope, PreparationDepth, RulesToRun};
+use crate::change::StackImpact;
 use crate::change::old_state::OldState;
 use crate::change::trial::TrialDeploy;
 use crate::deploy::DeployInputs;
@@ -19,7 +20,9 @@ pub(super) fn add_warnings_after_rejected_base(
     findings: &mut Vec<TrackedFinding>,
 ) {
     let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
-    let assumed_state = rejected.as_if_accepted(&old.running.name);
+    let mut assumed_state = rejected.as_if_accepted(&old.running.name);
+    assumed_state.impact =
+        Some(StackImpact { context: old.change_context().clone(), ..StackImpact::default() });
 
     let trial_result = trial_after(&assumed_state, inputs).run(|_, outcome, new_sources| {
         let mut warnings = outcome.report.findings;

@@ -33,10 +33,10 @@ struct Edited<'a> {
 fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
     let LoadedStack { inputs, mut stack, .. } = LoadedStack::read(deploy.clone(), workspace)
         .or_log("the routes of a stack are not compared")?;
-    stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, inputs.tree());
-    stack.surroundings.neighborhood = deploy.neighbors.clone().into();
+    stack.surroundings.routing = traefik::read(&stack, &deploy.source.method.builds, inputs.tree());
+    stack.surroundings.neighborhood = deploy.swarm.neighbors.clone().into();
     stack.surroundings.stack_name = inputs.name;
-    Some((stack, deploy.neighbors.all()))
+    Some((stack, deploy.swarm.neighbors.all()))
 }
 
 impl Edited<'_> {
@@ -49,7 +49,7 @@ impl Edited<'_> {
 impl StackDeploy {
     /// Whether the deploy removes the services that have left the files.
     pub(crate) fn removes_left_services(&self) -> bool {
-        self.flags().prunes() || self.method.removal.is_some()
+        self.flags().prunes() || self.source.method.removal.is_some()
     }
 }
 
@@ -206,17 +206,18 @@ fn take_stacks_with_same_table<'a>(
     let is_unambiguous_neighbor = |other: &Edited| {
         let is_unique_in_table =
             other.name != compared_name && neighbors_per_name.get(other.name.as_str()) == Some(&1);
-        let shares_name_in_repository = other.deploy.qualifier.is_some();
+        let shares_name_in_repository = other.deploy.source.qualifier.is_some();
         is_unique_in_table && !shares_name_in_repository
     };
     let are_proxies_in_table = |other: &Edited| {
-        let mut proxies = other.deploy.neighbors.services(ProxyKind::Traefik);
+        let mut proxies = other.deploy.swarm.neighbors.services(ProxyKind::Traefik);
         proxies.all(|proxy| proxy_stacks.contains(&proxy.stack.name))
     };
     // If a Traefik stack has more neighbors than the compared stack, the table lacks some of those neighbors. This
     // happens when one Traefik serves both staging and production.
     let serves_stacks_outside_table = |other: &Edited| {
-        other.runs_proxy() && stack_count(&other.deploy.neighbors.all()) > stack_count(neighbors)
+        other.runs_proxy()
+            && stack_count(&other.deploy.swarm.neighbors.all()) > stack_count(neighbors)
     };
 
     pending

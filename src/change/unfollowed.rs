@@ -15,10 +15,10 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::value::keyword::MountType;
 
+use crate::change::context::ChangedDeploy;
 use crate::change::debug_log;
 use crate::change::reach::{DeployUnknowns, ReloadKind, ScriptedReloads};
 use crate::change::read;
-use crate::deploy::DeployInputs;
 use crate::deploy_tools::jinja;
 use crate::models::words::together;
 use crate::repository::discovery::{DeployEvidence, Origin, path};
@@ -33,7 +33,7 @@ const MAX_FILES: usize = 2000;
 /// The most directories above a checkout on a node.
 const MAX_DEPTH: usize = 32;
 
-impl DeployInputs {
+impl ChangedDeploy<'_> {
     /// Returns the paths of the files that differ from the commit `old`, and that a service of `stack` mounts
     /// or that can set one of its variables, or whose old content a Git filter hides.
     /// The mounts of services that `restarts` accepts are left out.
@@ -176,12 +176,12 @@ impl DeployInputs {
             let after = read::text(self.tree(), &path)?;
             (jinja::controlled_lines(&before) != jinja::controlled_lines(&after)).then_some(path)
         };
-        self.deploy.files.iter().filter_map(if_altered).collect()
+        self.deploy.source.files.iter().filter_map(if_altered).collect()
     }
 
     /// Returns up to `most` changed files at or below the source of a mount.
     fn edits_below(&self, source: &Path, old: &dyn Files, most: usize) -> Vec<PathBuf> {
-        match &self.deploy.change_context().changed_files {
+        match &self.context.changed_files {
             Some(changed) if old.committed(source).len() > MAX_FILES => {
                 let below =
                     changed.range(source.to_owned()..).take_while(|it| it.starts_with(source));
@@ -193,7 +193,7 @@ impl DeployInputs {
 
     /// Returns the services that the deploy scripts restart or reload.
     fn scripted_reloads(&self, stack: &Stack) -> ScriptedReloads {
-        let Some(reach) = &self.deploy.change_context().reach else {
+        let Some(reach) = &self.context.reach else {
             return ScriptedReloads::default();
         };
         reach.reloads(&self.deploy_commands(), &self.name, stack)
@@ -202,9 +202,9 @@ impl DeployInputs {
     /// Returns where the commands are that really deploy the stack. An example in a document is not traced.
     fn deploy_commands(&self) -> DeployUnknowns {
         let mut commands = DeployUnknowns::default();
-        if self.deploy.evidence == DeployEvidence::Deployed {
-            commands.runs = self.deploy.routes.iter().map(|it| it.run.clone()).collect();
-            if let Some(Origin::Deployed { path, line }) = &self.deploy.from {
+        if self.deploy.source.evidence == DeployEvidence::Deployed {
+            commands.runs = self.deploy.source.routes.iter().map(|it| it.run.clone()).collect();
+            if let Some(Origin::Deployed { path, line }) = &self.deploy.source.from {
                 commands.deploy_command = Some((path.clone(), *line));
             }
         }
@@ -238,10 +238,10 @@ impl DeployInputs {
     fn changed_supplier(&self, stack: &Stack, old: &dyn Files) -> Option<PathBuf> {
         let Some(PartialStack::SuppliedBy(file)) = &stack.unknown.partial else { return None };
         // The file of another stack is checked with that stack.
-        if !self.deploy.change_context().reach.as_ref()?.has_changed(file) {
+        if !self.context.reach.as_ref()?.has_changed(file) {
             return None;
         }
-        let path = self.deploy.root.join(file);
+        let path = self.deploy.source.root.join(file);
         (!differs_only_in_comments(&path, old, self.tree())).then_some(path)
     }
 
@@ -250,7 +250,7 @@ impl DeployInputs {
     fn changes_behind_unknowns(&self, stack: &Stack, old: &dyn Files) -> Vec<(PathBuf, String)> {
         let deploy = &self.deploy;
         // There is a tracer only if some changed file might affect a deploy through its scripts.
-        let Some(script_tracer) = &deploy.change_context().reach else { return Vec::new() };
+        let Some(script_tracer) = &self.context.reach else { return Vec::new() };
 
         let mut variables = self.unresolved_variables(stack);
         // Strings such as `__TAG__`, which a script replaces before the deploy.
@@ -281,12 +281,12 @@ impl DeployInputs {
             placeholders.retain(|it| old_text.contains(it));
         }
 
-        let relative_to_root = |path: &PathBuf| path_from(&deploy.root, path);
-        let loaded_by_scripts = deploy.method.loaded.files.iter().map(|it| it.path.clone());
+        let relative_to_root = |path: &PathBuf| path_from(&deploy.source.root, path);
+        let loaded_by_scripts = deploy.source.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files =
             loaded_by_scripts.chain(deploy.all_env_files().filter_map(relative_to_root)).collect();
         script_tracer.of_deploy(&DeployUnknowns {
-            stack_files: deploy.files.iter().filter_map(relative_to_root).collect(),
+            stack_files: deploy.source.files.iter().filter_map(relative_to_root).collect(),
             env_files,
             service_files: service_files.iter().filter_map(relative_to_root).collect(),
             variables,
@@ -322,11 +322,11 @@ impl DeployInputs {
         }
         // As `out.yml` in `render stack.yml > out.yml`.
         if !stack.unknown.steps.is_empty() {
-            generated_files.extend(self.deploy.saved_as.iter().cloned());
+            generated_files.extend(self.deploy.source.saved_as.iter().cloned());
         }
         // As `made.env` in `load > made.env; . ./made.env`. It matters only if a variable has no known value.
         if has_unresolved_variables {
-            generated_files.extend(self.deploy.method.absent_env_files.iter().map(name));
+            generated_files.extend(self.deploy.source.method.absent_env_files.iter().map(name));
         }
         generated_files
     }
@@ -337,7 +337,7 @@ impl DeployInputs {
             let path = clean(&disk::absolute(file).ok()?);
             read::text(tree, &path)
         };
-        self.deploy.files.iter().map(read).collect()
+        self.deploy.source.files.iter().map(read).collect()
     }
 
     /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
@@ -356,7 +356,7 @@ impl DeployInputs {
     /// Nodes often have a checkout, so `/srv/shop/conf/nginx.conf` can mean `conf/nginx.conf`. A path outside the
     /// repository is mapped to its longest suffix that exists in the commit `old` and has at least two components.
     fn source_of(&self, mount: &Mount, old: Option<&dyn Files>) -> Option<PathBuf> {
-        let root = &self.deploy.root;
+        let root = &self.deploy.source.root;
         let source = mount.source.as_ref()?;
         let path = Path::new(&source.value);
         if !source.place.is_unset() && path.starts_with(root) {

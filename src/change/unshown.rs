@@ -197,6 +197,6 @@ pub(crate) fn skipped_stack(file: &str, tree: &SharedFileSource) -> Option<Stack
     let text = read::text(&**tree, &full_path(file.as_ref()))?;
     let has_services =
         text.trim_start_matches('\u{feff}').lines().any(|it| it.starts_with("services:"));
-    let deploy = StackDeploy { files: vec![file.into()], ..StackDeploy::default() };
+    let deploy = StackDeploy::of_file(file.into());
     has_services.then(|| deploy.with_unknown_variables())
 }

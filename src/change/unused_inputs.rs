@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::sync::Arc;
 
 use swarm_plan_core::shell::is_name;
 use swarm_plan_core::source::Files;
@@ -17,39 +16,24 @@ pub(super) struct StackText(Option<String>);
 
 impl StackText {
     pub(super) fn of(deploy: &StackDeploy, tree: &dyn Files) -> Self {
-        let method = &deploy.method;
+        let method = &deploy.source.method;
         // A step such as `envsubst` or `docker compose config` can add uses that the text does not have.
-        let is_whole = deploy.unknown.steps.is_empty()
-            && deploy.unknown.partial.is_none()
-            && deploy.unknown.marks.is_empty()
-            && deploy.rendering.rewritten_by.is_none()
+        let is_whole = deploy.source.unknown.steps.is_empty()
+            && deploy.source.unknown.partial.is_none()
+            && deploy.source.unknown.marks.is_empty()
+            && deploy.source.rendering.rewritten_by.is_none()
             && method.pipeline.is_none()
             && method.inline.is_none()
             && !method.interpolates_twice;
-        let text: Option<String> = deploy.files.iter().map(|file| text_of(file, tree)).collect();
+        let text: Option<String> =
+            deploy.source.files.iter().map(|file| text_of(file, tree)).collect();
         // A bare name in an `env_file` also takes its value from the deploy.
         Self(text.filter(|it| is_whole && !it.contains("env_file")))
     }
 
-    fn may_use(&self, name: &str) -> bool {
+    /// Whether the stack might use the variable or the object with this name.
+    pub(super) fn may_use(&self, name: &str) -> bool {
         self.0.as_ref().is_none_or(|text| text.contains(name))
-    }
-
-    /// Returns a copy of a deploy without the facts that only matter to other stacks.
-    pub(super) fn used_part(&self, deploy: &StackDeploy) -> StackDeploy {
-        let mut used = deploy.clone();
-        used.given.names.retain(|name| self.may_use(name));
-        used.method.variables.retain(|name, _| self.may_use(name));
-        used.method.lost_variables.retain(|it| self.may_use(&it.name));
-        used.method.created_objects.retain(|(_, name)| self.may_use(name));
-        Arc::make_mut(&mut used.method.loaded).values.retain(|name, _| self.may_use(name));
-
-        // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
-        used.method.builds.all = Arc::default();
-        used.method.builds.created = Arc::default();
-        used.method.builds.rewritten = Arc::default();
-        used.unknown.files.created.clear();
-        used
     }
 }
 

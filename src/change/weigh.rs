@@ -73,7 +73,8 @@ impl Scale {
     pub(crate) fn of_unchanged(deploy: &StackDeploy) -> Self {
         Self {
             old_side: OldSide::Revision { is_same: true },
-            is_guess: deploy.evidence == DeployEvidence::Resembles && deploy.from.is_some(),
+            is_guess: deploy.source.evidence == DeployEvidence::Resembles
+                && deploy.source.from.is_some(),
             is_old_rejected: false,
             least: Severity::Warning,
         }

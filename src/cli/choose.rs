@@ -27,7 +27,7 @@ pub(super) fn one(
     let mut deploys = distinct(all(words, args, projects)?)?;
     if deploys.len() > 1 {
         let names: Vec<_> = deploys.iter().map(|it| shell::word(&it.label())).collect();
-        let how = if deploys.iter().all(|it| it.qualifier.is_none()) {
+        let how = if deploys.iter().all(|it| it.source.qualifier.is_none()) {
             "with `-s`"
         } else {
             "by its label"
@@ -115,7 +115,10 @@ pub(super) fn with_inventory(
 }
 
 fn push_new(deploys: &mut Vec<StackDeploy>, new: StackDeploy) {
-    if !deploys.iter().any(|it| (&it.id, &it.root) == (&new.id, &new.root)) {
+    if !deploys
+        .iter()
+        .any(|it| (&it.source.id, &it.source.root) == (&new.source.id, &new.source.root))
+    {
         deploys.push(new);
     }
 }
@@ -237,14 +240,17 @@ fn of_file(
     }
 
     let mut deploys = using_file(path, SearchDepth::Near, projects)?;
-    if args.name.is_some() && deploys.iter().any(|it| it.name == args.name) {
-        deploys.retain(|it| it.name == args.name);
+    if args.name.is_some() && deploys.iter().any(|it| it.source.name == args.name) {
+        deploys.retain(|it| it.source.name == args.name);
     }
 
     // If a stack is deployed both with and without further files, choose the deploy without them.
-    let alone: Vec<_> =
-        deploys.iter().filter(|it| it.files.len() == 1).map(StackDeploy::stack_name).collect();
-    deploys.retain(|it| it.files.len() == 1 || !alone.contains(&it.stack_name()));
+    let alone: Vec<_> = deploys
+        .iter()
+        .filter(|it| it.source.files.len() == 1)
+        .map(StackDeploy::stack_name)
+        .collect();
+    deploys.retain(|it| it.source.files.len() == 1 || !alone.contains(&it.stack_name()));
     Ok(deploys)
 }
 
@@ -271,17 +277,19 @@ pub(super) fn using_file(
     for deploy in found {
         let mut deploy = deploy?;
         // A deploy command or the settings say what the stack is, whatever the user names.
-        if deploy.from == Some(Origin::Look) {
-            deploy = StackDeploy { is_named: true, ..deploy.with_known_inputs() };
+        if deploy.source.from == Some(Origin::Look) {
+            deploy = deploy.with_known_inputs();
+            deploy.options.is_named = true;
         }
 
         // Show the path as the user typed it.
-        for file in &mut deploy.files {
+        let mut files = deploy.source.files.clone();
+        for file in &mut files {
             if file.as_os_str() != path && disk::absolute(file)? == absolute {
                 path.clone_into(file);
             }
         }
-        deploys.push(deploy);
+        deploys.push(deploy.with_files(files));
     }
     Ok(deploys)
 }
@@ -302,20 +310,13 @@ pub(super) fn of_files(args: &Stack, projects: &mut OpenProjects) -> Result<Stac
     let same: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).and_then(|it| project.index_of(it));
-    let deploy = match known {
+    let mut deploy = match known {
         Some(index) => projects.deploy_at(&root, index)?,
         None => projects.deploy(&root, &Deployment { files, ..Deployment::default() })?,
     };
 
-    let is_unrelated_to_repository = known.is_none();
-    // The options can give the stack other variables than any of its environments has.
-    Ok(StackDeploy {
-        files: given,
-        strict: true,
-        is_unrelated_to_repository,
-        qualifier: None,
-        ..deploy.with_known_inputs()
-    })
+    deploy.options.is_unrelated_to_repository = known.is_none();
+    Ok(deploy.with_given_files(given))
 }
 
 /// Joins the values of `-c` that were split at a comma between quotes. Docker reads the option as a line of CSV.
@@ -343,16 +344,13 @@ fn with_quoted_commas(pieces: &[PathBuf]) -> Vec<PathBuf> {
 
 /// Applies the options other than `-c`. They override the repository and the settings.
 pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
-    if args.name.is_some() {
-        deploy.name.clone_from(&args.name);
-        deploy.unknown.name = false;
-        deploy.unknown.is_name_inferred = false;
+    if let Some(name) = &args.name {
+        *deploy = std::mem::take(deploy).with_stated_name(name.clone());
     }
-    deploy.env_files.retain(|it| !args.env_files.contains(it));
-    deploy.env_files.extend(args.env_files.iter().cloned());
+    *deploy = std::mem::take(deploy).with_env_files(&args.env_files);
     if args.nodes.is_some() {
-        deploy.nodes.clone_from(&args.nodes);
-        deploy.skipped_nodes = None;
+        deploy.swarm.nodes.clone_from(&args.nodes);
+        deploy.swarm.skipped_nodes = None;
     }
 }
 

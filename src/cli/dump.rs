@@ -34,8 +34,7 @@ pub(super) fn run(args: &Arguments, _: &Global, terminal: &mut Terminal) -> Resu
         return Ok(Outcome::Clean);
     }
 
-    let mut inputs =
-        StackDeploy { files: vec![args.file.clone()], ..StackDeploy::default() }.read()?;
+    let mut inputs = StackDeploy::of_file(args.file.clone()).read()?;
     let out = terminal.out();
     match args.stage {
         Stage::Tree => {

@@ -191,8 +191,9 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
 impl CheckedInventory {
     /// Reads and checks an inventory, and compares it with the running `swarm` if there is one.
     fn read(file: PathBuf, levels: Levels, swarm: Option<&LiveSwarm>) -> Result<Self, Error> {
-        let mut inputs =
-            StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
+        let mut deploy = StackDeploy::of_nodes(Some(file), None);
+        deploy.options.levels = levels;
+        let mut inputs = deploy.read()?;
         let mut sources = std::mem::take(&mut inputs.sources);
         let source = SourceId::default();
 
@@ -201,7 +202,7 @@ impl CheckedInventory {
         {
             let live = swarm.cluster(&mut Sources::default());
             inputs.inventory.extend(drift(cluster, source, &live));
-            inputs.deploy.method.swarm = Some(Arc::clone(&swarm.selection));
+            inputs.deploy.swarm.selection = Some(Arc::clone(&swarm.selection));
         }
 
         let mut found = inputs.analyze(&mut sources).diagnostics;

@@ -253,7 +253,7 @@ impl Published {
 
 /// Returns the inventories of the chosen stacks.
 fn inventories(swarms: &[SwarmDeploys]) -> BTreeSet<&PathBuf> {
-    swarms.iter().flat_map(SwarmDeploys::chosen).filter_map(|it| it.nodes.as_ref()).collect()
+    swarms.iter().flat_map(SwarmDeploys::chosen).filter_map(|it| it.swarm.nodes.as_ref()).collect()
 }
 
 /// With `--live`, returns the ports that `check` objects to in the running stacks that are not chosen.
@@ -422,7 +422,7 @@ fn published_on_nodes(
         )));
     }
 
-    if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.is_unrelated_to_repository)
+    if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.options.is_unrelated_to_repository)
         && !args.live.live
     {
         terminal::complain(

@@ -267,8 +267,10 @@ impl<'a> OpenProjects<'a> {
         nodes: Option<&PathBuf>,
     ) -> Vec<StackDeploy> {
         let mut roots: BTreeMap<&PathBuf, FxHashSet<&DeployId>> = BTreeMap::new();
-        for deploy in chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute()) {
-            roots.entry(&deploy.root).or_default().extend(&deploy.id);
+        for deploy in
+            chosen.iter().filter(|it| it.source.from.is_some() && it.source.root.is_absolute())
+        {
+            roots.entry(&deploy.source.root).or_default().extend(&deploy.source.id);
         }
 
         // An unreadable path that only this search meets must not fail the command.
@@ -288,7 +290,7 @@ impl<'a> OpenProjects<'a> {
         self.unreadable = unreadable;
 
         for other in &mut others {
-            other.nodes = nodes.cloned().or(other.nodes.take());
+            other.swarm.nodes = nodes.cloned().or(other.swarm.nodes.take());
         }
         others
     }
@@ -299,7 +301,9 @@ impl<'a> OpenProjects<'a> {
         let project = self.around(folder, SearchDepth::Several)?;
         let root = project.root.clone();
         let indexes = indexes_below(project, folder);
-        all.extend(self.readable_deploys(&root, indexes).into_iter().filter_map(|it| it.nodes));
+        all.extend(
+            self.readable_deploys(&root, indexes).into_iter().filter_map(|it| it.swarm.nodes),
+        );
         Ok(all)
     }
 
@@ -316,18 +320,14 @@ impl<'a> OpenProjects<'a> {
     /// It has the settings and the inventory of the current directory.
     pub(super) fn loose_deploy(&mut self, files: Vec<PathBuf>) -> Result<StackDeploy, Error> {
         let here = self.here.clone();
-        let mut deploy = StackDeploy::default();
-        if let Some(configuration) = self.configuration(&here)? {
-            deploy.configure(&configuration);
-        }
-        Ok(self.complete(StackDeploy { files, ..deploy }, &here))
+        let deploy = StackDeploy::default().configured(self.configuration(&here)?.as_deref());
+        Ok(self.complete(deploy.with_files(files), &here))
     }
 
     /// Adds the inventory of a directory and the global options.
     fn complete(&mut self, mut deploy: StackDeploy, directory: &Path) -> StackDeploy {
         deploy.find_nodes(directory, &mut self.inventories, &self.disk);
-        deploy.nodes = deploy.nodes.map(deploy::relative);
-        deploy.skipped_nodes = deploy.skipped_nodes.map(|it| it.map(deploy::relative));
+        deploy.swarm.make_paths_relative();
         self.global.apply_to(&mut deploy);
         deploy
     }
@@ -371,10 +371,11 @@ impl<'a> OpenProjects<'a> {
 impl Global {
     /// Applies the options that all commands have.
     pub(super) fn apply_to(&self, deploy: &mut StackDeploy) {
-        deploy.strict |= self.strict;
-        deploy.given.others &= !deploy.strict;
+        if self.strict || deploy.options.strict {
+            *deploy = std::mem::take(deploy).into_strict();
+        }
         if let Some(docker) = self.docker {
-            deploy.levels = std::mem::take(&mut deploy.levels).with_docker(docker);
+            deploy.options.levels = std::mem::take(&mut deploy.options.levels).with_docker(docker);
         }
     }
 }

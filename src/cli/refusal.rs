@@ -73,8 +73,10 @@ fn check_command(inputs: &DeployInputs, args: &args::Stack) -> String {
     // Standard input cannot be read again.
     options.retain(|(_, value)| value != "<stdin>");
 
-    let check =
-        SuggestedCommand::swarm_plan(&inputs.deploy.swarm().cloned().unwrap_or_default(), "check");
+    let check = SuggestedCommand::swarm_plan(
+        &inputs.deploy.swarm_selection().cloned().unwrap_or_default(),
+        "check",
+    );
     options.iter().fold(check, |it, (name, value)| it.option(name, value)).into()
 }
 

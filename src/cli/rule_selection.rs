@@ -36,7 +36,8 @@ impl RuleOptions {
     ///
     /// If a name is not a rule, a policy or a rule group.
     pub(super) fn apply(&self, deploys: &mut [StackDeploy]) -> Result<(), Error> {
-        let policies: Vec<_> = deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
+        let policies: Vec<_> =
+            deploys.iter().flat_map(|it| it.options.levels.policy_ids()).collect();
         self.apply_with(deploys, &policies)
     }
 
@@ -56,7 +57,7 @@ impl RuleOptions {
         let can_be_disabled = |id: &str| !rules::is_refusal(id, Severity::Error);
         let ignored = resolve_ids(&self.ignore, policies, can_be_disabled)?;
 
-        for levels in deploys.iter_mut().map(|it| &mut it.levels) {
+        for levels in deploys.iter_mut().map(|it| &mut it.options.levels) {
             levels.preset = self.preset.map_or(levels.preset, Into::into);
             levels.choose(selected.as_ref(), &ignored);
         }

@@ -65,9 +65,9 @@ pub(super) fn as_they_run(
     let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
     let mut deploys = exported(&Exporter::new(&snapshot), is_wanted, projects)?;
     for deploy in &mut deploys {
-        deploy.requested_flags.prune = Some(false);
-        deploy.requested_flags.resolve_image = Some(ResolveImage::Changed);
-        deploy.images = Some(false);
+        deploy.options.requested_flags.prune = Some(false);
+        deploy.options.requested_flags.resolve_image = Some(ResolveImage::Changed);
+        deploy.options.images = Some(false);
     }
     Ok(deploys)
 }
@@ -80,11 +80,9 @@ fn exported(
     let mut deploys = Vec::new();
     for stack in exporter.stacks().into_iter().filter(|it| is_wanted(it)) {
         let file = PathBuf::from(format!("{} (running)", stack.replace(['/', '\\'], "_")));
-        let mut deploy = projects.loose_deploy(vec![file])?;
-        deploy.name = Some(stack.to_owned());
+        let deploy = projects.loose_deploy(vec![file])?.with_name(stack.to_owned());
         // The rules must see the passwords. Reports mask them as in any other file.
-        deploy.exported = Some(exporter.export(stack, true).into());
-        deploys.push(deploy);
+        deploys.push(deploy.with_export(exporter.export(stack, true).into()));
     }
     Ok(deploys)
 }

@@ -18,7 +18,6 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{config, refusal};
-use crate::deploy::StackDeploy;
 use crate::deploy::refused::RejectedFiles;
 
 #[derive(Debug, Args)]
@@ -50,7 +49,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let inputs = StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    let inputs = deploy.with_known_inputs().with_given(Given::default()).read()?;
 
     // The inventory only gives the version of the client: specs do not depend on what exists.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };

@@ -57,13 +57,13 @@ pub(super) fn group(
         for deploy in chosen.iter_mut().chain(&mut others) {
             deploy.read_shared_paths(&workspace);
             // An empty path stands for the running swarm.
-            deploy.nodes = Some(PathBuf::new());
-            deploy.skipped_nodes = None;
+            deploy.swarm.nodes = Some(PathBuf::new());
+            deploy.swarm.skipped_nodes = None;
         }
     }
 
     let mut swarms = neighbors::swarms(&mut chosen, &others, &workspace);
-    let omits_others = live.live || chosen.iter().any(|it| it.is_unrelated_to_repository);
+    let omits_others = live.live || chosen.iter().any(|it| it.options.is_unrelated_to_repository);
 
     // The indexes in `swarms` count the chosen stacks first, and then the others.
     let chosen_count = chosen.len();
@@ -73,7 +73,7 @@ pub(super) fn group(
     }
 
     let stacks = [chosen, others].concat();
-    let strongest = stacks.iter().map(|it| it.evidence).max().unwrap_or_default();
+    let strongest = stacks.iter().map(|it| it.source.evidence).max().unwrap_or_default();
     let deploys = swarms.into_iter().map(|swarm| {
         let members = swarm.iter().filter(|index| is_chosen(index) || !omits_others);
         let all = members.map(|index| (stacks[*index].clone(), is_chosen(index))).collect();
@@ -105,13 +105,13 @@ pub(super) fn nodes(
     let live = live::wanted(live, global)?;
     if let Some(live) = &live {
         for (deploy, _) in &mut deploys.all {
-            deploy.method.swarm = Some(Arc::clone(&live.selection));
+            deploy.swarm.selection = Some(Arc::clone(&live.selection));
         }
     }
 
     let path = match deploys.all.first() {
         _ if live.is_some() => None,
-        Some((first, _)) => first.nodes.clone(),
+        Some((first, _)) => first.swarm.nodes.clone(),
         None if args.nodes.is_some() => args.nodes.clone(),
         None => projects.nodes(&projects.here.clone())?,
     };
@@ -119,7 +119,7 @@ pub(super) fn nodes(
         return Ok(with_assumed_nodes(Cluster::default(), deploys));
     }
 
-    let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
+    let inputs = StackDeploy::of_nodes(path.clone(), live).read()?;
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
@@ -134,7 +134,7 @@ pub(super) fn nodes(
 
     let Some(path) = path else { return Ok((cluster, NodeSource::Live)) };
     for (deploy, _) in &mut deploys.all {
-        deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
+        deploy.swarm.shared_paths.clone_from(&inputs.deploy.swarm.shared_paths);
     }
 
     if needs_assumed_nodes(&cluster, args) {
@@ -169,11 +169,11 @@ fn with_assumed_nodes(mut cluster: Cluster, deploys: &SwarmDeploys) -> (Cluster,
 /// cannot be read, or only once.
 pub(super) fn peek_at_nodes(deploys: &SwarmDeploys) -> Option<Arc<Cluster>> {
     let (first, _) = deploys.all.first()?;
-    if let Some(path) = &first.nodes {
+    if let Some(path) = &first.swarm.nodes {
         if !path.is_file() {
             return None;
         }
-        let deploy = StackDeploy { nodes: Some(path.clone()), ..StackDeploy::default() };
+        let deploy = StackDeploy::of_nodes(Some(path.clone()), None);
         let cluster = deploy.read().ok()?.cluster?;
         if !cluster.nodes.is_empty() {
             return Some(cluster);

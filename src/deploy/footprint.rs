@@ -158,8 +158,8 @@ impl LoadedStack {
     /// Takes over what `deploy`, from which it was loaded, has since learned about the other stacks.
     pub(super) fn update_neighbors(&mut self, deploy: &StackDeploy) {
         let own = &mut self.inputs.deploy;
-        own.neighbors = deploy.neighbors.clone();
-        own.created_earlier = Arc::clone(&deploy.created_earlier);
+        own.swarm.neighbors = deploy.swarm.neighbors.clone();
+        own.swarm.created_earlier = Arc::clone(&deploy.swarm.created_earlier);
         self.inputs.existing = own.existing_in(self.inputs.cluster.as_deref());
     }
 
@@ -172,7 +172,7 @@ impl LoadedStack {
 impl StackDeploy {
     /// Whether its inventory can be read twice, and loading it asks no registry or swarm.
     pub(crate) fn can_load_ahead(&self) -> bool {
-        !self.has_piped_inventory() && self.lookups.are_off()
+        !self.has_piped_inventory() && self.options.lookups.are_off()
     }
 }
 
@@ -220,7 +220,7 @@ impl Footprint {
         workspace: &Workspace,
     ) -> (Self, Option<LoadedStack>) {
         // Stacks can share their first file, so messages identify a stack by its last one.
-        let Some(last_file) = deploy.files.last() else { return Default::default() };
+        let Some(last_file) = deploy.source.files.last() else { return Default::default() };
         // A stack file from a pipe can be read only once, so it is left for the stack's own check.
         if !deploy.is_repeatable() {
             return Default::default();
@@ -244,7 +244,7 @@ impl Footprint {
 
         let created = CreatedObjects::by_stack(stack, &inputs.name);
         let needed = CreatedObjects::needed_by(stack, &inputs.name);
-        let routing = traefik::read(stack, &inputs.deploy.method.builds, inputs.tree());
+        let routing = traefik::read(stack, &inputs.deploy.source.method.builds, inputs.tree());
         let summary = neighbors::of_stack(stack, &inputs.name, &shown_file.to_string_lossy());
         let footprint = Self { stack: Arc::new(summary), routing, created, needed, member: None };
 

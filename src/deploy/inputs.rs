@@ -67,7 +67,8 @@ impl DeployInputs {
     /// Returns a copy of these inputs for another swarm.
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
-        let deploy = StackDeploy { in_swarm: None, ..self.deploy.clone() };
+        let mut deploy = self.deploy.clone();
+        deploy.swarm.in_swarm = None;
         Self {
             deploy,
             cluster: Some(Arc::new(cluster)),
@@ -102,7 +103,7 @@ impl DeployInputs {
             working_dir: &self.working_dir,
             environment: &self.environment,
             disk: self.tree(),
-            levels: &self.deploy.levels,
+            levels: &self.deploy.options.levels,
             stack_name: &self.name,
             existing: &self.existing,
             cluster: self.cluster.as_deref(),
@@ -115,25 +116,25 @@ impl DeployInputs {
         let deploy = &self.deploy;
         DeployContext {
             request: self.request(),
-            neighbors: &deploy.neighbors,
-            shared_paths: &deploy.shared_paths,
-            method: &deploy.method,
-            command_location: match &deploy.from {
+            neighbors: &deploy.swarm.neighbors,
+            shared_paths: &deploy.swarm.shared_paths,
+            method: &deploy.source.method,
+            command_location: match &deploy.source.from {
                 Some(Origin::Deployed { path, line }) => Some((path, *line)),
                 _ => None,
             },
-            swarm: deploy.swarm(),
+            swarm: deploy.swarm_selection(),
             variable_origins: Some(self),
             flags: deploy.flags(),
             contents: ContentLoading::IfCompared,
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
-            in_swarm: deploy.in_swarm.as_ref(),
+            in_swarm: deploy.swarm.in_swarm.as_ref(),
             can_reuse_simulation: true,
             is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
-            node_signs: deploy.node_signs,
+            node_signs: deploy.source.node_signs,
             loaded: None,
             history: Some(self),
-            is_export: deploy.exported.is_some(),
+            is_export: deploy.source.exported.is_some(),
             depth: PreparationDepth::Secrets,
         }
     }
@@ -198,7 +199,7 @@ impl DeployInputs {
 
     /// The absolute paths of the files without which a stack cannot be deployed.
     pub(crate) fn needed_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
-        let own = self.deploy.files.iter().chain(self.deploy.all_env_files());
+        let own = self.deploy.source.files.iter().chain(self.deploy.all_env_files());
         let own = own.filter_map(|it| disk::absolute(it).ok()).map(|it| clean(&it));
         own.chain(self.object_files(stack)).chain(self.service_env_files(stack)).collect()
     }

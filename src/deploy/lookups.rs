@@ -42,10 +42,10 @@ pub(crate) fn enable(
 ) {
     let manager = manager.map(Arc::new);
     for deploy in &mut *deploys {
-        deploy.images = option.or(deploy.images);
-        deploy.lookups = ImageLookups {
-            reads_registries: deploy.images == Some(true),
-            manager: if deploy.images == Some(false) { None } else { manager.clone() },
+        deploy.options.images = option.or(deploy.options.images);
+        deploy.options.lookups = ImageLookups {
+            reads_registries: deploy.options.images == Some(true),
+            manager: if deploy.options.images == Some(false) { None } else { manager.clone() },
             quiet,
         };
     }
@@ -59,13 +59,15 @@ pub(crate) fn enable(
 fn read_together(deploys: &[StackDeploy], files: &SharedFileSource, quiet: bool) {
     // A pipe can be read only once.
     let is_repeatable = |deploy: &&StackDeploy| {
-        let mut paths = deploy.files.iter().chain(deploy.all_env_files());
+        let mut paths = deploy.source.files.iter().chain(deploy.all_env_files());
         !paths.any(|it| is_stdin(it) || disk::is_handed_over(it))
     };
 
     let workspace = Workspace::of(Arc::clone(files));
     let mut names = BTreeSet::new();
-    for deploy in deploys.iter().filter(|it| it.lookups.reads_registries).filter(is_repeatable) {
+    for deploy in
+        deploys.iter().filter(|it| it.options.lookups.reads_registries).filter(is_repeatable)
+    {
         if let Ok(mut inputs) = deploy.without_nodes().read_from(&workspace) {
             let stack = inputs.load();
             let confidential =
@@ -81,8 +83,8 @@ impl DeployInputs {
     /// `--with-registry-auth` flags, its `docker login` commands, and the results of lookups if those are turned on.
     pub(crate) fn with_images(mut self) -> Self {
         let flags = self.deploy.flags();
-        let lookups = &self.deploy.lookups;
-        let logins = self.deploy.method.logins.iter().map(|login| ScriptLogin {
+        let lookups = &self.deploy.options.lookups;
+        let logins = self.deploy.source.method.logins.iter().map(|login| ScriptLogin {
             registry: registry_host(login.registry.as_deref().unwrap_or_default()).to_owned(),
             user: login.user.clone(),
             expiry: login.expiry.clone(),

@@ -36,7 +36,7 @@ struct KeptStack {
 type StackKey = (Vec<PathBuf>, Option<String>, Option<DeployId>);
 
 fn key_of(deploy: &StackDeploy) -> StackKey {
-    (deploy.files.clone(), deploy.name.clone(), deploy.id.clone())
+    (deploy.source.files.clone(), deploy.source.name.clone(), deploy.source.id.clone())
 }
 
 /// A whole stack, with the deploy and the sources that it was loaded from.
@@ -98,8 +98,9 @@ impl ParseCache {
         let deploy = &inputs.deploy;
         // Large stacks would take too much memory. The results of image lookups and the text of a stack that was
         // exported from a swarm do not come from files, so the cache would not notice if they differed.
-        let is_cacheable =
-            inputs.size() < MAX_KEPT_BYTES && deploy.lookups.are_off() && deploy.exported.is_none();
+        let is_cacheable = inputs.size() < MAX_KEPT_BYTES
+            && deploy.options.lookups.are_off()
+            && deploy.source.exported.is_none();
         // Only commands that need each stack several times have this cache.
         let cache = match &self.loaded {
             Some(cache) if is_cacheable => cache,
@@ -154,7 +155,7 @@ impl Workspace {
         purpose: LoadPurpose,
     ) -> Arc<Footprint> {
         let lock_cache = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
-        let key = (key_of(deploy), Arc::clone(&deploy.created_earlier));
+        let key = (key_of(deploy), Arc::clone(&deploy.swarm.created_earlier));
         let cached = lock_cache().get(&key).cloned();
         let is_current = |kept: &Arc<KeptStack>| {
             let are_files_unchanged = || kept.record.holds_in(&*self.files);
@@ -183,16 +184,16 @@ impl Workspace {
 impl StackDeploy {
     /// Whether both deploys give the same stack and specs, if the files that they read are the same.
     fn has_same_load_inputs(&self, other: &Self) -> bool {
-        let has_same_settings = match (&self.settings, &other.settings) {
+        let has_same_settings = match (&self.options.settings, &other.options.settings) {
             (Some(own), Some(other)) => Arc::ptr_eq(own, other) || own.is_same_as(other),
             (own, other) => own.is_none() && other.is_none(),
         };
         self.has_same_inputs(other)
             && has_same_settings
-            && self.levels.object_names() == other.levels.object_names()
-            && self.live.is_some() == other.live.is_some()
-            && self.nodes == other.nodes
-            && self.from == other.from
-            && self.strict == other.strict
+            && self.options.levels.object_names() == other.options.levels.object_names()
+            && self.swarm.live.is_some() == other.swarm.live.is_some()
+            && self.swarm.nodes == other.swarm.nodes
+            && self.source.from == other.source.from
+            && self.options.strict == other.options.strict
     }
 }

@@ -37,10 +37,10 @@ pub(crate) fn link(
     }
 
     for (index, place) in build_simulations(chosen, others, &related, workspace) {
-        chosen[index].in_swarm = place;
+        chosen[index].swarm.in_swarm = place;
     }
     for (index, stack) in &mut related.loaded {
-        stack.inputs.deploy.in_swarm.clone_from(&chosen[*index].in_swarm);
+        stack.inputs.deploy.swarm.in_swarm.clone_from(&chosen[*index].swarm.in_swarm);
     }
     related.loaded
 }
@@ -65,7 +65,7 @@ fn build_simulations(
     // If scripts deploy some stacks, a file that only looks like a stack might not run at all. The simulation
     // therefore treats stacks with less than the strongest evidence as guesses.
     let strongest_evidence =
-        candidates.iter().map(|deploy| deploy.evidence).max().unwrap_or_default();
+        candidates.iter().map(|deploy| deploy.source.evidence).max().unwrap_or_default();
 
     let mut places = Vec::new();
     for swarm in swarms {
@@ -120,13 +120,13 @@ fn assign_neighbors(
     workspace: &Workspace,
 ) -> Related {
     let candidates: Vec<&StackDeploy> = chosen.iter().chain(others).collect();
-    let is_live = chosen.iter().any(|deploy| deploy.live.is_some());
+    let is_live = chosen.iter().any(|deploy| deploy.swarm.live.is_some());
     let descriptions = describe_candidates(&candidates, is_live, workspace);
 
     // The purpose says what to keep of a parsed stack besides its footprint, so that it is parsed only once.
     let only_lists_swarms = goal == NeighborGoal::ListSwarms;
     let chosen_inventories: BTreeSet<_> =
-        chosen.iter().filter_map(|deploy| deploy.nodes.as_ref()).collect();
+        chosen.iter().filter_map(|deploy| deploy.swarm.nodes.as_ref()).collect();
     let is_chosen = |index: usize| index < chosen.len();
     let purpose_of = |index: usize| {
         if only_lists_swarms {
@@ -137,7 +137,7 @@ fn assign_neighbors(
             return LoadPurpose::Check;
         }
 
-        let inventory = candidates[index].nodes.as_ref();
+        let inventory = candidates[index].swarm.nodes.as_ref();
         let shares_chosen_nodes = inventory.is_some_and(|path| chosen_inventories.contains(path));
         // A live swarm already shows the room that the stack takes up on those nodes.
         if shares_chosen_nodes && !is_live {
@@ -170,19 +170,19 @@ fn assign_neighbors(
     // with the objects of the earlier stacks present.
     let objects = Objects::new(&descriptions, &footprints);
     let reloaded = in_parallel(objects.stacks_to_reload(), |(index, created)| {
-        let deploy =
-            StackDeploy { created_earlier: Arc::new(created), ..candidates[index].clone() };
+        let mut deploy = candidates[index].clone();
+        deploy.swarm.created_earlier = Arc::new(created);
         let (footprint, _) = load_footprint(&deploy, purpose_of(index), workspace);
         (index, footprint)
     });
 
     for (index, (deploy, neighbors)) in chosen.iter_mut().zip(relations.neighbors).enumerate() {
-        deploy.created_earlier = Arc::new(objects.created_before(index));
+        deploy.swarm.created_earlier = Arc::new(objects.created_before(index));
         // A Traefik proxy in one stack can route to the services of another.
         neighbors.set_routing(
             footprints.iter().map(|(other, footprint)| (*other, footprint.routing.clone())),
         );
-        deploy.neighbors = neighbors;
+        deploy.swarm.neighbors = neighbors;
     }
     footprints.extend(reloaded);
     Related { footprints, loaded, swarms: relations.swarms }
@@ -217,7 +217,7 @@ fn describe_candidates(
 
     let mut candidates = Vec::new();
     for ((home, deploy), mentions) in homes.into_iter().zip(deploys).zip(mentions) {
-        let deployed_at = match &deploy.from {
+        let deployed_at = match &deploy.source.from {
             Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
                 Some((path.clone(), *line))
             }
@@ -229,9 +229,9 @@ fn describe_candidates(
             // The ways in which scripts deploy the stack.
             routes: deploy.site().routes.to_vec(),
             may_share_network: mentions.networks && any_mentions_external,
-            evidence: deploy.evidence,
-            is_declared: deploy.is_in_complete_list,
-            is_for_development: deploy.node_signs.is_for_development,
+            evidence: deploy.source.evidence,
+            is_declared: deploy.source.is_in_complete_list,
+            is_for_development: deploy.source.node_signs.is_for_development,
             place: deployed_at,
         });
     }
@@ -298,23 +298,23 @@ impl StackDeploy {
     /// Returns what shows where the stack runs. The commands of a document are only examples.
     pub(crate) fn site(&self) -> DeploySite<'_> {
         DeploySite {
-            nodes: self.nodes.as_deref(),
-            routes: if self.script().is_some() { &self.routes } else { &[] },
-            is_for_development: self.node_signs.is_for_development,
+            nodes: self.swarm.nodes.as_deref(),
+            routes: if self.script().is_some() { &self.source.routes } else { &[] },
+            is_for_development: self.source.node_signs.is_for_development,
         }
     }
 }
 
 /// Returns the home of a deploy. With `is_live`, all deploys are compared with the same running swarm.
 fn home(deploy: &StackDeploy, is_live: bool) -> Home {
-    let files = deploy.files.iter().map(|it| absolute(it).unwrap_or_else(|_| it.clone()));
-    let nodes = if is_live { Some(PathBuf::new()) } else { deploy.nodes.clone() };
+    let files = deploy.source.files.iter().map(|it| absolute(it).unwrap_or_else(|_| it.clone()));
+    let nodes = if is_live { Some(PathBuf::new()) } else { deploy.swarm.nodes.clone() };
     Home {
-        name: deploy.name.clone().unwrap_or_default(),
-        by: deploy.script().map(|it| deploy.root.join(it)),
+        name: deploy.source.name.clone().unwrap_or_default(),
+        by: deploy.script().map(|it| deploy.source.root.join(it)),
         files: files.collect(),
         nodes,
-        is_named: deploy.is_named || deploy.has_disputed_port,
+        is_named: deploy.options.is_named || deploy.swarm.has_disputed_port,
     }
 }
 

@@ -61,7 +61,7 @@ impl DeployInputs {
         }
 
         if let (Some(SkippedInventory::Foreign(path)), None) =
-            (&self.deploy.skipped_nodes, &self.cluster)
+            (&self.deploy.swarm.skipped_nodes, &self.cluster)
         {
             let cause = "skipped as another tool's file";
             let remedy = Some("see `swarm-plan nodes check`");
@@ -73,13 +73,13 @@ impl DeployInputs {
     /// Adds the required ports if no firewall is described, although there is an inventory or the user asks for them.
     pub(super) fn add_unknown_firewalls(&self, gaps: &mut NotChecked) {
         let rule = &required_port_closed::RULE;
-        let levels = &self.deploy.levels;
+        let levels = &self.deploy.options.levels;
         let mut nodes = self.cluster.iter().flat_map(|it| &it.nodes);
         if levels.disables(rule) || nodes.any(|it| it.firewall.is_some()) {
             return;
         }
 
-        match &self.deploy.nodes {
+        match &self.deploy.swarm.nodes {
             Some(inventory) => {
                 gaps.add(GapKind::RequiredPorts, [self.shown_path(inventory.clone())]);
             }
@@ -90,7 +90,7 @@ impl DeployInputs {
 
     /// Adds the images that were not looked up, or whose lookup failed.
     fn add_unread_images(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
-        if self.deploy.images.is_none() {
+        if self.deploy.options.images.is_none() {
             let unread = stack.services.iter().filter(|it| stack.images.facts(it).is_none());
             let images = unread.filter_map(|it| it.image.as_ref());
             let written = images.filter_map(|image| {
@@ -125,7 +125,7 @@ impl DeployInputs {
         }
 
         // The settings name a program that edits the stack files before the deploy.
-        if let Some(program) = &self.deploy.rendering.rewritten_by {
+        if let Some(program) = &self.deploy.source.rendering.rewritten_by {
             let subject = format!("what {program} changes");
             let cause = "swarm-plan does not run it";
             let remedy = Some("check its result with -c");
@@ -179,7 +179,7 @@ impl DeployInputs {
         }
 
         // Listing a variable under `given` says that its value is not meant to be checked.
-        let listed = self.deploy.settings.iter().flat_map(|it| &it.settings.given);
+        let listed = self.deploy.options.settings.iter().flat_map(|it| &it.settings.given);
         let names = stack.unknown_uses().map(|it| &it.name);
         gaps.add(
             GapKind::Variables,
@@ -200,7 +200,7 @@ impl DeployInputs {
         // named by its key.
         let may_be_missing = |key: &str, name: &str| {
             let name = if name.is_empty() { key } else { name };
-            !self.deploy.created_earlier.contains(name)
+            !self.deploy.swarm.created_earlier.contains(name)
         };
 
         if self.existing.networks.is_none() {

@@ -15,7 +15,7 @@ impl DeployInputs {
     /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
     pub(crate) fn committed_variables(&self) -> Environment {
         let mut deploy = self.deploy.clone();
-        deploy.env_files.retain(|file| {
+        deploy.own_source().env_files.retain(|file| {
             let path = full_path(file);
             self.tree().is_tracked(&path) || is_in_index(&path)
         });
@@ -64,7 +64,7 @@ impl DeployInputs {
         let shell = variables::of_process();
         // The deploy is known to set the variable, but we have no value, as with `export TAG=$(git describe)`.
         let is_set_by_deploy = |name: &String| {
-            self.deploy.given.names.contains(name) && !self.environment.contains_key(name)
+            self.deploy.source.given.names.contains(name) && !self.environment.contains_key(name)
         };
         let is_set_outside = |name: &&String| shell.contains_key(*name) || is_set_by_deploy(name);
 
@@ -94,7 +94,8 @@ impl DeployInputs {
     /// Returns the keys of the services that take a variable from the shell, from `--env-file` or from the deploy.
     pub(crate) fn services_with_outside_values<'a>(&self, stack: &'a Stack) -> BTreeSet<&'a str> {
         let given = self.outside_values(stack);
-        let committed = (!self.deploy.env_files.is_empty()).then(|| self.committed_variables());
+        let committed =
+            (!self.deploy.source.env_files.is_empty()).then(|| self.committed_variables());
         let is_outside = |name: &String| {
             given.contains(name)
                 || committed.as_ref().is_some_and(|it| it.get(name) != self.environment.get(name))

@@ -80,7 +80,7 @@ impl Workspace {
 
     fn directory(&self, deploy: &StackDeploy) -> Result<PathBuf, InputError> {
         let Some(unsaved) = &self.editor else { return deploy.directory() };
-        let first = deploy.files.first().or(deploy.nodes.as_ref());
+        let first = deploy.source.files.first().or(deploy.swarm.nodes.as_ref());
         let parent = first.and_then(|it| it.parent()).filter(|it| it.is_absolute());
         Ok(parent.unwrap_or(unsaved).to_owned())
     }
@@ -102,25 +102,29 @@ impl StackDeploy {
     ///
     /// As [`StackDeploy::read`].
     pub(crate) fn read_for(
-        self,
+        mut self,
         cluster: &Cluster,
         workspace: &Workspace,
     ) -> Result<DeployInputs, InputError> {
-        let release = self.levels.docker(Some(cluster));
-        let levels = self.levels.with_docker(release);
-        let inputs = Self { nodes: None, live: None, levels, ..self }.read_from(workspace)?;
+        let release = self.options.levels.docker(Some(cluster));
+        self.options.levels = self.options.levels.with_docker(release);
+        self.swarm.nodes = None;
+        self.swarm.live = None;
+        let inputs = self.read_from(workspace)?;
         Ok(DeployInputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
     }
 
     /// Whether the name of the stack comes from a path, because no command, setting or option gives one.
     pub(crate) fn is_name_inferred(&self) -> bool {
-        self.name.is_none() || self.unknown.name || self.unknown.is_name_inferred
+        self.source.name.is_none()
+            || self.source.unknown.name
+            || self.source.unknown.is_name_inferred
     }
 
     /// The objects that exist in a swarm when this deploy starts.
     pub(super) fn existing_in(&self, cluster: Option<&Cluster>) -> Existing {
         let mut existing = cluster.map(Cluster::existing).unwrap_or_default();
-        self.created_earlier.add_to(&mut existing);
+        self.swarm.created_earlier.add_to(&mut existing);
         self.add_scripted_objects(&mut existing);
         if cluster.and_then(|it| it.running.as_ref()).is_some_and(|it| may_hide_objects(&it.name)) {
             existing.networks = None;
@@ -133,7 +137,7 @@ impl StackDeploy {
     /// Adds the objects that the deploy script creates first.
     fn add_scripted_objects(&self, existing: &mut Existing) {
         let mut created = CreatedObjects::default();
-        for (object, name) in &self.method.created_objects {
+        for (object, name) in &self.source.method.created_objects {
             // `docker secret create "$name"` might create any secret, so we no longer know which ones exist.
             let is_unknown = name.chars().all(|it| it == '*');
             match object {
@@ -156,7 +160,7 @@ impl StackDeploy {
     /// If a stack file, an env file or the inventory cannot be read. An editor skips such files instead.
     pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<DeployInputs, InputError> {
         let working_dir = workspace.directory(&self)?;
-        let name = self.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
+        let name = self.source.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
         let (environment, unread_env_lines) = variables::of_deploy(&self, &name, workspace)?;
 
         let mut sources = Sources::default();
@@ -165,7 +169,7 @@ impl StackDeploy {
         // Text such as `{{ tag }}` or `__TAG__` is replaced before Docker sees it, so it is recorded as unknown.
         // A file's name, the settings or Jinja statements can show that the file has such placeholders.
         let environment = variables::with_templates(environment, &sources);
-        let environment = variables::with_rendering(environment, &self.rendering, &sources);
+        let environment = variables::with_rendering(environment, &self.source.rendering, &sources);
         let environment = variables::with_jinja(environment, &self, &sources);
 
         let nodes = self.read_nodes(workspace, &mut sources)?;
@@ -173,7 +177,7 @@ impl StackDeploy {
             nodes.map(|nodes| (Arc::clone(&nodes.cluster), nodes.problems.clone())).unzip();
         // The networks, secrets and configs that exist when the deploy starts.
         let existing = self.existing_in(cluster.as_deref());
-        let docker_version = self.levels.docker(cluster.as_deref());
+        let docker_version = self.options.levels.docker(cluster.as_deref());
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
 
@@ -202,8 +206,8 @@ impl StackDeploy {
         sources: &mut Sources,
     ) -> Result<Vec<SourceId>, InputError> {
         let mut files = Vec::new();
-        for path in &self.files {
-            let text = match &self.exported {
+        for path in &self.source.files {
+            let text = match &self.source.exported {
                 Some(text) => Some(text.to_string()),
                 None => workspace.text(path, &*workspace.files)?,
             };
@@ -221,12 +225,12 @@ impl StackDeploy {
         workspace: &Workspace,
         sources: &mut Sources,
     ) -> Result<Option<Arc<ParsedNodes>>, InputError> {
-        if let Some(swarm) = self.live.clone() {
+        if let Some(swarm) = self.swarm.live.clone() {
             self.read_shared_paths(workspace);
             return Ok(Some(swarm.nodes(sources)));
         }
 
-        let Some(path) = &self.nodes else { return Ok(None) };
+        let Some(path) = &self.swarm.nodes else { return Ok(None) };
         let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
         let source = sources.add(path.display().to_string(), text);
         let nodes = self.parse_nodes(source, &sources.get(source).text, workspace);
@@ -244,13 +248,13 @@ impl StackDeploy {
         text: &str,
         workspace: &Workspace,
     ) -> Arc<ParsedNodes> {
-        let name = self.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
+        let name = self.swarm.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
         let nodes = workspace.memory.nodes(&name, source, text, || {
             let mut shared_paths = SharedPaths::default();
             let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
             ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }
         });
-        self.shared_paths.extend(&nodes.shared_paths);
+        self.swarm.shared_paths.extend(&nodes.shared_paths);
         nodes
     }
 
@@ -258,7 +262,8 @@ impl StackDeploy {
     /// not know them. An inventory that cannot be read has none.
     pub(crate) fn read_shared_paths(&mut self, workspace: &Workspace) {
         // A stream can be read only once.
-        let file = self.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
+        let file =
+            self.swarm.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
         let Some(file) = file else { return };
         match read_from(file, &*workspace.inventories) {
             Ok(text) => _ = self.parse_nodes(SourceId::default(), &text, workspace),

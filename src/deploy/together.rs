@@ -21,12 +21,12 @@ use crate::repository::disk::is_handed_over;
 impl StackDeploy {
     /// Whether its files can be read more than once, unlike a pipe.
     pub(crate) fn is_repeatable(&self) -> bool {
-        !self.files.iter().any(|it| is_stdin(it) || is_handed_over(it))
+        !self.source.files.iter().any(|it| is_stdin(it) || is_handed_over(it))
     }
 
     /// Whether the inventory comes from standard input or a shell's `<(…)`.
     pub(super) fn has_piped_inventory(&self) -> bool {
-        self.nodes.as_ref().is_some_and(|path| is_stdin(path) || is_handed_over(path))
+        self.swarm.nodes.as_ref().is_some_and(|path| is_stdin(path) || is_handed_over(path))
     }
 
     /// Returns the entry of the stack in a swarm. `strongest` is the strongest evidence of the repository.
@@ -35,8 +35,8 @@ impl StackDeploy {
         member: impl Into<Arc<SwarmMember>>,
         strongest: DeployEvidence,
     ) -> SwarmEntry {
-        let run = self.script().and(self.routes.first()).map(|it| it.run.clone());
-        SwarmEntry { member: member.into(), is_weak: self.evidence < strongest, run }
+        let run = self.script().and(self.source.routes.first()).map(|it| it.run.clone());
+        SwarmEntry { member: member.into(), is_weak: self.source.evidence < strongest, run }
     }
 
     /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
@@ -105,19 +105,15 @@ pub(super) fn join_swarm(
         return no_places();
     }
     // With `-c experiment.yml`, nothing says that the repository's stacks run on the same nodes as that file.
-    if chosen.is_unrelated_to_repository {
+    if chosen.options.is_unrelated_to_repository {
         return no_places();
     }
 
     // A deploy without stack files reads only the nodes. The stack's own check reports it if that fails.
-    let nodes_only = StackDeploy {
-        nodes: chosen.nodes.clone(),
-        live: chosen.live.clone(),
-        ..StackDeploy::default()
-    };
+    let nodes_only = StackDeploy::of_nodes(chosen.swarm.nodes.clone(), chosen.swarm.live.clone());
     let Ok(mut node_inputs) = nodes_only.read_from(workspace) else { return no_places() };
     let Some(cluster) = node_inputs.cluster.take() else { return no_places() };
-    let includes_running_stacks = match Inventory::new(Some(&cluster), chosen.node_signs) {
+    let includes_running_stacks = match Inventory::new(Some(&cluster), chosen.source.node_signs) {
         // The running swarm, or a snapshot of it.
         Inventory::Live(_) => true,
         Inventory::Given(_) => false,
@@ -127,8 +123,11 @@ pub(super) fn join_swarm(
 
     // The inventory file lists the directories that all nodes mount, such as `/mnt/nfs`. With `--live`, `node_inputs`
     // comes from the swarm instead, and `chosen` already has that list.
-    let shared_paths =
-        if chosen.live.is_some() { &chosen.shared_paths } else { &node_inputs.deploy.shared_paths };
+    let shared_paths = if chosen.swarm.live.is_some() {
+        &chosen.swarm.shared_paths
+    } else {
+        &node_inputs.deploy.swarm.shared_paths
+    };
 
     // If the cluster shows what really runs, the files of the stacks that were not chosen are not needed.
     let joining = deploys
@@ -142,7 +141,8 @@ pub(super) fn join_swarm(
         if let Some(member) = loaded_member(index) {
             return deploy.entry(member, strongest_evidence);
         }
-        let deploy = StackDeploy { shared_paths: shared_paths.clone(), ..deploy.clone() };
+        let mut deploy = deploy.clone();
+        deploy.swarm.shared_paths.clone_from(shared_paths);
         // An unreadable stack joins without services.
         let member = deploy.member(&cluster, nodes_are_assumed, workspace).unwrap_or_default();
         deploy.entry(member, strongest_evidence)
@@ -169,7 +169,7 @@ pub(crate) fn assumed_nodes<'a>(
             .inspect_err(|error| error.log("the assumed nodes ignore a stack"))
             .ok()?;
         let (_, stack) = workspace.memory.load(&inputs);
-        Some((stack, it.node_signs))
+        Some((stack, it.source.node_signs))
     };
     let stacks: Vec<_> = in_parallel(deploys, load).into_iter().flatten().collect();
     assume(stacks.iter().map(|(stack, signs)| (stack, *signs)))

@@ -42,7 +42,8 @@ pub(super) fn of_deploy(
     workspace: &Workspace,
 ) -> Result<(Environment, Vec<UnreadFilePart>), InputError> {
     let mut unread_lines = Vec::new();
-    let mut environment = merge_variables(&deploy.sourced, deploy, workspace, &mut unread_lines)?;
+    let mut environment =
+        merge_variables(&deploy.source.sourced, deploy, workspace, &mut unread_lines)?;
 
     // A shell misreads some lines: `PASSWORD=ab;cd` sets only `ab`. Such a fragment can be too short to be
     // recognized and masked in reports, so the variable is dropped.
@@ -53,34 +54,35 @@ pub(super) fn of_deploy(
 
     // Without a deploy command, we only guess that the `.env` next to the stack is sourced. The variables that
     // would be unset without it are marked as assumed.
-    let has_no_deploy_command = deploy.from == Some(Origin::Look);
+    let has_no_deploy_command = deploy.source.from == Some(Origin::Look);
     if has_no_deploy_command
-        && !deploy.sourced.is_empty()
-        && !deploy.method.is_rendered_by_compose()
+        && !deploy.source.sourced.is_empty()
+        && !deploy.source.method.is_rendered_by_compose()
     {
         let certain_variables = merge_variables(&[], deploy, workspace, &mut Vec::new())?;
         environment = environment.assuming_more_than(&certain_variables);
     }
 
     // Variables such as CI secrets have no value here, but must not be reported as unset.
-    let set_at_deploy_time = deploy.given.clone();
+    let set_at_deploy_time = deploy.source.given.clone();
     let environment = environment.with_unknown(unknown_inputs(deploy)).with(set_at_deploy_time);
     // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
-    let environment = deploy.method.environment(misread, environment, &deploy.root, stack_name);
+    let environment =
+        deploy.source.method.environment(misread, environment, &deploy.source.root, stack_name);
     Ok((environment, unread_lines))
 }
 
 /// Returns what is unknown about the inputs of a deploy, including the name of its stack.
 fn unknown_inputs(deploy: &StackDeploy) -> Unknown {
     // In strict mode, nothing is unknown: a variable or file that is absent here is absent in the deploy too.
-    let mut unknown = if deploy.strict {
+    let mut unknown = if deploy.options.strict {
         Unknown { is_strict: true, ..Unknown::default() }
     } else {
-        deploy.unknown.clone()
+        deploy.source.unknown.clone()
     };
     // In both modes, rules need to know whether the stack's name was stated or derived from a path.
-    let is_name_guessed = deploy.unknown.name;
-    unknown.is_named = deploy.name.is_some() && !is_name_guessed;
+    let is_name_guessed = deploy.source.unknown.name;
+    unknown.is_named = deploy.source.name.is_some() && !is_name_guessed;
     unknown.is_name_inferred = deploy.is_name_inferred();
     unknown
 }
@@ -142,7 +144,7 @@ pub(super) fn with_jinja(
     deploy: &StackDeploy,
     files: &Sources,
 ) -> Environment {
-    let is_listed_in_settings = matches!(deploy.from, Some(Origin::Settings { .. }));
+    let is_listed_in_settings = matches!(deploy.source.from, Some(Origin::Settings { .. }));
     for (id, file) in files.all() {
         // Statements include comments and whole `{% else %}` branches, which cannot be read as YAML either.
         let mut statements = jinja::unread_parts(&file.text);
@@ -178,9 +180,9 @@ fn misread_files(
     environment: &Environment,
     disk: &dyn Files,
 ) -> Vec<MisreadFile> {
-    let is_relative = deploy.files.first().is_some_and(|it| it.is_relative());
-    MisreadFile::among(&deploy.method.loaded, environment, |file| {
-        let path = deploy.root.join(file);
+    let is_relative = deploy.source.files.first().is_some_and(|it| it.is_relative());
+    MisreadFile::among(&deploy.source.method.loaded, environment, |file| {
+        let path = deploy.source.root.join(file);
         let bytes = bytes(&path, disk)
             .inspect_err(|error| error.log("the lines of an env file are not checked"))
             .ok()?;
@@ -237,7 +239,7 @@ impl DeployInputs {
         let text = script_text(path, self.tree())
             .inspect_err(|error| error.log("values are not traced to an env file"))
             .unwrap_or_default();
-        let is_of_compose = self.deploy.method.is_rendered_by_compose();
+        let is_of_compose = self.deploy.source.method.is_rendered_by_compose();
         let parsed =
             if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
         let values = parsed.values(|name, earlier| earlier.or(self.environment.get(name)).cloned());
@@ -266,15 +268,15 @@ impl VariableOrigins for DeployInputs {
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
         let deploy = &self.deploy;
         let mut locations = BTreeMap::new();
-        for path in ignored_env_files(deploy, self.tree()).iter().chain(&deploy.sourced) {
+        for path in ignored_env_files(deploy, self.tree()).iter().chain(&deploy.source.sourced) {
             locations.extend(self.assignments_in(path));
         }
-        for file in &deploy.method.loaded.files {
-            let assignments = self.assignments_in(&deploy.root.join(&file.path)).into_iter();
+        for file in &deploy.source.method.loaded.files {
+            let assignments = self.assignments_in(&deploy.source.root.join(&file.path)).into_iter();
             locations.extend(assignments.filter(|(name, _)| comes_from(file, name, deploy)));
         }
-        locations.retain(|name, _| !deploy.method.variables.contains_key(name));
-        for path in &deploy.env_files {
+        locations.retain(|name, _| !deploy.source.method.variables.contains_key(name));
+        for path in &deploy.source.env_files {
             locations.extend(self.assignments_in(path));
         }
         locations
@@ -305,7 +307,7 @@ fn merge_variables(
 ) -> Result<Environment, InputError> {
     let git_ignored = ignored_env_files(deploy, &*workspace.files);
     // Without env files, only sources 3 and 5 remain, and `DeployMethod::environment` adds source 3 later.
-    if sourced.is_empty() && deploy.env_files.is_empty() && git_ignored.is_empty() {
+    if sourced.is_empty() && deploy.source.env_files.is_empty() && git_ignored.is_empty() {
         return Ok(workspace.variables.clone());
     }
 
@@ -320,8 +322,8 @@ fn merge_variables(
         reader.read_sourced(path, unread_lines)?;
     }
     reader.add_script_env_files(unread_lines);
-    reader.variables.extend(deploy.method.variables.clone());
-    for path in &deploy.env_files {
+    reader.variables.extend(deploy.source.method.variables.clone());
+    for path in &deploy.source.env_files {
         reader.read_named(path, unread_lines)?;
     }
 
@@ -333,12 +335,14 @@ fn merge_variables(
 /// Returns the Git-ignored env files that the deploy loads, if this machine's copies are the real ones. That is assumed
 /// when comparing with a running swarm and in strict mode. Otherwise their values stay unknown.
 fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
-    if deploy.live.is_none() && !deploy.strict {
+    if deploy.swarm.live.is_none() && !deploy.options.strict {
         return Vec::new();
     }
 
-    let of_compose = deploy.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
-    let absent = of_compose.chain(&deploy.method.absent_env_files).map(|it| deploy.root.join(it));
+    let of_compose = deploy.source.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
+    let absent = of_compose
+        .chain(&deploy.source.method.absent_env_files)
+        .map(|it| deploy.source.root.join(it));
     let is_readable = |path: &Path| {
         text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
     };
@@ -348,7 +352,13 @@ fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
 /// Returns the ways in which the scripts of a deploy load a file.
 fn loadings<'d>(deploy: &'d StackDeploy, path: &Path) -> impl Iterator<Item = &'d LoadedFile> {
     let absolute = disk::clean(&disk::absolute(path).unwrap_or_default());
-    deploy.method.loaded.files.iter().filter(move |it| deploy.root.join(&it.path) == absolute)
+    deploy
+        .source
+        .method
+        .loaded
+        .files
+        .iter()
+        .filter(move |it| deploy.source.root.join(&it.path) == absolute)
 }
 
 /// Reads the env files of a deploy in order.
@@ -382,8 +392,8 @@ impl Reader<'_> {
         given_up: &mut Vec<UnreadFilePart>,
     ) -> Result<(), InputError> {
         let deploy = self.deploy;
-        let is_loaded =
-            deploy.sourced.iter().any(|it| it == path) && loadings(deploy, path).next().is_some();
+        let is_loaded = deploy.source.sourced.iter().any(|it| it == path)
+            && loadings(deploy, path).next().is_some();
         if !is_loaded {
             return self.read(path, self.workspace.editor.is_some().then_some(given_up));
         }
@@ -391,7 +401,7 @@ impl Reader<'_> {
         // The script decides how its file is read. Naming the file only fills in what is left unknown.
         let mut known = self.variables.clone();
         self.read(path, Some(&mut Vec::new()))?;
-        self.variables.retain(|name, _| deploy.given.names.contains(name));
+        self.variables.retain(|name, _| deploy.source.given.names.contains(name));
         self.variables.append(&mut known);
         Ok(())
     }
@@ -416,7 +426,7 @@ impl Reader<'_> {
         };
 
         // In `docker compose config | docker stack deploy -c -`, Compose reads the file, with its own syntax.
-        let is_read_by_compose = deploy.method.is_rendered_by_compose();
+        let is_read_by_compose = deploy.source.method.is_rendered_by_compose();
         let file =
             if is_read_by_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
         let unparsed_lines = &file.given_up;
@@ -451,7 +461,7 @@ impl Reader<'_> {
 
     /// Returns the value of a variable that an env file refers to. `earlier` is the one from that file itself.
     fn value_of(&self, name: &str, earlier: Option<&String>) -> Option<String> {
-        let method = &self.deploy.method;
+        let method = &self.deploy.source.method;
         let known = self
             .workspace
             .variables
@@ -473,8 +483,8 @@ impl Reader<'_> {
         self.evaluate_script_assignments();
 
         let deploy = self.deploy;
-        for file in &deploy.method.loaded.files {
-            let path = deploy.root.join(&file.path);
+        for file in &deploy.source.method.loaded.files {
+            let path = deploy.source.root.join(&file.path);
             let mut note_line = |line, reason| {
                 unread_lines.push(UnreadFilePart {
                     path: shown(&relative(path.clone())),
@@ -519,7 +529,7 @@ impl Reader<'_> {
         let deploy = self.deploy;
         let mut plain = Vec::new();
         let mut with_references = Vec::new();
-        for (name, (_file, value)) in &deploy.method.loaded.values {
+        for (name, (_file, value)) in &deploy.source.method.loaded.values {
             match value.value() {
                 Some(text) => plain.push((name.clone(), text)),
                 None => with_references.push((name, value)),
@@ -528,7 +538,7 @@ impl Reader<'_> {
 
         let unresolved = self.add_resolvable(with_references);
         // If the deploy has no variables that we cannot see, the remaining references are unset.
-        let are_all_variables_known = !deploy.unknown.variables;
+        let are_all_variables_known = !deploy.source.unknown.variables;
         if are_all_variables_known {
             self.add_with_unset_references(unresolved);
         }
@@ -564,7 +574,7 @@ impl Reader<'_> {
         let shell_or_empty =
             |referenced: &str| Some(shell.get(referenced).cloned().unwrap_or_default());
         for (name, value) in assignments {
-            let is_known_only_at_deploy_time = self.deploy.given.holds(name);
+            let is_known_only_at_deploy_time = self.deploy.source.given.holds(name);
             if !is_known_only_at_deploy_time
                 && let Some(text) = value.with(&shell_or_empty).and_then(|filled| filled.value())
             {
@@ -579,7 +589,7 @@ impl Reader<'_> {
             return None;
         }
         let text = script_text(path, &*self.workspace.files).ok()?;
-        if !text.contains('\r') || !disk::is_stored_with_cr(&self.deploy.root, &file.path) {
+        if !text.contains('\r') || !disk::is_stored_with_cr(&self.deploy.source.root, &file.path) {
             return None;
         }
 
@@ -598,7 +608,7 @@ impl Reader<'_> {
 
 /// Whether a deploy gets the value of a `variable` from this file.
 fn comes_from(file: &LoadedFile, variable: &str, deploy: &StackDeploy) -> bool {
-    deploy.method.loaded.values.get(variable).is_some_and(|(path, _)| *path == file.path)
+    deploy.source.method.loaded.values.get(variable).is_some_and(|(path, _)| *path == file.path)
 }
 
 /// If a sourced file starts with a byte order mark, returns the variables of its first line. A shell takes that line

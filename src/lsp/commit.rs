@@ -142,7 +142,7 @@ impl Commit {
                 today.keys.iter().cloned().zip(self.earlier.pair_again(&deploys)).collect();
         }
 
-        let mut new = StackDeploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
+        let mut new = snapshot.deploy.clone().with_name(snapshot.name.clone());
         let old = self.earlier.version(self.pairs.get(key).copied().flatten(), &mut new, true)?;
         Ok((self.earlier.texts(), old))
     }
@@ -154,7 +154,7 @@ fn repository(snapshot: &CheckSnapshot) -> Option<PathBuf> {
     if has_saved_swarm || snapshot.files.is_empty() {
         return None;
     }
-    let folders = [&snapshot.deploy.root, &snapshot.working_dir].into_iter();
+    let folders = [&snapshot.deploy.source.root, &snapshot.working_dir].into_iter();
     folders.map(|it| root_of(it, &Disk)).find(|it| it.is_absolute() && is_repository(it, &Disk))
 }
 

@@ -81,7 +81,7 @@ impl StacksAroundFile {
     /// Returns the files of the stacks with this name.
     pub(super) fn files_of(&self, stack: &str) -> Vec<PathBuf> {
         let named = self.own.iter().chain(&self.around).filter(|it| it.stack_name() == stack);
-        named.flat_map(|it| it.files.iter().cloned()).collect()
+        named.flat_map(|it| it.source.files.iter().cloned()).collect()
     }
 
     /// Prepares the stacks that include the file, or else those around it with this `name`, and collects what `read`
@@ -128,7 +128,8 @@ impl StacksAroundFile {
 
 fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
     let name = StackName(other.stack_name());
-    !deploy.site().is_apart_from(other.site()) && deploy.neighbors.stacks(name).next().is_some()
+    !deploy.site().is_apart_from(other.site())
+        && deploy.swarm.neighbors.stacks(name).next().is_some()
 }
 
 /// Returns each host that a stack calls, with its place in a file and the services that it leads to.

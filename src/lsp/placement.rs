@@ -43,7 +43,8 @@ pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
 
     // Without an inventory, the stack itself suggests the nodes.
     let assumed = inputs.cluster.is_none().then(|| {
-        let nodes = assume([(&snapshot.analysis.stack, inputs.deploy.node_signs)].into_iter());
+        let nodes =
+            assume([(&snapshot.analysis.stack, inputs.deploy.source.node_signs)].into_iter());
         let (cluster, _) = inventory::read(SourceId::default(), &nodes.inventory());
         cluster
     });

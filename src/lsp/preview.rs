@@ -118,7 +118,7 @@ fn compare_with_baseline(
         (Some(RunningSwarm { cluster, services }), _) => {
             let mut live = snapshot.with_cluster(cluster.clone());
             let swarm = SwarmSelection { is_read: true, ..SwarmSelection::default() };
-            live.deploy.method.swarm = Some(swarm.into());
+            live.deploy.swarm.selection = Some(swarm.into());
             compare_with(snapshot, &live, services, "the running swarm")
         }
         (None, SinceLastCommit::Same) => {

@@ -9,8 +9,8 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::analysis::settings::Mistake;
-use crate::deploy::ParseCache;
 use crate::deploy::report::Baseline;
+use crate::deploy::{DeploySource, ParseCache, RunOptions};
 use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::lsp::commit::{LastCommits, OldStates};
 use crate::lsp::convert::clean;
@@ -179,7 +179,7 @@ impl ProjectCache {
 
     /// Returns the baseline of a deploy, if it has one. One that cannot be read accepts nothing.
     pub(super) fn baselines(&self, deploy: &StackDeploy, files: &EditorFiles) -> Arc<[Baseline]> {
-        let Some(path) = deploy.baseline.clone() else { return Arc::default() };
+        let Some(path) = deploy.options.baseline.clone() else { return Arc::default() };
         let read =
             || Baseline::all(None, std::slice::from_ref(deploy), files).unwrap_or_default().into();
         Arc::clone(lock(&self.current.baselines).entry(path).or_insert_with(read))
@@ -331,14 +331,11 @@ impl ProjectCache {
             DocumentRole::Stack => self.stacks_of(path, files),
             DocumentRole::Inventory => {
                 // Check the inventory by itself, and with each stack that uses it.
-                let StackDeploy { levels, settings, baseline, .. } = self.alone(path, files).deploy;
-                let nodes = Some(path.clone());
+                let RunOptions { levels, settings, baseline, .. } =
+                    self.alone(path, files).deploy.options;
                 let job = CheckJob::of(StackDeploy {
-                    settings,
-                    baseline,
-                    levels,
-                    nodes,
-                    ..StackDeploy::default()
+                    options: RunOptions { settings, levels, baseline, ..RunOptions::default() },
+                    ..StackDeploy::of_nodes(Some(path.clone()), None)
                 });
 
                 let stacks = self.all(path, files);
@@ -367,7 +364,7 @@ impl ProjectCache {
                 continue;
             };
             let (root, _) = self.root(&self.folder_of(file), files);
-            if root == job.deploy.root {
+            if root == job.deploy.source.root {
                 jobs.push(job);
             } else {
                 jobs.extend(self.stacks_with(file, files));
@@ -402,8 +399,8 @@ impl ProjectCache {
         let mut deploy =
             StackDeploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
 
-        deploy.nodes = self.named_nodes(&first);
-        if deploy.nodes.is_none() {
+        deploy.swarm.nodes = self.named_nodes(&first);
+        if deploy.swarm.nodes.is_none() {
             deploy.find_nodes(
                 &self.folder_of(&first),
                 &mut lock(&found.inventories),
@@ -428,14 +425,14 @@ impl ProjectCache {
 
 impl CheckJob {
     fn of(deploy: StackDeploy) -> Self {
-        let StackDeploy { files, name, nodes, id, .. } = &deploy;
+        let DeploySource { files, name, id, .. } = &*deploy.source;
         let key = CheckJobKey {
             files: files.clone(),
             name: name.clone(),
-            nodes: nodes.clone(),
+            nodes: deploy.swarm.nodes.clone(),
             id: id.clone(),
         };
-        Self { key, settings: deploy.settings.as_ref().map(|it| it.path.clone()), deploy }
+        Self { key, settings: deploy.options.settings.as_ref().map(|it| it.path.clone()), deploy }
     }
 }
 

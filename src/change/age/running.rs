@@ -205,6 +205,6 @@ fn analyze_export(state: Running, inputs: &DeployInputs) -> AnalyzedDeploy {
         inventory: &[],
         ..inputs.request()
     };
-    let context = DeployContext::plain(request, &inputs.deploy.neighbors);
+    let context = DeployContext::plain(request, &inputs.deploy.swarm.neighbors);
     analysis::findings_of(vec![(&mut sources, context)]).pop().unwrap_or_default()
 }

@@ -81,14 +81,14 @@ impl ChangeBase {
         // Rules are skipped by turning them off in a stack's levels. That must be undone, because the search of the
         // history uses the configured levels to decide whether the base passed CI.
         let configured_levels: Vec<_> =
-            self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
+            self.stacks.chosen.iter().map(|it| it.options.levels.clone()).collect();
 
         // With a baseline, all rules have to run. Otherwise its entries for the skipped rules would look unused, and
         // could accept similar findings elsewhere as having moved.
         if self.stacks.baselines.is_empty() {
             for (&index, rules) in wanted {
                 if !fully_checked.contains(&index) {
-                    self.stacks.chosen[index].levels.run_only(rules.clone());
+                    self.stacks.chosen[index].options.levels.run_only(rules.clone());
                 }
             }
         }
@@ -99,7 +99,7 @@ impl ChangeBase {
         let earlier = self.stacks.report(needs_check, for_comparison);
 
         for (old, levels) in self.stacks.chosen.iter_mut().zip(configured_levels) {
-            old.levels = levels;
+            old.options.levels = levels;
         }
         earlier
     }
@@ -153,8 +153,8 @@ impl ChangeBase {
             let Some(index) = self.predecessors[stack.index].index() else { continue };
             let old = &mut self.stacks.chosen[index];
             let new = &today.chosen[stack.index];
-            old.lookups.clone_from(&new.lookups);
-            old.images = new.images;
+            old.options.lookups.clone_from(&new.options.lookups);
+            old.options.images = new.options.images;
         }
     }
 

@@ -9,7 +9,7 @@ use swarm_plan_core::source::Files;
 use crate::change::earlier::EarlierProject;
 use crate::change::read::OrLog;
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::{DeployInputs, StackDeploy, full_path};
+use crate::deploy::{DeployInputs, RunOptions, StackDeploy, full_path};
 use crate::repository::disk::revision::Revision;
 
 /// The commits of one repository that have been opened so far.
@@ -61,11 +61,11 @@ impl OpenCommits {
         };
 
         // Discovery does not see our command line, such as `--prune` or `--env-file prod.env`.
-        deploy.requested_flags = later.deploy.requested_flags;
+        deploy.options.requested_flags = later.deploy.options.requested_flags;
         let is_in_commit = |path: &Path| commit.tree.size(path).is_ok();
-        for path in later.deploy.env_files.iter().map(|it| full_path(it)) {
-            if !deploy.env_files.contains(&path) && is_in_commit(&path) {
-                deploy.env_files.push(path);
+        for path in later.deploy.source.env_files.iter().map(|it| full_path(it)) {
+            if !deploy.source.env_files.contains(&path) && is_in_commit(&path) {
+                deploy = deploy.with_env_files(&[path]);
             }
         }
 
@@ -94,24 +94,28 @@ impl OpenCommits {
 impl OpenCommit {
     /// Counts the stack files of a deploy that this commit does not have.
     pub(super) fn missing_stack_files(&self, deploy: &StackDeploy) -> usize {
-        deploy.files.iter().filter(|it| self.tree.size(&full_path(it)).is_err()).count()
+        deploy.source.files.iter().filter(|it| self.tree.size(&full_path(it)).is_err()).count()
     }
 }
 
 /// Makes a deploy the old side of a `later` one. It keeps its own rule levels, which decided whether it passed CI.
 pub(super) fn comparable(deploy: StackDeploy, later: &DeployInputs) -> StackDeploy {
-    StackDeploy { levels: deploy.levels.clone(), ..deploy.before(&later.deploy, &later.name) }
+    let levels = deploy.options.levels.clone();
+    let old = deploy.before(&later.deploy, &later.name);
+    StackDeploy { options: RunOptions { levels, ..old.options }, ..old }
 }
 
 /// Returns the absolute paths of the files from which discovery learns how a stack is deployed and checked.
 pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
-    let of_runs = deploy.routes.iter().flat_map(|it| deploy.script_reads.of_run(&it.run));
-    let of_scripts = of_runs.chain(deploy.script()).chain(deploy.method.values_file.as_deref());
-    let others = deploy.sourced.iter().cloned().chain(deploy.configuration_files());
+    let of_runs =
+        deploy.source.routes.iter().flat_map(|it| deploy.source.script_reads.of_run(&it.run));
+    let of_scripts =
+        of_runs.chain(deploy.script()).chain(deploy.source.method.values_file.as_deref());
+    let others = deploy.source.sourced.iter().cloned().chain(deploy.configuration_files());
 
-    let mut files: BTreeSet<_> = of_scripts.map(|it| deploy.root.join(it)).collect();
+    let mut files: BTreeSet<_> = of_scripts.map(|it| deploy.source.root.join(it)).collect();
     files.extend(others.map(|it| full_path(&it)));
-    for stack_file in &deploy.files {
+    for stack_file in &deploy.source.files {
         files.remove(&full_path(stack_file));
     }
     files

@@ -60,7 +60,7 @@ impl SearchedRepository {
 
 /// Returns the settings file of a deploy if discovery would not find it, as with `--settings ci/production.toml`.
 fn named_settings(deploy: &StackDeploy, directory: &Path) -> Option<PathBuf> {
-    let file = deploy.settings.as_ref()?;
+    let file = deploy.options.settings.as_ref()?;
     let is_found = file.path.ends_with("swarm-plan.toml") && directory.starts_with(&file.folder);
     (!is_found).then(|| file.path.clone())
 }
@@ -86,7 +86,7 @@ impl RecentVersions {
     pub(super) fn of(deploy: &StackDeploy) -> Option<Self> {
         // Standard input and `<(envsubst < stack.yml)` can be read only once.
         let is_from_pipe = !deploy.is_repeatable();
-        let is_from_running_swarm = deploy.exported.is_some();
+        let is_from_running_swarm = deploy.source.exported.is_some();
         if is_from_pipe || is_from_running_swarm {
             return None;
         }
@@ -95,7 +95,7 @@ impl RecentVersions {
         // Every commit would seem to have today's content of an ignored file, or of one outside the repository.
         let is_outside_git =
             |it: &PathBuf| !it.starts_with(&repository.commits.root) || Disk.is_ignored(it);
-        if deploy.files.iter().any(|it| is_outside_git(&full_path(it))) {
+        if deploy.source.files.iter().any(|it| is_outside_git(&full_path(it))) {
             return None;
         }
 
@@ -158,12 +158,14 @@ impl RecentVersions {
     fn follow_renames(&mut self) {
         let Some(commit) = self.last_read_commit.take() else { return };
         let renamed = commit.tree.renamed_files();
-        for path in &mut self.last_read.deploy.files {
+        let mut files = self.last_read.deploy.source.files.clone();
+        for path in &mut files {
             if let Some(earlier) = renamed.get(&full_path(path)) {
                 path.clone_from(earlier);
                 self.is_listed &= !self.files.insert(earlier.clone());
             }
         }
+        self.last_read.deploy = self.last_read.deploy.clone().with_files(files);
     }
 
     /// Reads the stack as a commit deploys it, with its own scripts, variables and settings.
@@ -210,22 +212,19 @@ impl Iterator for RecentVersions {
 /// Makes variables unknown in commits that do not set them, if today's deploy does or might.
 fn distrust_defaults(today: &mut LoadedStack) {
     let deploy = &mut today.inputs.deploy;
-    let has_unread_env_file = !deploy.method.absent_env_files.is_empty()
-        || deploy.method.pipeline.as_ref().is_some_and(|it| !it.absent_env_files.is_empty());
+    let has_unread_env_file = !deploy.source.method.absent_env_files.is_empty()
+        || deploy.source.method.pipeline.as_ref().is_some_and(|it| !it.absent_env_files.is_empty());
 
     let variables = today.stack.variables.iter().filter(|it| it.is_set || has_unread_env_file);
-    deploy.given.names.extend(variables.map(|it| it.name.clone()));
+    let mut given = deploy.source.given.clone();
+    given.names.extend(variables.map(|it| it.name.clone()));
+    *deploy = deploy.clone().with_given(given);
 }
 
 /// Loads a deploy without today's shell and the env files that Git does not store, which say nothing about the values
 /// of an earlier deploy.
 fn read_committed_values(deploy: &StackDeploy, tree: SharedFileSource) -> Option<LoadedStack> {
-    let is_stored = |path: &Path| tree.is_tracked(path) && !tree.is_ignored(path);
-    let mut old = deploy.without_nodes().with_unknown_variables();
-    old.env_files.retain(|it| is_stored(&full_path(it)));
-    old.sourced.retain(|it| is_stored(&full_path(it)));
-    let values = &mut Arc::make_mut(&mut old.method.loaded).values;
-    values.retain(|_, (file, _)| is_stored(&deploy.root.join(&*file)));
+    let old = deploy.without_nodes().with_unknown_variables().with_committed_values(&*tree);
 
     let workspace = Workspace { variables: Environment::default(), ..Workspace::of(tree) };
     LoadedStack::read(old, &workspace)

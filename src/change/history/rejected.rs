@@ -268,7 +268,7 @@ impl VersionTimeline<'_> {
     fn reportable_state(&self, index: usize, new: &DeployInputs) -> Option<OldState> {
         let old = &self.versions[index].loaded.inputs;
         let mut deploy = old.deploy.clone().before(&new.deploy, &new.name);
-        deploy.lookups = new.deploy.lookups.clone();
+        deploy.options.lookups = new.deploy.options.lookups.clone();
 
         let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));
         let name = format!("{:.8}", self.last_commit_with(index));

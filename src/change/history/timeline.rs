@@ -145,16 +145,11 @@ pub(super) struct StackVersion {
 
 impl StackVersion {
     fn read(
-        mut deploy: StackDeploy,
+        deploy: StackDeploy,
         files: SharedFileSource,
         age: usize,
         depth: PreparationDepth,
     ) -> Option<Self> {
-        // The files and services that today's change touches say nothing about an earlier pair of versions.
-        deploy.edit_change_context(|context| {
-            context.reach = None;
-            context.departed.clear();
-        });
         let loaded = LoadedStack::read(deploy, &Workspace::of(files))
             .or_log("the search of the history stops")?;
         let state = OldState::revision(loaded.clone(), "", depth);
@@ -339,7 +334,7 @@ impl<'a> VersionTimeline<'a> {
 
         let later = &later.loaded.inputs;
         let missing = commit.missing_stack_files(&later.deploy);
-        let creates_stack = missing == later.deploy.files.len() && !step.may_rename();
+        let creates_stack = missing == later.deploy.source.files.len() && !step.may_rename();
         if creates_stack {
             return None;
         }

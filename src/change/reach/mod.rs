@@ -135,8 +135,8 @@ impl ChangeReach {
             return None;
         }
 
-        let ways_to_deploy = deploys.iter().flat_map(|it| &it.routes);
-        let loaded_env_files = deploys.iter().flat_map(|it| &it.method.loaded.files);
+        let ways_to_deploy = deploys.iter().flat_map(|it| &it.source.routes);
+        let loaded_env_files = deploys.iter().flat_map(|it| &it.source.method.loaded.files);
         // `overview.files` is the sorted list of the files that exist after the change.
         let removed = changed.iter().filter(|it| overview.files.binary_search(it).is_err());
         Some(Self {

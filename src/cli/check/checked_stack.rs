@@ -52,15 +52,15 @@ impl CheckedStack {
         }
 
         let deploy = &chosen[report.index];
-        if deploy.is_named && !deploy.strict {
+        if deploy.options.is_named && !deploy.options.strict {
             explain_unset_variables(&mut diagnostics);
         }
 
         Self {
             report,
             about: deploy.about(),
-            tool: deploy.method.tool(),
-            evidence: deploy.evidence,
+            tool: deploy.source.method.tool(),
+            evidence: deploy.source.evidence,
             open_questions: OpenQuestions::about(deploy, chosen.len()),
             diagnostics,
             marks,
@@ -140,17 +140,23 @@ impl OpenQuestions {
     /// Returns the questions about one of `count` stacks.
     fn about(deploy: &StackDeploy, count: usize) -> Self {
         // A single file outside a repository has no deploy that settings could describe.
-        let is_lone_file =
-            count == 1 && deploy.files.len() == 1 && !is_repository(&deploy.root, &Disk);
-        if is_lone_file || deploy.strict || deploy.has_known_inputs || deploy.from.is_none() {
+        let is_lone_file = count == 1
+            && deploy.source.files.len() == 1
+            && !is_repository(&deploy.source.root, &Disk);
+        if is_lone_file
+            || deploy.options.strict
+            || deploy.options.has_known_inputs
+            || deploy.source.from.is_none()
+        {
             return Self::default();
         }
 
-        let has_command = deploy.evidence == DeployEvidence::Deployed && !deploy.routes.is_empty();
+        let has_command =
+            deploy.source.evidence == DeployEvidence::Deployed && !deploy.source.routes.is_empty();
         Self {
             is_guessed: deploy.is_guessed(),
-            may_be_rendered: !has_command && deploy.rendering.rewritten_by.is_none(),
-            may_have_ignored_files: deploy.unknown.files.repository.is_some(),
+            may_be_rendered: !has_command && deploy.source.rendering.rewritten_by.is_none(),
+            may_have_ignored_files: deploy.source.unknown.files.repository.is_some(),
         }
     }
 }

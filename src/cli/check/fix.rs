@@ -169,7 +169,7 @@ impl FixApplier {
         shared: &BTreeSet<String>,
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
-        let mut paths = deploy.files.clone();
+        let mut paths = deploy.source.files.clone();
         let mut inputs = deploy.read()?;
         let mut files = inputs.files.clone();
         for file in inputs.add_misread_files() {
@@ -382,7 +382,7 @@ impl FixApplier {
 /// Returns the names of the files that several stacks use.
 fn shared_files(stacks: &StacksToCheck) -> BTreeSet<String> {
     let mut seen = BTreeSet::new();
-    let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.files);
+    let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.source.files);
     files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect()
 }
 

@@ -7,7 +7,7 @@ use crate::deploy::StackDeploy;
 
 /// Warns about each rule that the settings or `--ignore` disable or downgrade without effect.
 pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {
-    let rules: BTreeSet<_> = deploys.iter().flat_map(|it| it.levels.powerless()).collect();
+    let rules: BTreeSet<_> = deploys.iter().flat_map(|it| it.options.levels.powerless()).collect();
     for rule in rules {
         terminal::complain(&format!(
             "`{rule}` is always an error, because Docker rejects the deploy; remove it from the settings \

@@ -119,7 +119,7 @@ fn limit_rules(inputs: &mut DeployInputs, offered: &BTreeSet<Key>) -> BTreeSet<&
     if !asked.contains(rules::id::UNUSED_IGNORE) {
         let covering = rules::COVERED.iter().filter(|(_, covered)| asked.contains(covered));
         asked.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
-        inputs.deploy.levels.choose(Some(&asked), &BTreeSet::new());
+        inputs.deploy.options.levels.choose(Some(&asked), &BTreeSet::new());
     }
     asked
 }
@@ -133,7 +133,7 @@ fn depth_for(asked: &BTreeSet<&str>) -> PreparationDepth {
 }
 
 fn writable_files(inputs: &DeployInputs) -> impl Iterator<Item = SourceId> {
-    let files = inputs.files.iter().zip(&inputs.deploy.files);
+    let files = inputs.files.iter().zip(&inputs.deploy.source.files);
     files
         .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())
         .map(|(file, _)| *file)

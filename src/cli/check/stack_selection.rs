@@ -70,7 +70,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks
     let failed = !projects.unreadable.is_empty();
 
     // The stacks of a change's base get the same options, so these are validated first.
-    let policies: Vec<_> = chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    let policies: Vec<_> = chosen.iter().flat_map(|it| it.options.levels.policy_ids()).collect();
     args.rules.apply_with(&mut [], &policies)?;
     let live = live::wanted(&args.live, global)?;
     let apply = |deploy: &mut StackDeploy| {
@@ -78,7 +78,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks
         let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
         global.apply_to(deploy);
         apply_options(deploy, args, &options);
-        deploy.live.clone_from(&live);
+        deploy.swarm.live.clone_from(&live);
     };
     chosen.iter_mut().for_each(apply);
 
@@ -160,7 +160,7 @@ fn is_unchecked_edit(
     args: &Arguments,
 ) -> bool {
     let path = Path::new(&file.path);
-    let mut checked = stacks.chosen.iter().flat_map(|it| &it.files);
+    let mut checked = stacks.chosen.iter().flat_map(|it| &it.source.files);
 
     change.edits(path)
         && left_out::is_worth_naming(file, &args.judged.checkout)
@@ -190,7 +190,8 @@ fn set_up_shown(
     lookups::enable(&mut shown, &stacks.workspace.files, args.deploy.images, None, global.quiet);
 
     let deciding = if shown.is_empty() { &stacks.chosen } else { &shown };
-    let fail_on = deciding.iter().filter_map(|it| it.settings.as_ref()?.settings.fail_on).min();
+    let fail_on =
+        deciding.iter().filter_map(|it| it.options.settings.as_ref()?.settings.fail_on).min();
 
     for (at, deploy) in indexes.into_iter().zip(shown) {
         stacks.chosen[at] = deploy;
@@ -272,12 +273,12 @@ fn describe(deploys: &[StackDeploy]) {
         let about = About { name: deploy.label(), ..deploy.about() };
         terminal::complain(&left_out::describe_checked(&about));
 
-        if let Some(nodes) = &deploy.nodes
+        if let Some(nodes) = &deploy.swarm.nodes
             && inventories.insert(nodes)
         {
             terminal::complain(&format!("inventory: {}", shown(nodes)));
         }
-        if let Some(settings) = &deploy.settings
+        if let Some(settings) = &deploy.options.settings
             && settings_files.insert(&settings.path)
         {
             let path = deploy::relative(settings.path.clone());
@@ -288,11 +289,11 @@ fn describe(deploys: &[StackDeploy]) {
 
 fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &Stack) {
     choose::with_options(deploy, options);
-    deploy.levels.engine = args.engine;
-    deploy.requested_flags = args.deploy.flags(args.prune);
+    deploy.options.levels.engine = args.engine;
+    deploy.options.requested_flags = args.deploy.flags(args.prune);
     if args.live.live {
         deploy.read_shared_paths(&Workspace::of(Arc::new(args.judged.checkout.clone())));
-        deploy.nodes = None;
+        deploy.swarm.nodes = None;
     }
 }
 
@@ -376,7 +377,7 @@ impl StackSelection {
 
     /// Adds a stack, unless it was added before.
     fn push(&mut self, deploy: StackDeploy) {
-        if self.added.insert((deploy.root.clone(), deploy.id.clone())) {
+        if self.added.insert((deploy.source.root.clone(), deploy.source.id.clone())) {
             self.deploys.push(deploy);
         }
     }

@@ -4,6 +4,7 @@ mod only;
 
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use clap::Args;
 use swarm_plan_core::stack;
@@ -18,7 +19,7 @@ use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
 use crate::deploy::refused::RejectedFiles;
-use crate::deploy::{DeployInputs, StackDeploy};
+use crate::deploy::{DeployInputs, DeploySource, RunOptions, StackDeploy};
 use crate::masking::mask::Mask;
 use crate::output::VOCABULARY;
 
@@ -51,8 +52,7 @@ pub(super) fn run(
     }
 
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let mut inputs =
-        StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    let mut inputs = deploy.with_known_inputs().with_given(Given::default()).read()?;
     let mask = mask_for_terminal(&inputs, &args.stack);
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
 
@@ -69,17 +69,17 @@ pub(super) fn run(
 /// Returns a deploy with only the values of the shell and of `--env-file`. A script that the repository has for the same
 /// files may deploy them to another environment.
 fn as_given(found: StackDeploy, args: &Stack) -> StackDeploy {
-    let StackDeploy { files, name, root, levels, .. } = found;
-    StackDeploy {
+    let DeploySource { files, name, root, .. } = Arc::unwrap_or_clone(found.source);
+    let source = DeploySource {
         files,
         name,
         root,
-        levels,
         env_files: args.env_files.clone(),
-        strict: true,
-        ..StackDeploy::default()
-    }
-    .with_known_inputs()
+        ..DeploySource::default()
+    };
+    let options =
+        RunOptions { levels: found.options.levels, strict: true, ..RunOptions::default() };
+    StackDeploy { options, ..StackDeploy::of_source(source) }.with_known_inputs()
 }
 
 /// Returns the mask for a printed stack. It hides nothing in a pipe or a file, whose content is deployed.

@@ -22,7 +22,7 @@ use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::refused::RejectedFiles;
-use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::deploy::{DeployInputs, Workspace};
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::output::views::outside_inputs::image_variables;
 use crate::output::{ComparedStack, PlanFormat, ReportOptions, ReviewedComparison, StackState};
@@ -277,7 +277,7 @@ fn check_inventory(inputs: &DeployInputs) -> Result<(), Error> {
         return Err(Error::Told);
     }
     if let Some(cluster) = &inputs.cluster {
-        planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
+        planning::check_policy(inputs.deploy.options.levels.policy(), cluster)?;
     }
     Ok(())
 }
@@ -323,7 +323,7 @@ fn old_state(
         OldSideSource::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
         OldSideSource::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
         OldSideSource::Revision { deploy: Some(mut deploy), files, name } => {
-            deploy.lookups = new.deploy.lookups.clone();
+            deploy.options.lookups = new.deploy.options.lookups.clone();
             Ok(OldState::revision(
                 LoadedStack::read(*deploy, &workspace.with_files(files))?,
                 &name,
@@ -342,7 +342,7 @@ fn of_file(
     global: &Global,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
-    let old = StackDeploy { files: vec![path], ..new.deploy.clone() };
+    let old = new.deploy.clone().with_files(vec![path]);
     let old = old.before(&new.deploy, &new.name).read_from(workspace)?;
 
     let stack = new.load();

@@ -149,7 +149,8 @@ fn add_origins(
         return Ok(());
     }
 
-    let on_swarm = StackDeploy { live: deploy.live.clone(), ..deploy.without_nodes() };
+    let mut on_swarm = deploy.without_nodes();
+    on_swarm.swarm.live.clone_from(&deploy.swarm.live);
     let swarm = on_swarm.read()?.cluster.unwrap_or_default();
     let origins = provenance::search(deploy, &swarm, &differing);
     let stack_name = deploy.stack_name();

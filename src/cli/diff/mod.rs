@@ -67,7 +67,7 @@ pub(super) fn for_gate(
 
     // A job turns the lookups off by default, so its reader has not chosen to do without them.
     for deploy in sides.pairs.iter_mut().flat_map(|it| &mut it.new) {
-        deploy.images.take_if(|is_on| !*is_on);
+        deploy.options.images.take_if(|is_on| !*is_on);
     }
 
     add_undeployed_findings(&mut sides.pairs, report.fail_on);

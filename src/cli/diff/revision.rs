@@ -78,7 +78,8 @@ fn open_change<'a>(
     projects: &mut OpenProjects,
 ) -> Result<(&'a str, RepositoryChange), Error> {
     let options = choose::with_stack_name(&args.sides, &args.stack)?;
-    let policies: Vec<_> = today.chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    let policies: Vec<_> =
+        today.chosen.iter().flat_map(|it| it.options.levels.policy_ids()).collect();
 
     let checkout = projects.texts.checkout.clone();
     if matches!(checkout, Checkout::Side(_)) && args.show.contains(&DiffSection::Steps) {
@@ -103,8 +104,8 @@ fn open_change<'a>(
             let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
             global.apply_to(deploy);
             choose::with_options(deploy, &options);
-            deploy.requested_flags = args.deploy.flags(args.prune);
-            deploy.levels.engine = args.engine;
+            deploy.options.requested_flags = args.deploy.flags(args.prune);
+            deploy.options.levels.engine = args.engine;
         },
     };
     let change =
@@ -125,7 +126,7 @@ fn judge_and_pair(
     // Each stack is shown from its own comparison, which masks its secrets.
     let mut report =
         today.report(|_| true, ReportOptions { is_compared: true, ..ReportOptions::default() });
-    let mut difference = change.compare(&mut today, &mut report, least);
+    let mut difference = change.compare(&today, &mut report, least);
 
     let files = change.files().unwrap_or_else(|| Arc::new(Disk));
     let old = |deploy: Option<StackDeploy>| OldSideSource::Revision {
@@ -148,6 +149,7 @@ fn judge_and_pair(
 
         let impact = stack.map(|stack| StackImpact {
             history: change.history(index),
+            context: change.context(index),
             is_touched: change.relations[index] >= ChangeProximity::Touched
                 || difference.facts.get(&index).is_some_and(ChangeFacts::has_harm)
                 || stack.findings.iter().any(|it| it.is_new() && it.severity >= least),
@@ -187,7 +189,7 @@ fn gaps_of_change(
     skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
 
     let mut gaps = check::skipped_files(&skipped);
-    let checked = || pairs.iter().flat_map(|it| &it.new).flat_map(|it| &it.files);
+    let checked = || pairs.iter().flat_map(|it| &it.new).flat_map(|it| &it.source.files);
     gaps.remove_files(|file| checked().any(|it| it == file));
 
     gaps.extend(&projects.given_up(directory)?);

@@ -99,11 +99,11 @@ fn choose_stacks(
     };
 
     for deploy in &mut deploys {
-        if deploy.is_unrelated_to_repository && args.has_old_tree() {
+        if deploy.options.is_unrelated_to_repository && args.has_old_tree() {
             adopt_known_deploy(deploy, args, projects)?;
         }
-        deploy.requested_flags = args.deploy.flags(args.prune);
-        deploy.levels.engine = args.engine;
+        deploy.options.requested_flags = args.deploy.flags(args.prune);
+        deploy.options.levels.engine = args.engine;
     }
     args.rules.apply(&mut deploys)?;
     Ok((old, deploys))
@@ -117,26 +117,20 @@ fn adopt_known_deploy(
     projects: &mut OpenProjects,
 ) -> Result<(), Error> {
     let name = given.stack_name();
-    let files: Vec<_> = given.files.iter().map(|it| deploy::full_path(it)).collect();
+    let files: Vec<_> = given.source.files.iter().map(|it| deploy::full_path(it)).collect();
     let shared_files = |known: &StackDeploy| {
-        known.files.iter().filter(|it| files.contains(&deploy::full_path(it))).count()
+        known.source.files.iter().filter(|it| files.contains(&deploy::full_path(it))).count()
     };
 
     let namesakes =
         choose::named(Path::new(&name), projects)?.into_iter().filter(|it| it.stack_name() == name);
     let Some(known) = namesakes.min_by_key(|it| Reverse(shared_files(it))) else { return Ok(()) };
     // Without `-s`, the name is only that of the directory, and can match by chance.
-    if given.name.is_none() && shared_files(&known) == 0 {
+    if given.source.name.is_none() && shared_files(&known) == 0 {
         return Ok(());
     }
 
-    *given = StackDeploy {
-        files: given.files.clone(),
-        name: Some(name),
-        strict: true,
-        qualifier: None,
-        ..known.with_known_inputs()
-    };
+    *given = known.with_given_files(given.source.files.clone()).with_name(name);
     choose::with_options(given, &args.stack);
     Ok(())
 }
@@ -153,11 +147,7 @@ fn revision_and_file(
     let mut earlier = words::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
     let deploy = choose::one(&[], &args.stack, &mut earlier)?;
 
-    let new = StackDeploy {
-        files: vec![path.to_owned()],
-        name: Some(deploy.stack_name()),
-        ..deploy.clone()
-    };
+    let new = deploy.clone().with_files(vec![path.to_owned()]).with_name(deploy.stack_name());
     let old = OldSideSource::Revision {
         deploy: Some(Box::new(deploy)),
         files: earlier.texts,
@@ -234,7 +224,7 @@ fn swarm(
         })?;
         for deploy in deploys {
             deploy.read_shared_paths(&deploy::Workspace::disk());
-            deploy.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
+            deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }
         return Ok(OldSideSource::Snapshot(Arc::new(snapshot), path.clone()));
     }
@@ -255,7 +245,7 @@ fn swarm(
 
     let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot, args.live.engine.selection()));
     for deploy in deploys {
-        deploy.live = Some(Arc::clone(&swarm));
+        deploy.swarm.live = Some(Arc::clone(&swarm));
     }
     Ok(OldSideSource::Live(Arc::new(snapshot)))
 }

@@ -135,13 +135,13 @@ fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) 
     if groups.len() < 2 {
         return Vec::new();
     }
-    groups.retain(|group| group.iter().all(|index| deploys[*index].nodes.is_none()));
+    groups.retain(|group| group.iter().all(|index| deploys[*index].swarm.nodes.is_none()));
 
     let mut taken_names = BTreeSet::new();
     let mut swarms = Vec::new();
     for group in &groups {
         let members = || group.iter().map(|index| &deploys[*index]);
-        let qualifier = members().find_map(|it| it.qualifier.clone());
+        let qualifier = members().find_map(|it| it.source.qualifier.clone());
         let title = qualifier.or_else(|| members().next().map(StackDeploy::stack_name));
         let name = unique_file_name(&title.unwrap_or_default(), &mut taken_names);
 

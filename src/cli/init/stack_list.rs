@@ -43,7 +43,7 @@ impl StackList<'_> {
             let stack = &self.project.stacks[index];
             let deploy = StackDeploy::found(self.project, stack, None);
             // A playbook is not a stack file.
-            if deploy.method.inline.is_some() {
+            if deploy.source.method.inline.is_some() {
                 continue;
             }
 
@@ -55,8 +55,9 @@ impl StackList<'_> {
             entries.push(entry);
             if !self.keeps_command(stack) {
                 // Other marks are real values that a script replaces, and can be secrets.
-                placeholders
-                    .extend(deploy.unknown.marks.into_iter().filter(|it| looks_like_mark(it)));
+                placeholders.extend(
+                    deploy.source.unknown.marks.iter().filter(|it| looks_like_mark(it)).cloned(),
+                );
             }
         }
 
@@ -94,19 +95,23 @@ impl StackList<'_> {
         let keeps_command = self.keeps_command(stack);
         let mut keys = vec![self.name_and_files(stack)];
         // Env files also match each of several entries for one stack with its command.
-        if !stack.env_files.is_empty() && (!keeps_command || deploy.qualifier.is_some()) {
+        if !stack.env_files.is_empty() && (!keeps_command || deploy.source.qualifier.is_some()) {
             keys.push(format!("env-files = {}", self.paths(&stack.env_files)));
         }
         if !keeps_command {
-            keys.extend(flags(&deploy.method));
-            let rewriter = deploy.rendering.rewritten_by.as_ref().or(deploy.unknown.steps.first());
+            keys.extend(flags(&deploy.source.method));
+            let rewriter = deploy.source.rendering.rewritten_by.as_ref().or(deploy
+                .source
+                .unknown
+                .steps
+                .first());
             keys.extend(rewriter.map(|it| format!("rewritten-by = {}", string(it))));
         }
 
         let source = match &stack.from {
             Origin::Look => "inferred from its files".to_owned(),
             Origin::Deployed { path, line } | Origin::Settings { path, line } => {
-                let guess = if deploy.unknown.name { "; the name was inferred" } else { "" };
+                let guess = if deploy.source.unknown.name { "; the name was inferred" } else { "" };
                 format!("{}:{line}{guess}", escaped(path))
             }
         };

@@ -94,7 +94,7 @@ impl SettingsTrial {
     /// Whether scripts say where or in which order the stacks are deployed, which a list cannot express.
     pub(super) fn has_targets_or_order(&self) -> bool {
         let mut runs = BTreeSet::new();
-        let mut routes = self.deploys.iter().flat_map(|(_, it)| &it.routes);
+        let mut routes = self.deploys.iter().flat_map(|(_, it)| &it.source.routes);
         routes.any(|it| it.target.name().is_some() || !runs.insert(&it.run))
     }
 }
@@ -102,18 +102,18 @@ impl SettingsTrial {
 /// Whether the `new` deploy still has everything that scripts say about the `old` one.
 fn keeps_facts(old: &StackDeploy, new: &StackDeploy) -> bool {
     // A guessed stack has no command of its own, but scripts can build its images or show its nodes.
-    if old.routes.is_empty() {
-        return old.method.builds == new.method.builds
-            && old.node_signs.has_second_node == new.node_signs.has_second_node;
+    if old.source.routes.is_empty() {
+        return old.source.method.builds == new.source.method.builds
+            && old.source.node_signs.has_second_node == new.source.node_signs.has_second_node;
     }
 
-    normalized(&old.method) == normalized(&new.method)
-        && old.node_signs.has_second_node == new.node_signs.has_second_node
-        && old.given.names.is_subset(&new.given.names)
-        && old.unknown.doubt == new.unknown.doubt
-        && old.unknown.steps == new.unknown.steps
-        && old.unknown.marks == new.unknown.marks
-        && old.unknown.files == new.unknown.files
+    normalized(&old.source.method) == normalized(&new.source.method)
+        && old.source.node_signs.has_second_node == new.source.node_signs.has_second_node
+        && old.source.given.names.is_subset(&new.source.given.names)
+        && old.source.unknown.doubt == new.source.unknown.doubt
+        && old.source.unknown.steps == new.source.unknown.steps
+        && old.source.unknown.marks == new.source.unknown.marks
+        && old.source.unknown.files == new.source.unknown.files
 }
 
 /// Returns a method without the defaults that a command states and a list omits.

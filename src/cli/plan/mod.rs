@@ -61,7 +61,7 @@ fn choose_stacks(
     }
 
     for deploy in &mut deploys {
-        deploy.requested_flags = args.deploy.flags(args.prune);
+        deploy.options.requested_flags = args.deploy.flags(args.prune);
     }
 
     if args.live.live && (args.maintenance || args.names_nodes()) {
@@ -87,9 +87,9 @@ fn from_what_runs(
     for deploy in &mut running {
         let Some(files) = of_files(&deploy.stack_name()) else { continue };
         // The swarm does not know the settings, or which directories the nodes share.
-        deploy.levels = files.levels.clone();
-        deploy.shared_paths.clone_from(&files.shared_paths);
-        deploy.nodes.clone_from(&files.nodes);
+        deploy.options.levels = files.options.levels.clone();
+        deploy.swarm.shared_paths.clone_from(&files.swarm.shared_paths);
+        deploy.swarm.nodes.clone_from(&files.swarm.nodes);
     }
 
     Ok(if running.is_empty() { chosen } else { running })

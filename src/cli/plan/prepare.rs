@@ -52,8 +52,9 @@ pub(super) fn prepare(
     let _phase = Phase::start("judging");
     let (name, file) = (deploys.name(), deploys.telling_file());
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
-    let inventory = deploys.chosen().find_map(|it| it.nodes.as_deref()).map(shown);
-    let scripted = SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm));
+    let inventory = deploys.chosen().find_map(|it| it.swarm.nodes.as_deref()).map(shown);
+    let scripted =
+        SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm_selection));
     let selection = args.live.selection().or(scripted).unwrap_or_default();
 
     let (mut cluster, source) =
@@ -70,7 +71,7 @@ pub(super) fn prepare(
     let what_if = failures.resolve(&cluster, &source)?;
     if source.assumed().is_none() {
         for deploy in deploys.chosen() {
-            check_policy(deploy.levels.policy(), &cluster)?;
+            check_policy(deploy.options.levels.policy(), &cluster)?;
         }
     }
 
@@ -94,7 +95,7 @@ pub(super) fn prepare(
 }
 
 fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
-    match &deploy.skipped_nodes {
+    match &deploy.swarm.skipped_nodes {
         Some(SkippedInventory::Assumed(path)) => Some(shown(path)),
         _ => None,
     }

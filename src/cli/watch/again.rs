@@ -21,7 +21,7 @@ pub(super) fn command(
 
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
-    let command = SuggestedCommand::deploy(swarm, deploy.flags()).stack_files(&deploy.files);
+    let command = SuggestedCommand::deploy(swarm, deploy.flags()).stack_files(&deploy.source.files);
     Some(command.argument(stack).into())
 }
 

@@ -57,8 +57,9 @@ impl DeclaredState {
         let live = Some(Arc::new(LiveSwarm::as_snapshot(&snapshot, engine.selection())));
         // The deploy may have had variables that are not set here. Treat their values as unknown,
         // so that they do not count as differences.
-        let inputs =
-            StackDeploy { live, ..deploy.without_nodes().with_unknown_variables() }.read()?;
+        let mut on_swarm = deploy.without_nodes().with_unknown_variables();
+        on_swarm.swarm.live = live;
+        let inputs = on_swarm.read()?;
         Ok(refusal::check_inventory(&inputs).then_some(Self { inputs }))
     }
 

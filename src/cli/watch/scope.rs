@@ -64,12 +64,14 @@ impl WatchScope {
 
         let is_own = |service: &Service| {
             service.stack.iter().chain([&service.name]).any(|it| scripts.names.contains(it))
-                || deploys.iter().any(|it| it.name.is_some() && it.name == service.stack)
+                || deploys
+                    .iter()
+                    .any(|it| it.source.name.is_some() && it.source.name == service.stack)
         };
         let (own, others): (Vec<_>, Vec<_>) = changed.into_iter().partition(is_own);
 
         // If none of the expected stacks has changed, a variable may have given one another name.
-        if own.is_empty() || deploys.iter().any(|it| it.name.is_none()) {
+        if own.is_empty() || deploys.iter().any(|it| it.source.name.is_none()) {
             Self { own, unattributed: others, ..Self::default() }
         } else {
             Self { own, foreign: others, ..Self::default() }
@@ -141,7 +143,7 @@ impl Scripts {
 
     /// Whether one of the scripts makes this deploy.
     fn run(&self, deploy: &StackDeploy) -> bool {
-        let path = deploy.script().and_then(|it| deploy.root.join(it).canonicalize().ok());
+        let path = deploy.script().and_then(|it| deploy.source.root.join(it).canonicalize().ok());
         path.is_some_and(|it| self.paths.contains(&it))
     }
 }

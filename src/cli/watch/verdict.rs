@@ -67,7 +67,7 @@ fn compare(
     deploy: &WatchedDeploy,
 ) -> Result<Option<StackFileMatch>, Error> {
     let _phase = Phase::start("comparing");
-    if stacks.is_empty() || stacks.iter().any(|it| it.files.is_empty()) {
+    if stacks.is_empty() || stacks.iter().any(|it| it.source.files.is_empty()) {
         return Ok(None);
     }
 

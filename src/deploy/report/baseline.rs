@@ -81,9 +81,9 @@ impl Baseline {
             return Ok(vec![Self::read(path, &directory_of(None)?, files)?]);
         }
 
-        let listed = deploys
-            .iter()
-            .filter_map(|it| Some((it.baseline.as_ref()?, &it.settings.as_ref()?.folder)));
+        let listed = deploys.iter().filter_map(|it| {
+            Some((it.options.baseline.as_ref()?, &it.options.settings.as_ref()?.folder))
+        });
         let mut listed: BTreeSet<_> = listed.collect();
         listed.retain(|(path, _)| !files.size(path).is_ok_and(|it| it == 0));
         listed

@@ -7,7 +7,6 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::lookups::ImageLookups;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 
@@ -24,10 +23,11 @@ impl StackReads {
     pub(crate) fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
         let files =
             Arc::new(RecordingFiles::new(Arc::clone(&workspace.files), AccessRecord::default()));
-        let deploy = StackDeploy { lookups: ImageLookups::default(), ..deploy.clone() };
-        let loaded = LoadedStack::read(deploy, &workspace.with_files(files.clone()))
-            .inspect_err(|error| error.log("the list of a stack's inputs is incomplete"))
-            .ok();
+
+        let loaded =
+            LoadedStack::read(deploy.without_lookups(), &workspace.with_files(files.clone()))
+                .inspect_err(|error| error.log("the list of a stack's inputs is incomplete"))
+                .ok();
         let stack = loaded.map(|LoadedStack { inputs, mut sources, stack }| {
             let stack = Mutex::new(Some(stack));
             let depth = PreparationDepth::Surroundings;
@@ -42,8 +42,8 @@ impl StackReads {
 impl StackDeploy {
     /// Returns the files that say how the stack is judged: its settings, policies, inventory and baseline.
     pub(crate) fn configuration_files(&self) -> impl Iterator<Item = PathBuf> {
-        let settings = self.settings.iter();
+        let settings = self.options.settings.iter();
         let read = settings.flat_map(|it| it.sources.all().map(|(_, file)| it.path(&file.name)));
-        read.chain(self.nodes.clone()).chain(self.baseline.clone())
+        read.chain(self.swarm.nodes.clone()).chain(self.options.baseline.clone())
     }
 }

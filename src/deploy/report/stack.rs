@@ -78,14 +78,15 @@ impl StackReport {
             findings.iter().filter_map(|finding| assumed_nodes_gap(finding, &sources));
         not_checked.add(GapKind::AssumedNodes, node_count_gaps);
         // A stack that was exported from a running swarm has no file in which the user could look up a line.
-        if inputs.deploy.exported.is_some() {
+        if inputs.deploy.source.exported.is_some() {
             name_running_services(&mut findings, &inputs.name);
         }
 
         let stack = &analysis.stack;
         // `given` has the variables that are set only at deploy time, such as CI secrets.
         let is_set = |name: &String| {
-            inputs.environment.get(name).is_some() || inputs.deploy.given.names.contains(name)
+            inputs.environment.get(name).is_some()
+                || inputs.deploy.source.given.names.contains(name)
         };
         let variables = stack.variables.iter().map(|used| (used.name.clone(), is_set(&used.name)));
         let services = stack.services.iter().map(|service| service.name.value.clone());

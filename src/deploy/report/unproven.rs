@@ -13,8 +13,8 @@ use crate::deploy::{StackDeploy, full_path};
 impl StackDeploy {
     /// Whether a file that gives values to this deploy has changed since `revision`, behind a filter.
     pub(crate) fn has_changed_encrypted_values(&self, revision: &dyn Files) -> bool {
-        let loaded = self.method.loaded.files.iter().map(|it| it.path.as_str());
-        let scripts = loaded.chain(self.script()).map(|it| self.root.join(it));
+        let loaded = self.source.method.loaded.files.iter().map(|it| it.path.as_str());
+        let scripts = loaded.chain(self.script()).map(|it| self.source.root.join(it));
         scripts
             .chain(self.all_env_files().map(|it| full_path(it)))
             .any(|it| revision.hides_change(&it))
@@ -38,7 +38,7 @@ impl StackReport {
         }
 
         let is_stack_file_hidden =
-            deploy.files.iter().any(|path| hidden_files.contains(&&full_path(path)));
+            deploy.source.files.iter().any(|path| hidden_files.contains(&&full_path(path)));
         if is_stack_file_hidden {
             // Stack files are merged, so a hidden one can affect any finding.
             self.findings.clear();

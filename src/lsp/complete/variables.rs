@@ -156,7 +156,7 @@ impl Server {
         let jobs = self.projects.stacks_of(path, files);
         let mut paths: Vec<PathBuf> = jobs
             .into_iter()
-            .flat_map(|it| [it.deploy.sourced, it.deploy.env_files].concat())
+            .flat_map(|it| it.deploy.all_env_files().cloned().collect::<Vec<_>>())
             .collect();
         paths.push(self.projects.folder_of(path).join(".env"));
         let texts = paths.iter().filter_map(|it| files.text(it));

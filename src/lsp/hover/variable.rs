@@ -86,7 +86,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
             format!("is `{}`, from {source}", short.replace('`', "'").escape_debug())
         }
         Some((_, source)) => format!("is a hidden value, from {source}"),
-        None if jobs.iter().any(|it| it.deploy.given.holds(name)) => {
+        None if jobs.iter().any(|it| it.deploy.source.given.holds(name)) => {
             "is set at deploy time".to_owned()
         }
         None => "is not set".to_owned(),

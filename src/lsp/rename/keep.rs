@@ -106,7 +106,7 @@ impl Rename<'_> {
     /// Returns the name that the stacks of `tree` give the object, which `texts` may mention.
     fn real_name(&self, tree: &ParsedStackFile, texts: &[Arc<String>]) -> RealName {
         let mut deploys =
-            self.jobs.iter().map(|it| &it.deploy).filter(|it| it.files.contains(&tree.path));
+            self.jobs.iter().map(|it| &it.deploy).filter(|it| it.source.files.contains(&tree.path));
         let mut names: BTreeSet<_> = deploys
             .clone()
             .map(|it| Namespace(&it.stack_name()).name_of(&self.symbol.name))
@@ -117,7 +117,8 @@ impl Rename<'_> {
             return RealName::Unused;
         }
 
-        let is_guess = !is_used && deploys.any(|it| it.name.is_none() || it.unknown.name);
+        let is_guess =
+            !is_used && deploys.any(|it| it.source.name.is_none() || it.source.unknown.name);
         match names.pop_first() {
             Some(name) if names.is_empty() && !is_guess => RealName::Known(name),
             _ => RealName::Unknown,

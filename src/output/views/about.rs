@@ -12,22 +12,22 @@ impl StackDeploy {
         let shown = |path: &PathBuf| path.display().to_string();
         About {
             name: self.stack_name(),
-            files: self.files.iter().map(shown).collect(),
+            files: self.source.files.iter().map(shown).collect(),
             env_files: self.all_env_files().map(shown).collect(),
-            given: self.given.names.iter().cloned().collect(),
+            given: self.source.given.names.iter().cloned().collect(),
             from: self.origin_in_words(),
         }
     }
 
     /// Says how the stack was found, such as `deployed by Makefile:12`.
     fn origin_in_words(&self) -> String {
-        match &self.from {
+        match &self.source.from {
             None => "named by the user".to_owned(),
-            Some(Origin::Look) => match self.files.last().zip(self.comment) {
+            Some(Origin::Look) => match self.source.files.last().zip(self.source.comment) {
                 Some((file, line)) => format!("described in {}:{line}", file.display()),
                 None => "looks like a stack".to_owned(),
             },
-            Some(Origin::Deployed { path, line }) => match self.evidence {
+            Some(Origin::Deployed { path, line }) => match self.source.evidence {
                 DeployEvidence::Deployed => format!("deployed by {path}:{line}"),
                 DeployEvidence::Described => format!("described in {path}:{line}"),
                 DeployEvidence::Resembles => {

@@ -132,7 +132,7 @@ fn review(
     DiffReview {
         order: SafeDeployOrder::default(),
         routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
-        swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
+        swarm: inputs.deploy.swarm_selection().cloned().unwrap_or_default(),
         label: Some(inputs.deploy.label()),
         variables: old_variables
             .map(|it| inputs.changed_variables(&prepared.stack, it))
@@ -284,7 +284,7 @@ pub(crate) fn unchanged<T>(
             let concerns =
                 status_findings::weighed(&weighed.findings, sources, hidden.as_ref(), true);
             let label = Some(inputs.deploy.label());
-            let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+            let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             let mut review = DiffReview {
                 label,
                 concerns,

@@ -85,7 +85,7 @@ impl SafeDeployOrder {
 
         order.shows_steps = sections.steps || shows_both;
         if order.shows_steps {
-            let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+            let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             order.listings = if let Some(reason) = hazard(&updated, diff, dependencies, &swarm) {
                 let label = inputs.deploy.label();
                 vec![format!("There are no steps for {label}, because {reason}.").into()]

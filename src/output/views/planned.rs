@@ -33,8 +33,8 @@ impl SwarmDeploys {
     /// Returns the last file of the only chosen stack, if other stacks share its name and its label lacks that file.
     pub(crate) fn telling_file(&self) -> Option<String> {
         let [deploy] = self.chosen().collect::<Vec<_>>()[..] else { return None };
-        let file = deploy.files.last()?;
-        let is_in_label = deploy.qualifier.as_ref()?.contains(file.file_name()?.to_str()?);
+        let file = deploy.source.files.last()?;
+        let is_in_label = deploy.source.qualifier.as_ref()?.contains(file.file_name()?.to_str()?);
         (!is_in_label).then(|| file.display().to_string())
     }
 }

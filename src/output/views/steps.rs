@@ -216,7 +216,7 @@ fn remove_part(
     names: &[&str],
     guessed_stack: Option<&str>,
 ) -> SuggestedCommand {
-    let swarm = deploy.swarm().cloned().unwrap_or_default();
+    let swarm = deploy.swarm_selection().cloned().unwrap_or_default();
 
     let mut command = SuggestedCommand::docker(&swarm, "service rm");
     for name in names {
@@ -227,9 +227,9 @@ fn remove_part(
 
 /// Whether the stack uses values that only its real deploy provides.
 fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
-    let method = &deploy.method;
-    let loads_files = !deploy.sourced.is_empty() || !method.loaded.files.is_empty();
-    let has_outside_values = !deploy.given.is_empty() || !stack.unknown_variables.is_empty();
+    let method = &deploy.source.method;
+    let loads_files = !deploy.source.sourced.is_empty() || !method.loaded.files.is_empty();
+    let has_outside_values = !deploy.source.given.is_empty() || !stack.unknown_variables.is_empty();
     let script_may_set_values = deploy.script().is_some() && has_outside_values;
     let gives_values = loads_files || !method.variables.is_empty() || script_may_set_values;
 
@@ -238,17 +238,17 @@ fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
 
 /// Returns the reason why plain commands would not do what the real deploy does.
 fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
-    let method = &deploy.method;
+    let method = &deploy.source.method;
     let script = deploy.script();
 
     let prepares_files = !stack.unknown.is_final()
         || method.interpolates_twice
         || !stack.files_elsewhere.is_empty()
         || method.working_dir.is_some();
-    let runs_elsewhere = matches!(deploy.from, Some(Origin::Deployed { .. }))
+    let runs_elsewhere = matches!(deploy.source.from, Some(Origin::Deployed { .. }))
         && script.is_some()
-        && deploy.swarm().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
-    let mut files = deploy.files.iter().chain(&deploy.env_files);
+        && deploy.swarm_selection().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
+    let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
 
     let action = if method.tool() != Tool::Docker {
         "deploys it through another tool"
@@ -272,13 +272,13 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
 /// Returns the start of the command that prints the services of one step.
 fn print_stack(deploy: &StackDeploy) -> SuggestedCommand {
     SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
-        .stack_files(&deploy.files)
-        .env_files(&deploy.env_files)
+        .stack_files(&deploy.source.files)
+        .env_files(&deploy.source.env_files)
 }
 
 /// Returns the command that deploys its input, and waits for it. With `--prune`, it would remove all other services.
 fn deploy_part(deploy: &StackDeploy, name: Option<&str>) -> String {
-    let swarm = deploy.swarm().cloned().unwrap_or_default();
+    let swarm = deploy.swarm_selection().cloned().unwrap_or_default();
     let docker = SuggestedCommand::deploy(&swarm, DeployFlags { prune: None, ..deploy.flags() })
         .text("-c -");
     let docker = match name {

@@ -17,15 +17,16 @@ use crate::repository::disk::stack_name;
 pub(in crate::cli::diff) fn use_saved_names(path: &Path, pairs: &mut [StackPair]) {
     let Some(saved) = saved_names(path) else { return };
     for pair in pairs {
-        let is_unnamed = |it: &StackDeploy| it.name.is_none() && !saved.contains(&it.stack_name());
+        let is_unnamed =
+            |it: &StackDeploy| it.source.name.is_none() && !saved.contains(&it.stack_name());
         let Some(new) = pair.new.as_mut().filter(|it| is_unnamed(it)) else { continue };
         let directory_name = new.directory().ok().map(|it| stack_name(&it));
         let Some(name) = directory_name.filter(|it| saved.contains(it)) else { continue };
 
         if let OldSideSource::Revision { deploy: Some(old), .. } = &mut pair.old {
-            old.name = Some(name.clone());
+            **old = old.clone().with_name(name.clone());
         }
-        new.name = Some(name);
+        *new = new.clone().with_name(name);
     }
 }
 

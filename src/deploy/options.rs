@@ -1,0 +1,47 @@
+//! How the user wants a deploy to be checked in this run.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use crate::analysis::settings::Levels;
+use crate::deploy::lookups::ImageLookups;
+use crate::deploy_tools::DeployFlags;
+use crate::repository::discovery::{ProjectSettings, SettingsFile};
+
+/// The settings and the command-line options that apply to one stack.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RunOptions {
+    /// The settings that apply.
+    pub settings: Option<Arc<SettingsFile>>,
+    /// The rules that run, and their severities.
+    pub levels: Levels,
+    /// The absolute path of the baseline that the settings name.
+    pub baseline: Option<PathBuf>,
+    /// The flags on our command line, which win over those of the deploy command.
+    pub requested_flags: DeployFlags,
+    /// Whether unknown inputs count as absent.
+    pub strict: bool,
+    /// Whether images are looked up; `None` leaves that to the command.
+    pub images: Option<bool>,
+    /// The lookups of images that reading the deploy makes.
+    pub lookups: ImageLookups,
+    /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
+    pub is_named: bool,
+    /// Whether [`with_known_inputs`](super::StackDeploy::with_known_inputs) was applied.
+    pub has_known_inputs: bool,
+    /// Whether `-c` names files that are no stack of their repository. Nothing then says that the
+    /// repository's stacks take room on its nodes.
+    pub is_unrelated_to_repository: bool,
+}
+
+impl RunOptions {
+    /// Applies the settings for the stack files with these absolute paths.
+    pub(super) fn configure(&mut self, configuration: &ProjectSettings, stack_files: &[PathBuf]) {
+        let ProjectSettings { file, deploys } = configuration;
+        self.levels = file.levels(stack_files);
+        self.strict = deploys.strict;
+        self.images = deploys.images;
+        self.baseline = configuration.baseline();
+        self.settings = Some(Arc::clone(file));
+    }
+}

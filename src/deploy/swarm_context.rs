@@ -1,0 +1,44 @@
+//! The swarm that a stack is deployed to.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::value::shared_paths::SharedPaths;
+
+use crate::analysis::swarm::StackInSwarm;
+use crate::deploy::LiveSwarm;
+use crate::deploy::footprint::CreatedObjects;
+use crate::deploy_tools::command::SwarmSelection;
+use crate::repository::discovery::SkippedInventory;
+
+/// The nodes of a stack, and the other stacks that run on them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SwarmContext {
+    /// The inventory, or a snapshot.
+    pub nodes: Option<PathBuf>,
+    /// The `nodes.yml` that was skipped, if the search found no inventory.
+    pub skipped_nodes: Option<SkippedInventory>,
+    /// The running swarm, which replaces the inventory.
+    pub live: Option<Arc<LiveSwarm>>,
+    /// The options that select the swarm, if the command has read it without setting `live`.
+    pub selection: Option<Arc<SwarmSelection>>,
+    /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
+    pub shared_paths: SharedPaths,
+    /// The other stacks of the swarm, as far as they are known.
+    pub neighbors: Neighborhood,
+    /// What the deploys of those stacks create before this one runs.
+    pub created_earlier: Arc<CreatedObjects>,
+    /// Its place among them, if they share an inventory.
+    pub in_swarm: Option<StackInSwarm>,
+    /// Whether a change gives it the port of a stack that it was planned with, or gives its port to one.
+    pub has_disputed_port: bool,
+}
+
+impl SwarmContext {
+    /// Makes the paths of the inventories relative to the current directory.
+    pub(crate) fn make_paths_relative(&mut self) {
+        self.nodes = self.nodes.take().map(super::relative);
+        self.skipped_nodes = self.skipped_nodes.take().map(|it| it.map(super::relative));
+    }
+}
