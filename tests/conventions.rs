@@ -232,8 +232,8 @@ fn reports_judge_nothing() {
 #[test]
 fn only_the_analysis_builds_a_status() {
     let variant = r"([^=!<>]= |=> |: |\{ +|[a-z]\(|return )(outcome::)?DeployStatus::(Works|Unknown|Risk|Fails) *[;,})]";
-    let indirect = r"DeployStatus::(of_concern|REFUSED|default)\b";
-    let examples = ["return DeployStatus::Fails;", "DeployStatus::of_concern("];
+    let indirect = r"DeployStatus::(of_problem|REFUSED|default)\b";
+    let examples = ["return DeployStatus::Fails;", "DeployStatus::of_problem("];
     let mut found = files_with(&format!("{variant}|{indirect}"), &examples);
     found.retain(|it| it.starts_with("output/") || it.starts_with("cli/"));
     assert_eq!(found, [""; 0]);

@@ -46,7 +46,7 @@ pub(crate) struct JudgmentScope {
 pub(crate) enum RulesToRun {
     #[default]
     All,
-    /// Those whose findings decide the sign of an unchanged stack.
+    /// Those whose findings decide the status of an unchanged stack.
     Verdict,
     /// Those of `Verdict`, and those that find variables which the deploy loses.
     Plan,
@@ -243,14 +243,14 @@ impl<'a> Trial<'a, '_> {
         if let Some(origins) = prepared.context.variable_origins {
             super::value_origin::add_notes(&mut findings, stack, sources, origins);
         }
-        let SuppressedFindings { all: silenced, unnamed_harms } =
+        let SuppressedFindings { all: silenced, unnamed_impacts } =
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
         let findings = identify(findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
-        DeployFindings { findings, unlisted, silenced, unnamed_harms, change }
+        DeployFindings { findings, unlisted, silenced, unnamed_impacts, change }
     }
 
     /// Records what each finding assumes about broken lines, other files, unknown inputs and the old state.

@@ -1,4 +1,4 @@
-//! The result of judging a deploy, and the one function that gives its sign.
+//! The result of judging a deploy, and the one function that gives its status.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -36,8 +36,8 @@ pub(crate) struct DeployFindings {
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence.
     pub silenced: Vec<Silenced>,
-    /// Those of them that are harms of the change, and that their comments do not name.
-    pub unnamed_harms: Vec<Diagnostic>,
+    /// Those of them that are impacts of the change, and that their comments do not name.
+    pub unnamed_impacts: Vec<Diagnostic>,
     /// What the rules that compare two states were told, if they ran.
     pub change: Option<Arc<ChangeFacts>>,
 }
@@ -47,7 +47,7 @@ pub(crate) struct DeployFindings {
 pub(crate) enum DeployStatus {
     #[default]
     Works,
-    /// No harm was found, but a changed input was not understood.
+    /// No problem was found, but a changed input was not understood.
     Unknown,
     /// The change adds an error or a warning, or the deploy runs into an old one.
     Risk,
@@ -55,35 +55,37 @@ pub(crate) enum DeployStatus {
     Fails,
 }
 
-/// A finding that keeps a deploy from getting a tick.
+/// A finding that keeps a deploy from getting `✓`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct StatusFinding<'a> {
     pub finding: &'a TrackedFinding,
-    pub sign: DeployStatus,
+    pub status: DeployStatus,
 }
 
 impl Judgment<'_> {
-    /// Returns the findings that affect the sign, the worst first.
-    pub(crate) fn concerns(&self) -> Vec<StatusFinding<'_>> {
+    /// Returns the findings that affect the status, the worst first.
+    pub(crate) fn status_findings(&self) -> Vec<StatusFinding<'_>> {
         let fates = self.fates();
         let is_of_change = self.report.change.as_ref().is_some_and(|it| it.is_asked);
 
-        let mut concerns = Vec::new();
+        let mut status_findings = Vec::new();
         for finding in &self.report.findings {
             let known_fate = finding.service.as_deref().and_then(|it| fates.get(it));
             let fate = known_fate.copied().unwrap_or(Fate::Starts);
-            let concern = StatusFinding { finding, sign: sign_of_finding(finding, fate) };
+            let status_finding =
+                StatusFinding { finding, status: status_of_finding(finding, fate) };
 
             // A change is judged by what it changes.
-            let is_aside = is_of_change && fate == Fate::Stays && concern.is_old_risk();
-            if concern.sign > DeployStatus::Works && !is_aside {
-                concerns.push(concern);
+            let is_aside = is_of_change && fate == Fate::Stays && status_finding.is_old_risk();
+            if status_finding.status > DeployStatus::Works && !is_aside {
+                status_findings.push(status_finding);
             }
         }
 
-        drop_repeated_conflicts(&mut concerns);
-        concerns.sort_by_key(|it| Reverse((it.sign, it.finding.impact, it.finding.severity)));
-        concerns
+        drop_repeated_conflicts(&mut status_findings);
+        status_findings
+            .sort_by_key(|it| Reverse((it.status, it.finding.impact, it.finding.severity)));
+        status_findings
     }
 
     /// Returns the fate of each service in the diff, by its key.
@@ -97,32 +99,33 @@ impl Judgment<'_> {
 impl<'a> StatusFinding<'a> {
     /// Takes a finding that is listed although it leaves the status alone.
     pub(crate) fn without_effect(finding: &'a TrackedFinding) -> Self {
-        Self { finding, sign: DeployStatus::Works }
+        Self { finding, status: DeployStatus::Works }
     }
 
     /// Returns the weight of the finding in a report that compares no versions, where every finding counts.
     pub(crate) fn weight(self) -> Weight {
-        Weight::in_deploy(self.finding, self.sign, Blame::Change)
+        Weight::in_deploy(self.finding, self.status, Blame::Change)
     }
 
     /// Whether it is a risk that the service had before, and that neither a restart nor a placement brings up.
     fn is_old_risk(self) -> bool {
-        self.sign == DeployStatus::Risk
+        self.status == DeployStatus::Risk
             && !self.finding.is_new()
             && self.finding.origin != FindingOrigin::Restart
             && doubted_service(self.finding).is_none()
     }
 }
 
-/// Drops an old concern if a new conflict at its place is at least as bad. Another stack counts both as a file and as
+/// Drops an old finding if a new conflict at its place is at least as bad. Another stack counts both as a file and as
 /// running, so a new conflict with it is found twice.
-fn drop_repeated_conflicts(concerns: &mut Vec<StatusFinding>) {
+fn drop_repeated_conflicts(status_findings: &mut Vec<StatusFinding>) {
     let key = |finding: &TrackedFinding| (finding.rule, finding.span);
-    let new = concerns.iter().filter(|it| it.finding.is_new() && it.finding.conflict().is_some());
-    let new_signs: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.sign)).collect();
+    let new =
+        status_findings.iter().filter(|it| it.finding.is_new() && it.finding.conflict().is_some());
+    let new_statuses: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.status)).collect();
 
-    concerns.retain(|StatusFinding { finding, sign }| {
-        finding.is_new() || new_signs.get(&key(finding)).is_none_or(|new| new < sign)
+    status_findings.retain(|StatusFinding { finding, status }| {
+        finding.is_new() || new_statuses.get(&key(finding)).is_none_or(|new| new < status)
     });
 }
 
@@ -145,14 +148,14 @@ impl Fate {
     }
 }
 
-/// Returns the sign of a deploy: the worst of those of its concerns.
+/// Returns the status of a deploy: the worst of those of its findings.
 ///
 /// Settings and comments can turn a finding off, but they cannot make Docker accept the deploy, or give a task a
 /// node. So a deploy whose `diff` stops, or whose `plan` has [`failures`], fails in any case.
-pub(crate) fn sign(
+pub(crate) fn status_of_deploy(
     diff: Option<&Diff>,
     plan: Option<&Plan>,
-    concerns: impl IntoIterator<Item = DeployStatus>,
+    status_findings: impl IntoIterator<Item = DeployStatus>,
 ) -> DeployStatus {
     if diff.is_some_and(|it| !it.succeeds()) {
         return DeployStatus::Fails;
@@ -161,7 +164,7 @@ pub(crate) fn sign(
         return DeployStatus::Fails;
     }
 
-    concerns.into_iter().max().unwrap_or_default()
+    status_findings.into_iter().max().unwrap_or_default()
 }
 
 /// Returns the problems of a plan for which this deploy fails. A later update of a service that it leaves alone is no
@@ -181,11 +184,11 @@ pub(crate) fn failures(plan: &Plan) -> Vec<Problem> {
     problems
 }
 
-/// Returns the sign that a plan has by its own problems.
-pub(crate) fn sign_of_problems(plan: &Plan) -> DeployStatus {
+/// Returns the status that a plan has by its own problems.
+pub(crate) fn status_of_problems(plan: &Plan) -> DeployStatus {
     plan.problems()
         .iter()
-        .map(|it| DeployStatus::of_concern(it.cause.is_fatal()))
+        .map(|it| DeployStatus::of_problem(it.cause.is_fatal()))
         .max()
         .unwrap_or_default()
 }
@@ -216,10 +219,10 @@ pub(crate) fn fails_only_for<'a>(plan: &Plan, doubted: impl IntoIterator<Item = 
     })
 }
 
-/// The facts besides the simulation that decide the sign of a plan.
+/// The facts besides the simulation that decide the status of a plan.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PlanBasis {
-    /// The worst sign that a stack gets from its own findings and changes.
+    /// The worst status that a stack gets from its own findings and changes.
     pub stacks: DeployStatus,
     /// Whether an unknown value decides how many tasks run, or where.
     pub has_unknown: bool,
@@ -230,16 +233,16 @@ pub(crate) struct PlanBasis {
     pub is_certain: bool,
 }
 
-/// Returns the sign of the plan of a swarm.
-pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
+/// Returns the status of the plan of a swarm.
+pub(crate) fn status_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
     let most = if basis.is_certain { DeployStatus::Fails } else { DeployStatus::Risk };
-    let sign = sign_of_problems(plan).min(most).max(basis.stacks);
+    let status = status_of_problems(plan).min(most).max(basis.stacks);
 
     let is_doubtful = basis.has_unknown
         || basis.has_closed_ports
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
-    if is_doubtful { sign.max(DeployStatus::Risk) } else { sign }
+    if is_doubtful { status.max(DeployStatus::Risk) } else { status }
 }
 
 /// Returns the severity of a problem that the simulation finds. `is_certain` is false if it rests on a guess.
@@ -261,36 +264,36 @@ impl DeployStatus {
         }
     }
 
-    /// The sign of a stack whose files Docker refuses.
+    /// The status of a stack whose files Docker refuses.
     pub(crate) const REFUSED: Self = Self::Fails;
 
-    /// Returns the sign of a swarm whose accepted stacks have this sign. It fails if Docker refuses another stack.
+    /// Returns the status of a swarm whose accepted stacks have this status. It fails if Docker refuses another stack.
     pub(crate) fn with_rejections(self, has_rejections: bool) -> Self {
         if has_rejections { Self::REFUSED } else { self }
     }
 
-    /// The sign of a step of maintenance during which the managers keep their quorum, or lose it.
+    /// The status of a step of maintenance during which the managers keep their quorum, or lose it.
     pub(crate) fn of_quorum(is_kept: bool) -> Self {
         if is_kept { Self::Works } else { Self::Risk }
     }
 
-    /// The sign of a service while a node is drained. A task or its data `is_lost` for good, or the service
+    /// The status of a service while a node is drained. A task or its data `is_lost` for good, or the service
     /// `is_disturbed` for a while.
     pub(crate) fn of_drain(is_lost: bool, is_disturbed: bool) -> Self {
-        if is_lost || is_disturbed { Self::of_concern(is_lost) } else { Self::Works }
+        if is_lost || is_disturbed { Self::of_problem(is_lost) } else { Self::Works }
     }
 
-    /// Returns this sign, or a tick if its cause `is_excused`.
+    /// Returns this status, or `Works` if its cause `is_excused`.
     pub(crate) fn unless(self, is_excused: bool) -> Self {
         if is_excused { Self::Works } else { self }
     }
 
-    /// Lowers a failure to a risk unless it is certain. Other signs stay the same.
+    /// Lowers a failure to a risk unless it is certain. Other statuses stay the same.
     pub(crate) fn with_certainty(self, is_certain: bool) -> Self {
-        self.min(Self::of_concern(is_certain))
+        self.min(Self::of_problem(is_certain))
     }
 
-    /// The sign of the maintenance of a swarm whose deploy has this sign. The risks of the deploy do not count.
+    /// The status of the maintenance of a swarm whose deploy has this status. The risks of the deploy do not count.
     pub(crate) fn with_maintenance(
         self,
         has_unknown: bool,
@@ -306,24 +309,24 @@ impl DeployStatus {
         steps.fold(least, Ord::max)
     }
 
-    /// The sign of a deploy that `watch` has followed to its end. A note can say that it left a risk behind.
+    /// The status of a deploy that `watch` has followed to its end. A note can say that it left a risk behind.
     pub(crate) fn of_watched(has_succeeded: bool, has_risk: bool) -> Self {
         if has_succeeded { Self::of_survey(has_risk) } else { Self::Fails }
     }
 
-    /// The sign of a report that only lists what it finds, such as that of `unused`, and that never fails.
+    /// The status of a report that only lists what it finds, such as that of `unused`, and that never fails.
     pub(crate) fn of_survey(needs_attention: bool) -> Self {
         if needs_attention { Self::Risk } else { Self::Works }
     }
 
-    /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
-    pub(crate) fn of_concern(breaks: bool) -> Self {
+    /// The status that a finding gives its deploy. It `breaks` the deploy, or is a risk.
+    pub(crate) fn of_problem(breaks: bool) -> Self {
         if breaks { Self::Fails } else { Self::Risk }
     }
 }
 
-/// Returns the sign that a finding gives a deploy in which its service has this `fate`.
-fn sign_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
+/// Returns the status that a finding gives a deploy in which its service has this `fate`.
+fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     // Whether a restart can move a task depends on the nodes, and not on this change.
     let is_of_any_restart = finding.origin == FindingOrigin::Restart;
     if rules::is_unchecked_input(finding.rule, finding.severity)
@@ -352,9 +355,9 @@ fn sign_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
         Stops::Deploy if is_old_and_untouched && !fails && finding.conflict().is_some() => {
             DeployStatus::Works
         }
-        Stops::Deploy | Stops::Tasks => DeployStatus::of_concern(fails),
+        Stops::Deploy | Stops::Tasks => DeployStatus::of_problem(fails),
 
-        Stops::Nothing if breaks_policy || adds_outage => DeployStatus::of_concern(fails),
+        Stops::Nothing if breaks_policy || adds_outage => DeployStatus::of_problem(fails),
         Stops::Nothing if finding.is_new() => DeployStatus::Risk,
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         Stops::Nothing
@@ -374,7 +377,7 @@ impl Finding {
 }
 
 impl TrackedFinding {
-    /// Whether it follows from comparing two states, and takes the tick from the change.
+    /// Whether it follows from comparing two states, and takes the `✓` from the change.
     pub(crate) fn is_consequence(&self) -> bool {
         self.origin == FindingOrigin::Change
             && (self.severity >= Severity::Warning || rules::is_doubt(self.rule, self.severity))
@@ -392,7 +395,7 @@ impl TrackedFinding {
 
     /// Whether the finding can make an update stall or lose data, although the old tasks have it too. A finding that
     /// only doubts that the program starts does not count, because the old tasks have started.
-    pub(crate) fn harms_new_tasks(&self) -> bool {
+    pub(crate) fn affects_new_tasks(&self) -> bool {
         let traits = rules::definition(self.rule);
         self.keeps_tasks_pending() || traits.is_of_restart || traits.depends_on_capacity
     }
@@ -404,14 +407,14 @@ impl TrackedFinding {
         self.stops == Stops::Tasks && (is_of_placement || rules::definition(self.rule).is_in_plan)
     }
 
-    /// Whether it can keep a deploy from getting a tick.
-    pub(crate) fn is_concern(&self) -> bool {
-        sign_of_finding(self, Fate::Starts) > DeployStatus::Works
+    /// Whether it can keep a deploy from getting `✓`.
+    pub(crate) fn affects_status(&self) -> bool {
+        status_of_finding(self, Fate::Starts) > DeployStatus::Works
     }
 
     /// Whether a deploy that starts the tasks of its service certainly fails.
     pub(crate) fn fails_deploy(&self) -> bool {
-        sign_of_finding(self, Fate::Starts) == DeployStatus::Fails
+        status_of_finding(self, Fate::Starts) == DeployStatus::Fails
     }
 }
 

@@ -86,8 +86,8 @@ fn portable(loss: &str, request: &Request) -> String {
 /// The findings that comments have taken out of a report.
 pub(super) struct SuppressedFindings {
     pub all: Vec<Silenced>,
-    /// The harms of the change whose comments do not name them, and so may have been written for earlier ones.
-    pub unnamed_harms: Vec<Diagnostic>,
+    /// The impacts of the change whose comments do not name them, and so may have been written for earlier ones.
+    pub unnamed_impacts: Vec<Diagnostic>,
 }
 
 /// Removes the findings that the directives accept or silence.
@@ -102,18 +102,18 @@ pub(super) fn apply(
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing =
         |finding: &JudgedFinding| finding.can_be_planned() && finding.losses.is_empty();
-    let is_harm = |finding: &&JudgedFinding| {
+    let is_impact = |finding: &&JudgedFinding| {
         finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };
-    let harms = findings.iter().filter(is_harm).filter(|it| !is_standing(it));
-    let harms: BTreeSet<_> = harms.map(|it| (it.rule, it.span)).collect();
+    let impacts = findings.iter().filter(is_impact).filter(|it| !is_standing(it));
+    let impacts: BTreeSet<_> = impacts.map(|it| (it.rule, it.span)).collect();
 
     let silenced = suppression::silence(directives, line_of, findings);
     let unnamed =
-        silenced.iter().map(|it| &it.diagnostic).filter(|it| harms.contains(&(it.rule, it.span)));
-    let unnamed_harms = unnamed.cloned().collect();
+        silenced.iter().map(|it| &it.diagnostic).filter(|it| impacts.contains(&(it.rule, it.span)));
+    let unnamed_impacts = unnamed.cloned().collect();
     all.extend(silenced);
-    SuppressedFindings { all, unnamed_harms }
+    SuppressedFindings { all, unnamed_impacts }
 }
 
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.

@@ -359,7 +359,7 @@ pub(crate) fn judge_unchanged<T>(
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &assumed_swarm));
 
     let has_nodes = inputs.cluster.is_some();
-    if has_nodes && outcome.concerns().iter().any(|it| depends_on_old_tasks(it.finding)) {
+    if has_nodes && outcome.status_findings().iter().any(|it| depends_on_old_tasks(it.finding)) {
         return None;
     }
 

@@ -8,7 +8,7 @@ use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::outcome::{DeployStatus, sign, starts_tasks};
+use crate::analysis::outcome::{DeployStatus, starts_tasks, status_of_deploy};
 use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparationDepth, RulesToRun};
 use crate::change::base::ChangeBase;
 use crate::change::compare::{judge_after, judge_refused};
@@ -29,8 +29,8 @@ pub(crate) struct Consequences {
     pub findings: Vec<TrackedFinding>,
     /// The findings that comments accept.
     pub accepted: Vec<Diagnostic>,
-    /// Those of them that are harms which their comments do not name.
-    pub unnamed_harms: Vec<Diagnostic>,
+    /// Those of them that are impacts which their comments do not name.
+    pub unnamed_impacts: Vec<Diagnostic>,
     /// Whether the deploy stops, or a task cannot run.
     pub fails: bool,
     /// The keys of the services of which the deploy starts no task.
@@ -42,8 +42,8 @@ impl Consequences {
     fn of(outcome: &Judgment, has_nodes: bool) -> Self {
         let report = &outcome.report;
         let of_change = report.findings.iter().filter(|it| it.is_consequence());
-        let concerns = outcome.concerns().into_iter().map(|it| it.finding);
-        let of_nodes = concerns.filter(|it| has_nodes && it.origin == FindingOrigin::State);
+        let status_findings = outcome.status_findings().into_iter().map(|it| it.finding);
+        let of_nodes = status_findings.filter(|it| has_nodes && it.origin == FindingOrigin::State);
 
         let changes = outcome.diff.iter().flat_map(Diff::changes);
         let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
@@ -51,13 +51,14 @@ impl Consequences {
         Self {
             findings: of_change.chain(of_nodes).cloned().collect(),
             accepted: report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
-            unnamed_harms: report.unnamed_harms.clone(),
-            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeployStatus::Fails,
+            unnamed_impacts: report.unnamed_impacts.clone(),
+            fails: status_of_deploy(outcome.diff.as_ref(), outcome.plan.as_ref(), [])
+                == DeployStatus::Fails,
             idle: idle.filter_map(|it| it.key.clone()).collect(),
         }
     }
 
-    /// Moves the findings and the unnamed harms to the report of their `stack`, so that it has each fault once.
+    /// Moves the findings and the unnamed impacts to the report of their `stack`, so that it has each fault once.
     fn move_findings_to(&mut self, stack: &mut StackReport, relation: ChangeProximity) {
         let mut findings = std::mem::take(&mut self.findings);
         let is_old = |own: &TrackedFinding| {
@@ -71,13 +72,14 @@ impl Consequences {
         stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
 
         age::add_consequences(stack, findings);
-        stack.unnamed_harms.append(&mut self.unnamed_harms);
+        stack.unnamed_impacts.append(&mut self.unnamed_impacts);
     }
 
     /// Drops what does not also follow from the `other` parent of a merge, which already has that change.
     fn keep_shared_with(&mut self, other: &Self) {
         self.findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
-        self.unnamed_harms.retain(|own| other.unnamed_harms.iter().any(|it| it.span == own.span));
+        self.unnamed_impacts
+            .retain(|own| other.unnamed_impacts.iter().any(|it| it.span == own.span));
         self.fails &= other.fails;
     }
 }
@@ -124,7 +126,7 @@ impl RepositoryChange {
     ) -> BTreeMap<usize, Consequences> {
         let is_affected = |index: usize| {
             self.relations[index] >= ChangeProximity::Touched
-                || facts.get(&index).is_some_and(ChangeFacts::has_harm)
+                || facts.get(&index).is_some_and(ChangeFacts::has_impact)
         };
         let affected: Vec<_> =
             report.stacks.iter_mut().filter(|it| is_affected(it.index)).collect();

@@ -12,7 +12,7 @@ use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
 use crate::analysis::debug_log::rule_and_location;
-use crate::analysis::outcome::{DeployStatus, sign};
+use crate::analysis::outcome::{DeployStatus, status_of_deploy};
 use crate::change::{ChangeProximity, RepositoryChange};
 use crate::deploy::report::RepositoryReport;
 use crate::deploy::{StackDeploy, relative};
@@ -131,19 +131,20 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &Judgment, sources: 
         changed_objects(deploy, diff);
     }
 
-    let concerns = outcome.concerns();
-    for concern in &concerns {
-        let finding = rule_and_location(concern.finding, sources);
-        let status = concern.sign.symbol();
-        let age = age_of(concern.finding);
+    let status_findings = outcome.status_findings();
+    for status_finding in &status_findings {
+        let finding = rule_and_location(status_finding.finding, sources);
+        let status = status_finding.status.symbol();
+        let age = age_of(status_finding.finding);
         stack(deploy, format!("{finding} gives the status {status}; it is {age}"));
     }
 
     let no_findings = [];
-    let status_without_findings = sign(outcome.diff.as_ref(), outcome.plan.as_ref(), no_findings);
+    let status_without_findings =
+        status_of_deploy(outcome.diff.as_ref(), outcome.plan.as_ref(), no_findings);
     if status_without_findings == DeployStatus::Fails {
         stack(deploy, "the status is ✗, because Docker will stop or a task cannot run");
-    } else if concerns.is_empty() {
+    } else if status_findings.is_empty() {
         stack(deploy, "the status is ✓, because no finding affects this deploy");
     }
 }

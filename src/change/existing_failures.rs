@@ -110,9 +110,9 @@ impl<'a> ExistingOutage<'a> {
         !self.keys.is_empty()
             && outcome.diff.as_ref().is_some_and(Diff::succeeds)
             && outcome
-                .concerns()
+                .status_findings()
                 .iter()
-                .all(|it| it.sign < DeployStatus::Fails || self.explains(it.finding))
+                .all(|it| it.status < DeployStatus::Fails || self.explains(it.finding))
             && outcome
                 .plan
                 .iter()

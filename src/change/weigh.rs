@@ -95,13 +95,13 @@ impl Scale {
         let existing = self.blame_for_existing(failed_before);
 
         let mut findings = Vec::new();
-        for StatusFinding { finding, sign } in self.candidates(outcome) {
+        for StatusFinding { finding, status } in self.candidates(outcome) {
             let blame = match (outage.explains(finding), finding.is_new()) {
                 (true, _) => Blame::Past,
                 (false, true) => Blame::Change,
                 (false, false) => existing,
             };
-            let mut weight = Weight::in_deploy(finding, sign, blame);
+            let mut weight = Weight::in_deploy(finding, status, blame);
             if weight.effect() == Effect::Risk && might_stop(finding, diff) {
                 weight = weight.with_effect(Effect::MightStop);
             } else if weight.effect() == Effect::Risk && !is_swarm && is_aside(finding, diff) {
@@ -137,9 +137,9 @@ impl Scale {
         let existing = self
             .blame_for_existing(!adds_cause && matches!(self.old_side, OldSide::Revision { .. }));
 
-        let weigh = |StatusFinding { finding, sign }: StatusFinding<'a>| {
+        let weigh = |StatusFinding { finding, status }: StatusFinding<'a>| {
             let blame = if finding.is_new() { Blame::Change } else { existing };
-            (finding, Weight::in_deploy(finding, sign, blame))
+            (finding, Weight::in_deploy(finding, status, blame))
         };
         let (mut findings, old): (Vec<_>, Vec<_>) =
             candidates.into_iter().map(weigh).partition(|(it, _)| it.is_new());
@@ -156,10 +156,10 @@ impl Scale {
 
     /// Returns the findings that affect the status of the deploy, and the other new ones from the level `least` on.
     fn candidates<'a>(self, outcome: &'a Judgment) -> Vec<StatusFinding<'a>> {
-        let mut candidates = outcome.concerns();
+        let mut candidates = outcome.status_findings();
         // After a rejected version, each service only seems to start anew.
         if self.is_old_rejected {
-            candidates.retain(|it| it.finding.is_new() || it.sign == DeployStatus::Fails);
+            candidates.retain(|it| it.finding.is_new() || it.status == DeployStatus::Fails);
         }
 
         let known: FxHashSet<_> =
@@ -195,7 +195,7 @@ fn might_stop(finding: &TrackedFinding, diff: &Diff) -> bool {
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
 fn is_aside(finding: &TrackedFinding, diff: &Diff) -> bool {
     let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
-    !(finding.is_new() || finding.harms_new_tasks() && is_deployed())
+    !(finding.is_new() || finding.affects_new_tasks() && is_deployed())
 }
 
 fn is_about(finding: &TrackedFinding, change: &Change) -> bool {

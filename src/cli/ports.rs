@@ -309,7 +309,7 @@ fn published(
     let is_missing = |rule: &'static str| {
         !planned.missing_objects.is_empty() && rules::id::MISSING_EXTERNAL_OBJECTS.contains(&rule)
     };
-    let mut findings = planned.concerns();
+    let mut findings = planned.status_findings();
     findings.retain(|it| it.breaks && (is_conflict(it.rule) || is_missing(it.rule)));
     let has_conflict = findings.iter().any(|it| is_conflict(it.rule));
 

@@ -62,12 +62,13 @@ impl Comparison<'_> {
         options: ReportOptions,
     ) -> io::Result<ComparedStack> {
         let findings = findings_of_diff(self.diff, self.sources);
-        let concerns = status_findings::of_findings(findings, self.sources);
-        let worst = concerns.iter().map(|it| it.weight.effect()).max().unwrap_or(Effect::None);
+        let status_findings = status_findings::of_findings(findings, self.sources);
+        let worst =
+            status_findings.iter().map(|it| it.weight.effect()).max().unwrap_or(Effect::None);
         let failure = failure_beyond(worst, self.diff, self.plan);
 
         let unexplained = failure.map(|it| Weight::without_finding(it, Blame::Deploy));
-        let review = &DiffReview { concerns, unexplained, ..DiffReview::default() };
+        let review = &DiffReview { status_findings, unexplained, ..DiffReview::default() };
         ComparedStack::of(about, is_new, &ReviewedComparison { comparison: *self, review }, options)
     }
 }

@@ -51,13 +51,13 @@ pub(crate) struct JudgedStack<'a, 'b> {
     pub inputs: &'a DeployInputs,
     pub sources: &'a Sources,
     pub prepared: &'a PreparedDeploy<'b>,
-    /// The findings that keep its plan from getting a tick, the worst first.
-    pub concerns: &'a [StatusFinding<'a>],
+    /// The findings that keep its plan from getting `✓`, the worst first.
+    pub status_findings: &'a [StatusFinding<'a>],
     pub member: Arc<SwarmMember>,
     /// Its index in the swarm.
     pub index: usize,
     /// The verdict from its findings and changes, before its tasks are placed.
-    pub sign: DeployStatus,
+    pub status: DeployStatus,
 }
 
 impl SwarmDeploys {
@@ -159,24 +159,25 @@ impl SwarmDeploys {
 
         let scope = JudgmentScope { rules: RulesToRun::Plan, simulation: None };
         let judgment = &analysis::judge(prepared, &sources, scope);
-        // Concerns are the findings that make the deploy a risk or a failure.
-        let concerns = &concerns(judgment);
+        // These findings make the deploy a risk or a failure.
+        let status_findings = &status_findings(judgment);
 
         // A stack that Docker rejects gets here if it only lacks external objects. Its deploy still fails.
         let is_rejected = prepared.verdict.is_some();
         let rejection = is_rejected.then_some(DeployStatus::REFUSED);
-        let statuses = concerns.iter().map(|concern| concern.sign).chain(rejection);
+        let statuses =
+            status_findings.iter().map(|status_finding| status_finding.status).chain(rejection);
         // The tasks are placed later, for the whole swarm.
         let placement = None;
-        let worst_status = outcome::sign(judgment.diff.as_ref(), placement, statuses);
+        let worst_status = outcome::status_of_deploy(judgment.diff.as_ref(), placement, statuses);
         on_judged(JudgedStack {
             inputs,
             sources: &sources,
             prepared,
-            concerns,
+            status_findings,
             member,
             index,
-            sign: worst_status,
+            status: worst_status,
         });
     }
 
@@ -212,19 +213,19 @@ fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[TrackedFindi
         && blockers.all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule))
 }
 
-/// Returns the concerns of a plan. A lost variable is one, because the simulation has a value for it.
-fn concerns<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
+/// Returns the status findings of a plan. A lost variable is one, because the simulation has a value for it.
+fn status_findings<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
     let lost = judgment.report.findings.iter().filter(|it| {
         rules::definition(it.rule).loses_variable
             && it.severity >= Severity::Warning
-            && !it.is_concern()
+            && !it.affects_status()
     });
 
-    let mut concerns = judgment.concerns();
-    concerns.extend(
-        lost.map(|finding| StatusFinding { finding, sign: DeployStatus::of_concern(false) }),
+    let mut status_findings = judgment.status_findings();
+    status_findings.extend(
+        lost.map(|finding| StatusFinding { finding, status: DeployStatus::of_problem(false) }),
     );
-    concerns
+    status_findings
 }
 
 /// Returns the findings for which a deploy certainly fails, without those in the inventory, which is

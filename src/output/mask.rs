@@ -91,8 +91,8 @@ impl Mask {
     }
 
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
-    pub(super) fn concern(&self, concern: &ReportedFinding) -> ReportedFinding {
-        let mut masked = concern.clone();
+    pub(super) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
+        let mut masked = reported.clone();
         let JudgedFinding { stated, effects, outages, .. } = &mut masked.finding.judged;
         let Finding { diagnostic, cause, .. } = stated;
         let texts = diagnostic.texts_mut().chain(effects).chain(outages);

@@ -1,4 +1,4 @@
-//! The findings that keep a deploy from getting a tick, as `diff` and `plan` show them.
+//! The findings that keep a deploy from getting `✓`, as `diff` and `plan` show them.
 
 use std::ops::Deref;
 
@@ -135,8 +135,8 @@ impl ReportedFinding {
 }
 
 impl From<outcome::DeployStatus> for Sign {
-    fn from(sign: outcome::DeployStatus) -> Self {
-        match sign {
+    fn from(status: outcome::DeployStatus) -> Self {
+        match status {
             outcome::DeployStatus::Works => Self::Works,
             outcome::DeployStatus::Unknown => Self::Unknown,
             outcome::DeployStatus::Risk => Self::Risk,
@@ -146,8 +146,8 @@ impl From<outcome::DeployStatus> for Sign {
 }
 
 /// Returns the value of `verdict` in JSON.
-pub(super) fn verdict_word(sign: Sign) -> &'static str {
-    match sign {
+pub(super) fn verdict_word(status: Sign) -> &'static str {
+    match status {
         Sign::Works => "good",
         Sign::Unknown | Sign::Risk => "doubtful",
         _ => "bad",

@@ -158,19 +158,19 @@ impl UnusedReport<'_> {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut TerminalPage { out, width };
-        let sign = Sign::from(DeployStatus::of_survey(!self.unused.is_empty() || kept.is_some()));
+        let status = Sign::from(DeployStatus::of_survey(!self.unused.is_empty() || kept.is_some()));
         if self.unused.is_empty() {
             if let Some(kept) = kept {
-                page.verdict(sign, kept)?;
+                page.verdict(status, kept)?;
             } else {
                 let seen: Vec<_> =
                     KINDS.into_iter().map(list).filter(|it| !self.unknown.contains(it)).collect();
-                page.verdict(sign, &format!("no unused {}", either(&seen)))?;
+                page.verdict(status, &format!("no unused {}", either(&seen)))?;
             }
         } else {
             let counts = count_by_kind(&Vec::from_iter(self.unused));
             let verb = if self.unused.len() == 1 { "is" } else { "are" };
-            page.verdict(sign, &format!("{counts} {verb} unused"))?;
+            page.verdict(status, &format!("{counts} {verb} unused"))?;
             kept.iter().try_for_each(|it| page.line(2, &format!("Another {it}.")))?;
 
             page.blank()?;

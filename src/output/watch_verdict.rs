@@ -88,8 +88,8 @@ impl WatchVerdict<'_> {
     /// Writes the first line, and the notes below it.
     fn headline(&self, text: &str, page: &mut TerminalPage) -> io::Result<()> {
         let has_risk = self.notes.iter().any(WatchNote::is_risk);
-        let sign = Sign::from(DeployStatus::of_watched(self.end.is_good(), has_risk));
-        page.verdict(sign, &format!("{}: {text}", self.view.name))?;
+        let status = Sign::from(DeployStatus::of_watched(self.end.is_good(), has_risk));
+        page.verdict(status, &format!("{}: {text}", self.view.name))?;
         self.notes.iter().try_for_each(|it| page.line(2, &it.text(&self.view.nodes)))
     }
 

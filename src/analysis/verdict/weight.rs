@@ -90,7 +90,7 @@ impl Weight {
         Self { severity, effect, blame: Blame::Change }
     }
 
-    /// Weighs a finding that a caller lists without options. Even one at the level info takes the tick from its report.
+    /// Weighs a finding that a caller lists without options. Even one at the level info takes the `✓` from its report.
     pub(crate) fn of_supplied(finding: &Diagnostic) -> Self {
         let weight = Self::of_listed(finding, None);
         if weight.is_notable() { weight } else { weight.with_effect(Effect::Risk) }

@@ -54,7 +54,7 @@ pub(super) fn judge(
 
     // The verdict about a change, and the report of a CI job, name these themselves.
     if novelty.is_none() && args.job.gate.is_none() && !global.quiet {
-        warn_about_ignored_harms(&report);
+        warn_about_ignored_impacts(&report);
     }
     errors.extend(report.unreadable.into_iter().map(|(_, error)| Error::from(error)));
     for error in &errors {
@@ -76,9 +76,9 @@ pub(super) fn judge(
     findings
 }
 
-fn warn_about_ignored_harms(report: &RepositoryReport) {
-    for harm in novelty::unnamed_harms(report) {
-        terminal::complain(&format!("ignored by a comment: {harm}"));
+fn warn_about_ignored_impacts(report: &RepositoryReport) {
+    for impact in novelty::unnamed_impacts(report) {
+        terminal::complain(&format!("ignored by a comment: {impact}"));
     }
 }
 

@@ -137,7 +137,7 @@ pub(super) fn mark(
         kept: Vec::new(),
         failures: failures.collect(),
         repaired: difference.repaired,
-        unnamed_harms: unnamed_harms(report),
+        unnamed_impacts: unnamed_impacts(report),
     })
 }
 
@@ -167,13 +167,13 @@ fn reduce_bystanders(report: &mut RepositoryReport, change: &RepositoryChange) {
     });
 }
 
-/// Describes the harms that comments silence without naming them, each once.
-pub(super) fn unnamed_harms(report: &RepositoryReport) -> Vec<String> {
+/// Describes the impacts that comments silence without naming them, each once.
+pub(super) fn unnamed_impacts(report: &RepositoryReport) -> Vec<String> {
     let mut sentences = BTreeSet::new();
     for stack in &report.stacks {
-        for harm in &stack.unnamed_harms {
+        for impact in &stack.unnamed_impacts {
             let secrets = Checked { hidden: stack.hidden(), ..Checked::new(&stack.sources, &[]) };
-            sentences.insert(masked(&secrets, &located(harm, &stack.sources)));
+            sentences.insert(masked(&secrets, &located(impact, &stack.sources)));
         }
     }
     sentences.into_iter().collect()
@@ -188,8 +188,8 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
         old.filter(|it| it.stops != Stops::Tasks || !it.service.as_ref().is_some_and(is_idle));
     let worst = old.min_by_key(|it| it.stops != Stops::Deploy);
 
-    let is_new_harm = |it: &RepositoryFinding| it.is_new() && it.severity >= Severity::Warning;
-    if worst.is_none() && (!fails || stack.findings.iter().any(is_new_harm)) {
+    let is_new_problem = |it: &RepositoryFinding| it.is_new() && it.severity >= Severity::Warning;
+    if worst.is_none() && (!fails || stack.findings.iter().any(is_new_problem)) {
         return None;
     }
 

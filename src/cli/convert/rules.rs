@@ -43,7 +43,7 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     for found in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning) {
         let Some(rule) = rules::lookup(found.rule) else { continue };
         findings.push(DraftFinding {
-            concern: concern_of(&found, rule.group, &refused),
+            kind: kind_of(&found, rule.group, &refused),
             is_error: found.severity == Severity::Error,
             rule: found.rule,
             summary: rule.summary,
@@ -56,7 +56,7 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
 }
 
 /// Tells whether a finding comes from the move to Swarm. Docker refuses the spans in `refused`.
-fn concern_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> DraftFindingKind {
+fn kind_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> DraftFindingKind {
     if finding.rule == REPEATED_JOB {
         return DraftFindingKind::RepeatedJob;
     }

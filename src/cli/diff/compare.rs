@@ -35,7 +35,7 @@ pub(super) enum IfSame {
     Compare,
     /// It is shown without changes.
     Show,
-    /// It is only counted, unless it has a concern.
+    /// It is only counted, unless it has a finding that affects its status.
     Count,
 }
 
@@ -134,7 +134,7 @@ impl<'a> Comparer<'a> {
         check_size(inputs)?;
         let is_new = matches!(old, OldSideSource::Revision { deploy: None, .. });
         let mut old = old_state(old, inputs, workspace, self.args, self.global)?;
-        let is_sound = impact.as_ref().is_some_and(|it| !has_concern(it));
+        let is_sound = impact.as_ref().is_some_and(|it| !has_status_finding(it));
         old.impact = impact;
         old.skip_rejected_versions(inputs, workspace);
         if self.if_same == IfSame::Count && is_sound && old.skip_simulation(inputs) {
@@ -169,7 +169,7 @@ impl<'a> Comparer<'a> {
 
         let is_shown = self.if_same != IfSame::Count;
         if !is_shown {
-            let is_harmless = inputs.context().running().is_none() && !has_concern(impact);
+            let is_harmless = inputs.context().running().is_none() && !has_status_finding(impact);
             if self.args.changed || is_harmless {
                 return same();
             }
@@ -305,8 +305,8 @@ fn options(args: &Arguments, global: &Global) -> Result<ComparisonOptions, Error
     })
 }
 
-fn has_concern(impact: &StackImpact) -> bool {
-    impact.findings.iter().any(|it| it.is_concern())
+fn has_status_finding(impact: &StackImpact) -> bool {
+    impact.findings.iter().any(|it| it.affects_status())
 }
 
 fn old_state(

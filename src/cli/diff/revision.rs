@@ -151,7 +151,7 @@ fn judge_and_pair(
             history: change.history(index),
             context: change.context(index),
             is_touched: change.relations[index] >= ChangeProximity::Touched
-                || difference.facts.get(&index).is_some_and(ChangeFacts::has_harm)
+                || difference.facts.get(&index).is_some_and(ChangeFacts::has_impact)
                 || stack.findings.iter().any(|it| it.is_new() && it.severity >= least),
             findings: stack.findings,
             old_gaps: difference.old_gaps.remove(&index).unwrap_or_default(),

@@ -32,8 +32,8 @@ pub(super) struct SimulatedSwarm<'p> {
     half_read_inventory: Option<String>,
     not_checked: NotChecked,
     unknown_placement: BTreeMap<String, Vec<String>>,
-    concerns: Vec<ReportedFinding>,
-    concerns_by_stack: Vec<(&'p str, &'p [ReportedFinding])>,
+    status_findings: Vec<ReportedFinding>,
+    findings_by_stack: Vec<(&'p str, &'p [ReportedFinding])>,
     broken: BTreeMap<String, DisprovedPart>,
     closed_ports: Option<ClosedPorts>,
     advice: Option<String>,
@@ -57,8 +57,8 @@ impl<'p> SimulatedSwarm<'p> {
         let (plan, is_simulation_certain) = simulate(prepared, args, global)?;
 
         // A failure is certain only if the nodes are known, and not only doubted services fail.
-        let concerns = planned.concerns();
-        let doubted = concerns.iter().filter_map(|it| it.doubted_service.as_deref());
+        let status_findings = planned.status_findings();
+        let doubted = status_findings.iter().filter_map(|it| it.doubted_service.as_deref());
         let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
         let is_certain =
             is_simulation_certain && knows_nodes && !outcome::fails_only_for(&plan, doubted);
@@ -67,7 +67,7 @@ impl<'p> SimulatedSwarm<'p> {
         let recovery_varies = !plan.left_to_chance().is_empty();
         let closed_ports = planned.closed_ports();
         let basis = PlanBasis {
-            stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
+            stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
                 || recovery_varies
@@ -76,8 +76,8 @@ impl<'p> SimulatedSwarm<'p> {
             is_certain,
         };
 
-        let mut entries: Vec<_> = concerns.iter().map(|it| it.entry(plan.stack)).collect();
-        entries.push(simulation_entry(plan.stack, outcome::sign_of_plan(&plan, basis)));
+        let mut entries: Vec<_> = status_findings.iter().map(|it| it.entry(plan.stack)).collect();
+        entries.push(simulation_entry(plan.stack, outcome::status_of_plan(&plan, basis)));
         let verdict = Verdict::of(&entries, Policy::DEPLOY);
         let entrances = &planned.connections.entrances;
         let advice = if verdict.fails() { None } else { entrances.advice_for(&plan) };
@@ -95,8 +95,8 @@ impl<'p> SimulatedSwarm<'p> {
             half_read_inventory: source.half_read().map(shown),
             not_checked: planned.not_checked(),
             unknown_placement,
-            concerns,
-            concerns_by_stack: planned.concerns_by_stack(),
+            status_findings,
+            findings_by_stack: planned.findings_by_stack(),
             broken: planned.broken(),
             closed_ports,
             advice,
@@ -131,8 +131,8 @@ impl<'p> SimulatedSwarm<'p> {
             recovery_varies: self.recovery_varies,
             missing_objects: &planned.missing_objects,
             closed_ports: self.closed_ports.as_ref(),
-            concerns: &self.concerns,
-            concerns_by_stack: &self.concerns_by_stack,
+            status_findings: &self.status_findings,
+            findings_by_stack: &self.findings_by_stack,
             broken: &self.broken,
             connections: &planned.connections,
             entrances: &planned.connections.entrances,

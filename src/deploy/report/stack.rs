@@ -30,8 +30,8 @@ pub(crate) struct StackReport {
     pub findings: Vec<RepositoryFinding>,
     /// The findings that comments in the files suppress.
     pub silenced: Vec<Silenced>,
-    /// The harms of its change that comments silence without naming them.
-    pub unnamed_harms: Vec<Diagnostic>,
+    /// The impacts of its change that comments silence without naming them.
+    pub unnamed_impacts: Vec<Diagnostic>,
     pub not_checked: NotChecked,
     /// How many options and files of its proxies were not read.
     pub unread_routing: usize,
@@ -102,7 +102,7 @@ impl StackReport {
             label,
             sources,
             silenced: std::mem::take(&mut analysis.report.silenced),
-            unnamed_harms: std::mem::take(&mut analysis.report.unnamed_harms),
+            unnamed_impacts: std::mem::take(&mut analysis.report.unnamed_impacts),
             not_checked,
             unread_routing: traefik::unread_parts(stack),
             // Invalid YAML can hide services, so the list is then unknown.

@@ -51,24 +51,24 @@ fn suppresses(context: &ActionContext, edit: &Edit, rule: &str) -> bool {
         && count(&after, id::UNUSED_IGNORE) <= count(before, id::UNUSED_IGNORE)
 }
 
-/// Returns an action for each harm of the change since the last commit that can be planned. Its comment accepts only
-/// that harm.
+/// Returns an action for each impact of the change since the last commit that can be planned. Its comment accepts only
+/// that finding.
 fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
-    let harms = context.snapshot.consequences().iter();
-    let here = harms.filter(|it| it.can_be_planned() && context.touches(it.span));
+    let impacts = context.snapshot.consequences().iter();
+    let here = impacts.filter(|it| it.can_be_planned() && context.touches(it.span));
 
-    let actions = here.take(MAX_FINDINGS).filter_map(|harm| {
-        let name = harm.name_in_comment();
+    let actions = here.take(MAX_FINDINGS).filter_map(|impact| {
+        let name = impact.name_in_comment();
         // No action may copy a secret into the file.
         if context.snapshot.mask().text(&name) != name {
             return None;
         }
-        let mut candidates = edits(context, &name, harm.span).into_iter();
+        let mut candidates = edits(context, &name, impact.span).into_iter();
         let edit = candidates.rfind(|it| context.preserves_specs(std::slice::from_ref(it)))?;
         Some(EditorAction {
             title: format!("Accept this change with `ignore[{name}]`"),
             kind: "quickfix",
-            resolves: Some((harm.rule, harm.span.range())),
+            resolves: Some((impact.rule, impact.span.range())),
             is_preferred: false,
             edits: vec![edit],
             external: None,

@@ -248,7 +248,8 @@ impl<'a> DiffJson<'a> {
         let diff = reviewed.diff;
         let builder = StepBuilder { comparison: reviewed, mask };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        let concerns: Vec<_> = reviewed.review.concerns.iter().map(|it| mask.concern(it)).collect();
+        let status_findings: Vec<_> =
+            reviewed.review.status_findings.iter().map(|it| mask.reported(it)).collect();
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
 
         Self {
@@ -274,8 +275,10 @@ impl<'a> DiffJson<'a> {
             volumes: (diff.volumes.iter())
                 .map(|it| Volume { name: &it.name, service: &it.service, note: left::volume(it) })
                 .collect(),
-            findings: StatusFindingJson::all(concerns.iter().filter(|it| it.is_new())),
-            earlier_findings: StatusFindingJson::all(concerns.iter().filter(|it| !it.is_new())),
+            findings: StatusFindingJson::all(status_findings.iter().filter(|it| it.is_new())),
+            earlier_findings: StatusFindingJson::all(
+                status_findings.iter().filter(|it| !it.is_new()),
+            ),
             not_checked: &reviewed.review.not_checked,
             connections: &reviewed.review.connections,
             safe_order: &reviewed.review.order.steps,

@@ -60,13 +60,13 @@ impl CheckIndex {
     }
 
     /// Returns the key under which `check` would list a finding of `diff`. It can list a conflict on its other side.
-    fn key_for(&self, concern: &ReportedFinding) -> Key {
-        if let Some((rule, _, subject)) = &concern.copies.conflict
+    fn key_for(&self, reported: &ReportedFinding) -> Key {
+        if let Some((rule, _, subject)) = &reported.copies.conflict
             && let Some(key) = self.conflicts.get(&fingerprint::of_conflict(rule, subject))
         {
             return key.clone();
         }
-        key_of_concern(concern)
+        key_of_reported(reported)
     }
 }
 
@@ -75,8 +75,8 @@ fn key_of(finding: &Diagnostic, sources: &Sources) -> Key {
     (finding.rule, full_path(sources.get(finding.span.source).name.as_ref()), line)
 }
 
-fn key_of_concern(concern: &ReportedFinding) -> Key {
-    (concern.rule, full_path(concern.path.as_ref()), concern.line)
+fn key_of_reported(reported: &ReportedFinding) -> Key {
+    (reported.rule, full_path(reported.path.as_ref()), reported.line)
 }
 
 /// The changes of a CI job, joined with the findings of `check`.
@@ -253,30 +253,30 @@ fn match_finding(
     checked: &mut [Listed],
     fail_on: Severity,
 ) -> Option<Key> {
-    let concern = problem.finding.as_ref()?;
+    let reported = problem.finding.as_ref()?;
 
     // A new finding that only `diff` has joins those of `check`.
-    let key = index.key_for(concern);
-    if !index.positions.contains_key(&key) && concern.is_new() {
-        index.positions.insert(key.clone(), add(concern, checked).into_iter().collect());
+    let key = index.key_for(reported);
+    if !index.positions.contains_key(&key) && reported.is_new() {
+        index.positions.insert(key.clone(), add(reported, checked).into_iter().collect());
     }
 
-    if let Some(same) = index.positions.get(&key).and_then(|it| best_match(concern, it, checked)) {
+    if let Some(same) = index.positions.get(&key).and_then(|it| best_match(reported, it, checked)) {
         problem.weight = problem.weight.joined_with(same, fail_on);
         problem.block.severity = problem.weight.severity();
     }
     Some(key)
 }
 
-/// Returns the candidate with the identity of a concern, or else the first.
+/// Returns the candidate with the identity of a finding, or else the first.
 fn best_match<'a>(
-    concern: &ReportedFinding,
+    reported: &ReportedFinding,
     candidates: &[Position],
     checked: &'a mut [Listed],
 ) -> Option<&'a mut Diagnostic> {
     let best = candidates.iter().min_by_key(|candidate| {
         let (_, _, marks) = &checked[candidate.stack];
-        !concern.is_same_as(&marks[candidate.at])
+        !reported.is_same_as(&marks[candidate.at])
     })?;
 
     let (_, findings, _) = &mut checked[best.stack];
@@ -284,24 +284,24 @@ fn best_match<'a>(
 }
 
 /// Adds a finding to the first stack that has its file.
-fn add(concern: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
+fn add(reported: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
     checked.iter_mut().enumerate().find_map(|(stack, (sources, findings, marks))| {
-        let (id, source) = sources.all().find(|(_, it)| it.name == concern.path)?;
-        let lines = source.text.split_inclusive('\n').take(concern.line.saturating_sub(1));
+        let (id, source) = sources.all().find(|(_, it)| it.name == reported.path)?;
+        let lines = source.text.split_inclusive('\n').take(reported.line.saturating_sub(1));
         let start: usize = lines.map(str::len).sum();
         let end = start + source.text[start..].lines().next().map_or(0, str::len);
 
         let mut finding = Diagnostic::new(
-            concern.rule,
-            concern.severity,
+            reported.rule,
+            reported.severity,
             Span::new(id, start, end),
-            &concern.message,
+            &reported.message,
         );
-        if let Some(help) = &concern.help {
+        if let Some(help) = &reported.help {
             finding.help(help);
         }
 
-        let mut mark = FindingMetadata::with_impact(&finding, concern.impact);
+        let mut mark = FindingMetadata::with_impact(&finding, reported.impact);
         mark.listing.is_new = true;
         findings.push(finding);
         marks.push(mark);

@@ -217,11 +217,12 @@ fn section(section: &Section, page: &mut String) -> fmt::Result {
 }
 
 fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
-    let class = if matches!(row.sign, Sign::Create | Sign::Update) { "good" } else { "doubtful" };
-    let (sign, subject, predicate) = (row.sign.sign(), shown(&row.subject), prose(&row.predicate));
+    let class = if matches!(row.symbol, Sign::Create | Sign::Update) { "good" } else { "doubtful" };
+    let (symbol, subject, predicate) =
+        (row.symbol.sign(), shown(&row.subject), prose(&row.predicate));
     writeln!(
         page,
-        "<div class=\"card change\"><p><b class=\"{class}\">{sign}</b> <b>{subject}</b> {predicate}</p>"
+        "<div class=\"card change\"><p><b class=\"{class}\">{symbol}</b> <b>{subject}</b> {predicate}</p>"
     )?;
 
     if !row.edits.is_empty() {

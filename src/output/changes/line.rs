@@ -74,12 +74,12 @@ impl ReviewedComparison<'_> {
         is_told: &dyn Fn(&str) -> bool,
         shown: &dyn Fn(&str) -> String,
     ) -> Option<String> {
-        let harm = self.harm_to(change).map(|it| shown(&it.block.message).replace('`', ""));
+        let impact = self.problem_for(change).map(|it| shown(&it.block.message).replace('`', ""));
 
         let text = if self.diff.reach(Stage::Services) == Reach::Not {
             shown(&failure(failing_object(self.diff, key)?))
         } else if change.outcome == Outcome::None {
-            return harm;
+            return impact;
         } else if self.service_fails(change) && is_told(key) {
             return None;
         } else if change.outcome == Outcome::Fails {
@@ -89,7 +89,7 @@ impl ReviewedComparison<'_> {
         };
 
         // The impact comes first, because the end of a long lens is cut off.
-        Some(harm.map(|it| it + "; ").unwrap_or_default() + &text)
+        Some(impact.map(|it| it + "; ").unwrap_or_default() + &text)
     }
 
     fn service_fails(&self, change: &Change) -> bool {
@@ -98,13 +98,14 @@ impl ReviewedComparison<'_> {
             || self.plan.and_then(|it| pending(it, change)).is_some()
     }
 
-    /// Returns the first harm that a successful deploy does to a service. Its secrets are not masked yet.
-    fn harm_to(&self, change: &Change) -> Option<Problem> {
-        let concerns = self.review.concerns.iter();
-        let mut harms = concerns.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
-        let harm =
-            harms.find(|it| it.service == change.key && !it.is_doubt() && self.diff.succeeds())?;
-        Some(Problem::of(harm.clone()))
+    /// Returns the first problem that a successful deploy causes for a service. Its secrets are not masked yet.
+    fn problem_for(&self, change: &Change) -> Option<Problem> {
+        let status_findings = self.review.status_findings.iter();
+        let mut impacts =
+            status_findings.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
+        let impact = impacts
+            .find(|it| it.service == change.key && !it.is_doubt() && self.diff.succeeds())?;
+        Some(Problem::of(impact.clone()))
     }
 }
 

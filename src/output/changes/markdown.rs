@@ -72,8 +72,8 @@ fn row_lines(row: &ShownRow) -> Vec<String> {
     };
 
     let heading = escaped(&format!("{} {}", row.subject, row.predicate)).into_owned();
-    let sign = if row.sign == Sign::Risk { "#" } else { row.sign.sign() };
-    let mut lines = vec![format!("{sign} {}", wrap_to(&heading, 2, 2, MAX_PROSE_WIDTH))];
+    let symbol = if row.symbol == Sign::Risk { "#" } else { row.symbol.sign() };
+    let mut lines = vec![format!("{symbol} {}", wrap_to(&heading, 2, 2, MAX_PROSE_WIDTH))];
     for edit in &row.edits {
         let mark = if edit.mark == Mark::Changed { '!' } else { edit.mark.symbol() };
         lines.extend(wrapped(mark, 5, format!("{} {}", edit.text(), edit.remark()).trim_end()));

@@ -29,7 +29,7 @@ pub(crate) struct DiffReview {
     /// The values that the change gives to variables in env files.
     pub variables: Vec<ChangedVariable>,
     /// The findings of the deploy, each with its weight in the verdict.
-    pub concerns: Vec<ReportedFinding>,
+    pub status_findings: Vec<ReportedFinding>,
     /// The failure of the deploy, if no finding explains it.
     pub unexplained: Option<Weight>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.
@@ -74,7 +74,7 @@ impl DiffReview {
     /// Returns the keys of the services whose new tasks get a node, but do not work.
     pub(crate) fn failing_services(&self) -> impl Iterator<Item = &str> {
         let stopping = self
-            .concerns
+            .status_findings
             .iter()
             .filter(|it| it.breaks && it.stops == Stops::Tasks && !it.is_of_placement());
         stopping.filter_map(|it| it.service.as_deref())
@@ -116,7 +116,7 @@ impl ReviewedComparison<'_> {
     /// Returns what the errors break, by the name of the service in the swarm. The simulation assumes that tasks work.
     pub(super) fn broken(&self) -> BTreeMap<String, DisprovedPart> {
         let mut broken = BTreeMap::new();
-        for finding in &self.review.concerns {
+        for finding in &self.review.status_findings {
             let spec = finding.service.as_ref().and_then(|it| self.diff.specs.services.get(it));
             if let Some((spec, part)) = spec.zip(finding.broken()) {
                 let worst = broken.entry(spec.name.clone()).or_insert(part);

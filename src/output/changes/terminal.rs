@@ -67,8 +67,8 @@ impl<'a> Printer<'a> {
             self.is_empty = false;
         }
 
-        let sign = Sign::from(report.verdict.status());
-        sign.write(self.paragraph()?)?;
+        let symbol = Sign::from(report.verdict.status());
+        symbol.write(self.paragraph()?)?;
         write!(self.out, " ")?;
         Style::Strong.write_line(&self.wrap(&report.verdict_text, 2, 2), self.out)
     }
@@ -91,7 +91,7 @@ impl<'a> Printer<'a> {
 
     fn row(&mut self, row: &ShownRow) -> io::Result<()> {
         write!(self.out, "{:ROW$}", "")?;
-        row.sign.write(self.out)?;
+        row.symbol.write(self.out)?;
         write!(self.out, " ")?;
 
         let text = self.wrap(&format!("{} {}", row.subject, row.predicate), ROW_TEXT, ROW_TEXT);

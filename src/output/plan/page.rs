@@ -42,13 +42,13 @@ impl TerminalPage<'_> {
         Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
-    /// Like `entry`, for a cell after its heading, in the color of its sign.
+    /// Like `entry`, for a cell after its heading, in the color of its status.
     pub(super) fn field(&mut self, indent: usize, head: &str, cell: &TableCell) -> io::Result<()> {
         let lead = format!("{:indent$}{head}: ", "");
         let text = wrap_to(&cell.text, lead.len(), indent + 2, self.prose());
 
         write!(self.out, "{lead}")?;
-        cell.sign.map_or(Style::Plain, Style::Sign).write_line(&text, self.out)
+        cell.status.map_or(Style::Plain, Style::Sign).write_line(&text, self.out)
     }
 
     /// Writes a heading in bold.
@@ -63,23 +63,23 @@ impl TerminalPage<'_> {
         writeln!(self.out, "{}{}", " ".repeat(indent), escaped(text))
     }
 
-    /// Writes a sign and a paragraph. Continuation lines are aligned with the text.
+    /// Writes a status and a paragraph. Continuation lines are aligned with the text.
     pub(in crate::output) fn marked(
         &mut self,
         indent: usize,
-        sign: Sign,
+        status: Sign,
         text: &str,
     ) -> io::Result<()> {
         write!(self.out, "{}", " ".repeat(indent))?;
-        sign.write(self.out)?;
+        status.write(self.out)?;
         write!(self.out, " ")?;
         Style::Prose
             .write_line(&wrap_to(&escaped(text), indent + 2, indent + 2, self.prose()), self.out)
     }
 
     /// Writes the headline of a report.
-    pub(in crate::output) fn verdict(&mut self, sign: Sign, text: &str) -> io::Result<()> {
-        sign.write(self.out)?;
+    pub(in crate::output) fn verdict(&mut self, status: Sign, text: &str) -> io::Result<()> {
+        status.write(self.out)?;
         write!(self.out, " ")?;
         let text = wrap_to(&escaped(text), 2, 2, self.prose());
         self.bold(&text)?;
@@ -141,7 +141,7 @@ impl TerminalPage<'_> {
             for (column, (gap, text)) in table.laid_out(&row[..last], &widths).iter().enumerate() {
                 let usual = if column == 0 { Style::Strong } else { Style::Plain };
                 write!(self.out, "{gap}")?;
-                row[column].sign.map_or(usual, Style::Sign).write(text, self.out)?;
+                row[column].status.map_or(usual, Style::Sign).write(text, self.out)?;
             }
             writeln!(self.out)?;
         }
@@ -171,16 +171,16 @@ pub(crate) struct ColumnTable {
     pub(in crate::output) rows: Vec<Vec<TableCell>>,
 }
 
-/// A table cell, optionally in the color of a sign.
+/// A table cell, optionally in the color of a status.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output) struct TableCell {
     pub(in crate::output) text: String,
-    pub(in crate::output) sign: Option<Sign>,
+    pub(in crate::output) status: Option<Sign>,
 }
 
 impl From<&str> for TableCell {
     fn from(text: &str) -> Self {
-        Self { text: escaped(text).into_owned(), sign: None }
+        Self { text: escaped(text).into_owned(), status: None }
     }
 }
 
@@ -191,9 +191,9 @@ impl From<String> for TableCell {
 }
 
 impl TableCell {
-    /// Creates a cell in the color of `sign`. The sign itself is not added to the text.
-    pub(in crate::output) fn signed(text: &str, sign: Sign) -> Self {
-        Self { sign: Some(sign), ..Self::from(text) }
+    /// Creates a cell in the color of `status`. The status itself is not added to the text.
+    pub(in crate::output) fn with_status(text: &str, status: Sign) -> Self {
+        Self { status: Some(status), ..Self::from(text) }
     }
 }
 
@@ -274,7 +274,7 @@ mod tests {
     fn shown(width: usize) -> String {
         let mut table = ColumnTable::new(&["SERVICE", "TASKS", "NEXT UPDATE"], &[1]);
         table.rows.push(vec!["shop_api".into(), "4".into(), "no downtime".into()]);
-        table.rows.push(vec!["db".into(), TableCell::signed("10", Sign::Fails), "".into()]);
+        table.rows.push(vec!["db".into(), TableCell::with_status("10", Sign::Fails), "".into()]);
         let mut out = NoColor::new(Vec::new());
         TerminalPage { out: &mut out, width }.table(&table).expect("a list takes everything");
         String::from_utf8(out.into_inner()).expect("texts stay texts")

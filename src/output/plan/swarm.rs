@@ -49,9 +49,9 @@ pub(crate) struct SwarmPlan<'a> {
     pub missing_objects: &'a [Object],
     pub closed_ports: Option<&'a ClosedPorts>,
     /// The findings that affect the verdict.
-    pub concerns: &'a [ReportedFinding],
-    /// The name of each stack with its concerns, including those that it shares with others.
-    pub concerns_by_stack: &'a [(&'a str, &'a [ReportedFinding])],
+    pub status_findings: &'a [ReportedFinding],
+    /// The name of each stack with its findings, including those that it shares with others.
+    pub findings_by_stack: &'a [(&'a str, &'a [ReportedFinding])],
     /// The part of each service that an error breaks, by the service's full name.
     pub broken: &'a BTreeMap<String, DisprovedPart>,
     pub connections: &'a Connections,
@@ -85,7 +85,7 @@ impl<'a> SwarmPlan<'a> {
             stacks: &[],
             labels: &[],
             rejected: &[],
-            status: outcome::sign_of_problems(plan),
+            status: outcome::status_of_problems(plan),
             is_certain: true,
             assumed_nodes: None,
             half_read_inventory: None,
@@ -95,8 +95,8 @@ impl<'a> SwarmPlan<'a> {
             recovery_varies: false,
             missing_objects: &[],
             closed_ports: None,
-            concerns: &[],
-            concerns_by_stack: &[],
+            status_findings: &[],
+            findings_by_stack: &[],
             broken: &NOTHING_BROKEN,
             connections: &NO_CONNECTIONS,
             entrances: Entrances::NONE,
@@ -145,14 +145,16 @@ impl<'a> SwarmPlan<'a> {
             || !self.missing_objects.is_empty() && self.plan.succeeds()
     }
 
-    /// Returns the sign of what goes wrong in the simulation, which is only a risk if it rests on a guess.
+    /// Returns the status of what goes wrong in the simulation, which is only a risk if it rests on a guess.
     pub(super) fn fault(&self) -> Sign {
         if self.is_certain { Sign::Fails } else { Sign::Risk }
     }
 
     /// Whether the report lists no error or warning for this swarm.
     pub(super) fn has_no_findings(&self) -> bool {
-        self.rejected.is_empty() && self.concerns.is_empty() && self.plan.problems().is_empty()
+        self.rejected.is_empty()
+            && self.status_findings.is_empty()
+            && self.plan.problems().is_empty()
     }
 
     /// Returns the labels of the stacks that have a finding of this rule at this location.
@@ -160,14 +162,14 @@ impl<'a> SwarmPlan<'a> {
         let is_same = |it: &ReportedFinding| {
             (it.rule, &it.path, it.line) == (rule, &location.path, location.line)
         };
-        let stacks = self.labels.iter().zip(self.concerns_by_stack);
-        let stacks = stacks.filter(|(_, (_, concerns))| concerns.iter().any(is_same));
+        let stacks = self.labels.iter().zip(self.findings_by_stack);
+        let stacks = stacks.filter(|(_, (_, status_findings))| status_findings.iter().any(is_same));
         stacks.map(|(label, _)| (*label).to_owned()).collect()
     }
 
     /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.
     pub(super) fn other_findings(&self) -> Vec<&'a ReportedFinding> {
-        let others = self.concerns.iter().filter(|it| !it.is_in_plan(self.plan));
+        let others = self.status_findings.iter().filter(|it| !it.is_in_plan(self.plan));
         let mut others: Vec<_> = others.collect();
         others.sort_by_key(|it| !it.breaks);
         others

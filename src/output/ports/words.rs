@@ -278,7 +278,7 @@ pub(super) fn cluster_ports(ports: &SwarmPorts) -> Option<String> {
     })
 }
 
-/// The closed ports that cut off a node or a task. Neither `ports` nor `plan` has a tick with them.
+/// The closed ports that cut off a node or a task. Neither `ports` nor `plan` prints `✓` with them.
 #[derive(Debug)]
 pub(crate) struct ClosedPorts {
     /// A clause for a verdict, such as `a firewall blocks 4789/udp`.

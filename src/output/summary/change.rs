@@ -21,8 +21,8 @@ pub(crate) struct ChangeOmissions {
     pub failures: Vec<OldFailure>,
     /// The number of errors and warnings that are gone.
     pub repaired: usize,
-    /// The messages and places of the harms that comments silence without naming them.
-    pub unnamed_harms: Vec<String>,
+    /// The messages and places of the impacts that comments silence without naming them.
+    pub unnamed_impacts: Vec<String>,
 }
 
 /// The reason why the deploy of a stack fails.
@@ -64,7 +64,7 @@ impl ChangeOmissions {
 
         let mut sentences = Vec::from_iter(failure.map(|it| format!("Also, {it}.")));
         sentences
-            .extend(self.unnamed_harms.iter().map(|it| format!("Ignored by a comment: {it}.")));
+            .extend(self.unnamed_impacts.iter().map(|it| format!("Ignored by a comment: {it}.")));
         sentences.extend(needs::sentence(&new_needs(report, gaps)));
         if !report.options.shows_all {
             let mut unread = gaps.clone();

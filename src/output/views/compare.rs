@@ -137,7 +137,12 @@ fn review(
         variables: old_variables
             .map(|it| inputs.changed_variables(&prepared.stack, it))
             .unwrap_or_default(),
-        concerns: status_findings::weighed(&weighed.findings, sources, to_mask, !inputs.in_editor),
+        status_findings: status_findings::weighed(
+            &weighed.findings,
+            sources,
+            to_mask,
+            !inputs.in_editor,
+        ),
         unexplained: weighed.unexplained,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
@@ -268,12 +273,12 @@ pub(crate) fn unchanged<T>(
         parsed,
         options.simulation,
         |prepared, outcome, sources| {
-            let has_concern = !outcome.concerns().is_empty();
-            if has_concern && !is_brief {
+            let has_status_finding = !outcome.status_findings().is_empty();
+            if has_status_finding && !is_brief {
                 return None;
             }
 
-            let is_masked = !options.show_secrets && (has_concern || with_calls);
+            let is_masked = !options.show_secrets && (has_status_finding || with_calls);
             let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
             let diff = outcome.diff.as_ref()?;
             let plan = outcome.plan.as_ref();
@@ -281,13 +286,13 @@ pub(crate) fn unchanged<T>(
             let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
 
             let weighed = Scale::of_unchanged(&inputs.deploy).weigh(outcome, diff);
-            let concerns =
+            let status_findings =
                 status_findings::weighed(&weighed.findings, sources, hidden.as_ref(), true);
             let label = Some(inputs.deploy.label());
             let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             let mut review = DiffReview {
                 label,
-                concerns,
+                status_findings,
                 swarm,
                 is_untouched: true,
                 unexplained: weighed.unexplained,

@@ -47,8 +47,8 @@ pub(crate) struct Accepted {
     /// Its index in the swarm.
     pub index: usize,
     /// The verdict from its findings and changes, before its tasks are placed.
-    pub sign: DeployStatus,
-    concerns: Vec<ReportedFinding>,
+    pub status: DeployStatus,
+    status_findings: Vec<ReportedFinding>,
     not_checked: NotChecked,
 }
 
@@ -83,11 +83,13 @@ impl PlannedSwarm {
 
         let (swarm, rejected) = deploys.judge(cluster, are_assumed, |judged| {
             inspect(&judged);
-            let JudgedStack { inputs, sources, prepared, concerns, member, index, sign } = judged;
+            let JudgedStack { inputs, sources, prepared, status_findings, member, index, status } =
+                judged;
             let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
 
-            let concerns = status_findings::shown(concerns, sources, hidden, !inputs.in_editor);
+            let status_findings =
+                status_findings::shown(status_findings, sources, hidden, !inputs.in_editor);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             let not_checked = inputs.not_checked(&prepared.stack, sources, true);
             if prepared.verdict.is_some() {
@@ -95,7 +97,7 @@ impl PlannedSwarm {
                 missing.extend(objects.map(|(kind, name)| (kind, name.to_owned())));
             }
             let label = inputs.deploy.label();
-            accepted.push(Accepted { member, label, index, sign, concerns, not_checked });
+            accepted.push(Accepted { member, label, index, status, status_findings, not_checked });
         })?;
 
         let missing_objects = missing.into_iter().map(|(kind, _)| kind).collect();
@@ -116,28 +118,28 @@ impl PlannedSwarm {
 
     /// Returns the findings that affect the verdict. A conflict between stacks, or a finding in a file that they
     /// share, is left to the first stack that has it.
-    pub(crate) fn concerns(&self) -> Vec<ReportedFinding> {
+    pub(crate) fn status_findings(&self) -> Vec<ReportedFinding> {
         let all = self.accepted.iter().enumerate();
         let all: Vec<_> =
-            all.flat_map(|(at, it)| it.concerns.iter().map(move |it| (at, it))).collect();
+            all.flat_map(|(at, it)| it.status_findings.iter().map(move |it| (at, it))).collect();
         let holders = first_holders(
             all.iter().map(|(at, it)| (*at, &it.copies, it.origin == FindingOrigin::OtherSide)),
         );
         let first = all.iter().zip(holders).enumerate().filter(|(at, (_, holder))| at == holder);
-        first.map(|(_, (&(_, concern), _))| concern.clone()).collect()
+        first.map(|(_, (&(_, reported), _))| reported.clone()).collect()
     }
 
     /// Returns the name of each accepted stack with all of its findings that affect the verdict.
-    pub(crate) fn concerns_by_stack(&self) -> Vec<(&str, &[ReportedFinding])> {
-        self.accepted.iter().map(|it| (it.member.name.as_str(), &it.concerns[..])).collect()
+    pub(crate) fn findings_by_stack(&self) -> Vec<(&str, &[ReportedFinding])> {
+        self.accepted.iter().map(|it| (it.member.name.as_str(), &it.status_findings[..])).collect()
     }
 
     /// Returns what the errors break, by the name of the service in the swarm.
     pub(crate) fn broken(&self) -> BTreeMap<String, DisprovedPart> {
         let mut found = BTreeMap::new();
-        for Accepted { member, concerns, .. } in &self.accepted {
+        for Accepted { member, status_findings, .. } in &self.accepted {
             // The plan shows what will run once the missing objects exist.
-            let lasting = concerns
+            let lasting = status_findings
                 .iter()
                 .filter(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
             for (key, broken) in lasting.filter_map(|it| it.service.as_ref().zip(it.broken())) {

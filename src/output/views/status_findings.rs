@@ -1,4 +1,4 @@
-//! Describes the findings that keep a deploy from getting a tick.
+//! Describes the findings that keep a deploy from getting `✓`.
 
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
@@ -16,14 +16,14 @@ use crate::output::{self, Checked, ReportedFinding, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::TrackedFinding;
 
-/// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
+/// Describes the status findings of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
     outcome: &Judgment,
     sources: &Sources,
     hidden: Option<&Hidden>,
     inputs: &DeployInputs,
 ) -> Vec<ReportedFinding> {
-    shown(&outcome.concerns(), sources, hidden, !inputs.in_editor)
+    shown(&outcome.status_findings(), sources, hidden, !inputs.in_editor)
 }
 
 /// Describes the errors of a stack that Docker refuses, the worst first.
@@ -36,9 +36,9 @@ pub(crate) fn of_rejected(rejected: &RejectedStack, show_secrets: bool) -> Vec<R
     describe(&outcome, &refused.sources, hidden.as_ref(), inputs)
 }
 
-/// Returns a sentence for each harm that a comment silences without naming it. Secrets are not masked yet.
+/// Returns a sentence for each impact that a comment silences without naming it. Secrets are not masked yet.
 pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
-    let silenced = outcome.report.unnamed_harms.iter();
+    let silenced = outcome.report.unnamed_impacts.iter();
     silenced.map(|it| format!("Ignored by a comment: {}.", located(it, sources))).collect()
 }
 
@@ -64,33 +64,33 @@ pub(crate) fn of_findings(
 ) -> Vec<ReportedFinding> {
     let mut outcome = Judgment::default();
     outcome.report.findings = findings;
-    shown(&outcome.concerns(), sources, None, false)
+    shown(&outcome.status_findings(), sources, None, false)
 }
 
-/// Describes concerns. If it `is_relative`, their paths start at the working directory.
+/// Describes findings. If it `is_relative`, their paths start at the working directory.
 pub(super) fn shown(
-    concerns: &[StatusFinding],
+    status_findings: &[StatusFinding],
     sources: &Sources,
     hidden: Option<&Hidden>,
     is_relative: bool,
 ) -> Vec<ReportedFinding> {
-    let findings: Vec<_> = concerns.iter().map(|it| (it.finding, it.weight())).collect();
+    let findings: Vec<_> = status_findings.iter().map(|it| (it.finding, it.weight())).collect();
     weighed(&findings, sources, hidden, is_relative)
 }
 
 /// Like [`shown`], for findings that have been weighed.
 pub(super) fn weighed(
-    concerns: &[(&TrackedFinding, Weight)],
+    status_findings: &[(&TrackedFinding, Weight)],
     sources: &Sources,
     hidden: Option<&Hidden>,
     is_relative: bool,
 ) -> Vec<ReportedFinding> {
-    if concerns.is_empty() {
+    if status_findings.is_empty() {
         return Vec::new();
     }
 
     let mut findings: Vec<Diagnostic> =
-        concerns.iter().map(|(it, _)| it.diagnostic.clone()).collect();
+        status_findings.iter().map(|(it, _)| it.diagnostic.clone()).collect();
     if let Some(hidden) = hidden {
         findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
     }
@@ -103,13 +103,13 @@ pub(super) fn weighed(
     let stack = Checked::new(&sources, &[]);
     let stack = Checked { hidden: hidden.unwrap_or(stack.hidden), ..stack };
     let mut outlines = Outlines::of(&stack);
-    let described = concerns.iter().zip(findings).map(|(&(original, weight), finding)| {
+    let described = status_findings.iter().zip(findings).map(|(&(original, weight), finding)| {
         describe_one(original, weight, finding, outlines.keys(original.span), &stack)
     });
     described.collect()
 }
 
-/// Describes a concern with the texts of its `masked` diagnostic.
+/// Describes a finding with the texts of its `masked` diagnostic.
 fn describe_one(
     original: &TrackedFinding,
     weight: Weight,

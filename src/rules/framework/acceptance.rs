@@ -1,4 +1,4 @@
-//! Comments that accept one harm of a change, such as `# swarm-plan: ignore[image-major-jump: 16] reason`.
+//! Comments that accept one impact of a change, such as `# swarm-plan: ignore[image-major-jump: 16] reason`.
 //!
 //! After the colon are the losses of a finding: versions, addresses, services, volumes or nodes, separated by spaces.
 //! They do not depend on a base, so the comment also holds against a swarm and in the editor.

@@ -131,7 +131,7 @@ pub(crate) struct NewDestination {
 
 impl ChangeFacts {
     /// Whether they give a rule something to report, even if the specs stay the same.
-    pub(crate) fn has_harm(&self) -> bool {
+    pub(crate) fn has_impact(&self) -> bool {
         !self.lost.is_empty() || self.destination.is_some()
     }
 }

@@ -50,7 +50,7 @@ pub enum Malformed {
 /// A rule's name in a directive.
 #[derive(Clone, Debug)]
 pub struct Name {
-    /// The id of the rule. If the comment accepts only one harm, a colon and that harm follow.
+    /// The id of the rule. If the comment accepts only one loss, a colon and that loss follow.
     pub id: String,
     pub span: Span,
     pub standing: Standing,

@@ -96,7 +96,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(why) = why_tasks_are_hidden(call, target) else { continue };
 
         let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
-        if let Some(message) = harm(call, name, service) {
+        if let Some(message) = impact(call, name, service) {
             found.report_call(call, message).note(why).help(for_call(
                 call,
                 stack,
@@ -125,7 +125,7 @@ fn why_tasks_are_hidden(call: &ServiceCall, target: &CallTarget) -> Option<&'sta
 }
 
 /// Says what goes wrong for the caller of `name`, or returns `None` if any task of `service` will do.
-fn harm(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<String> {
+fn impact(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<String> {
     let caller = code(&call.caller.service);
     let host = code(name);
     let is_of_agent = || {

@@ -91,7 +91,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
         let Breach::Failure { policy, failure } = breach else { continue };
         let Some(failure) = plan.failures.get(*failure) else { continue };
         for moved in &failure.moves {
-            let Some(why) = harm(moved) else { continue };
+            let Some(why) = impact(moved) else { continue };
             let Some(service) = responsible_service(moved, plan, deployment) else { continue };
             if has_unknown_count(service) || !reported.insert(moved.service) {
                 continue;
@@ -118,7 +118,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Says what happens to a task of a failed node, or returns `None` if that does no harm.
-fn harm(moved: &Move) -> Option<&'static str> {
+fn impact(moved: &Move) -> Option<&'static str> {
     Some(match &moved.outcome {
         Outcome::To(_) if moved.left_behind.is_empty() => return None,
         Outcome::To(_) => "will start without its data",

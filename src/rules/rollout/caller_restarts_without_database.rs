@@ -125,13 +125,13 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let mut harmed = others
             .iter()
             .filter(calls)
-            .filter_map(|it| Some((it.service, lasting_harm(it, stack)?)));
-        let Some((caller, harm)) = harmed.next() else { continue };
+            .filter_map(|it| Some((it.service, lasting_impact(it, stack)?)));
+        let Some((caller, impact)) = harmed.next() else { continue };
 
         let name = named(caller);
         let database = named(database.service);
         let message =
-            format!("{name} will restart while {database} is down; if it exits then, {harm}");
+            format!("{name} will restart while {database} is down; if it exits then, {impact}");
         let finding = found.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
         finding.help(format!("deploy {database} first\n{SEE_STEPS}"));
@@ -144,7 +144,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Returns what a failed start leaves behind, unless the service recovers by itself.
-fn lasting_harm(restart: &RestartedService, stack: &Stack) -> Option<&'static str> {
+fn lasting_impact(restart: &RestartedService, stack: &Stack) -> Option<&'static str> {
     let service = restart.service;
     if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
         return None;

@@ -27,7 +27,7 @@ pub(crate) struct DraftStackFile<'a> {
 
 /// What `check` says about a [`DraftStackFile`].
 pub(crate) struct DraftFinding {
-    pub(crate) concern: DraftFindingKind,
+    pub(crate) kind: DraftFindingKind,
     pub(crate) is_error: bool,
     pub(crate) rule: &'static str,
     /// The summary of the rule. The message of a finding could have the value of a variable.
@@ -120,7 +120,7 @@ impl ComposeConverter<'_, '_> {
     pub(super) fn learn(&mut self, findings: &[Located]) -> bool {
         let known = self.jobs.len() + self.kept_mounts.len();
         for Located { finding, span, .. } in findings {
-            if finding.concern == DraftFindingKind::RepeatedJob {
+            if finding.kind == DraftFindingKind::RepeatedJob {
                 self.jobs.extend(finding.service.clone());
             } else if finding.is_error && self.replaced_mounts.contains(span) {
                 self.kept_mounts.insert(*span, finding.rule);
@@ -133,7 +133,7 @@ impl ComposeConverter<'_, '_> {
     pub(super) fn report(&mut self, findings: Vec<Located>) {
         for Located { finding, path, span } in findings {
             let path: Vec<&str> = path.iter().map(String::as_str).collect();
-            if finding.concern == DraftFindingKind::Difference {
+            if finding.kind == DraftFindingKind::Difference {
                 self.enter(&path[..path.len().min(2)]);
                 let message = format!("`check` reports `{}`: {}", finding.rule, finding.summary);
                 let help = finding.help.as_deref().unwrap_or("run `swarm-plan check` for details");

@@ -51,7 +51,7 @@ pub(crate) struct Effect {
 }
 
 impl EffectKind {
-    pub(crate) fn sign(self) -> Sign {
+    pub(crate) fn symbol(self) -> Sign {
         match self {
             Self::Fails
             | Self::Stalls
@@ -155,7 +155,7 @@ impl ReviewedComparison<'_> {
     /// Whether Docker rejects the deploy, or would if it got the files as they are written.
     pub(super) fn might_be_rejected(&self) -> bool {
         !self.diff.succeeds()
-            || self.review.concerns.iter().any(|it| it.is_new() && it.is_rejection())
+            || self.review.status_findings.iter().any(|it| it.is_new() && it.is_rejection())
     }
 
     fn exists(&self, change: &Change) -> bool {
@@ -225,7 +225,7 @@ impl ReviewedComparison<'_> {
     /// Returns the effect if a finding says that the new tasks will not get a node, or might not work. The simulation
     /// assumes that they work, and does not run without nodes.
     fn doubtful_update(&self, change: &Change) -> Option<Effect> {
-        let findings = self.review.concerns.iter().filter(|it| it.weight.is_notable());
+        let findings = self.review.status_findings.iter().filter(|it| it.weight.is_notable());
         let mut findings =
             findings.filter(|it| it.stops == Stops::Tasks && it.service == change.key);
         let finding = findings.next()?;

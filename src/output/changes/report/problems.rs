@@ -58,8 +58,8 @@ pub(super) fn of_comparison(
     document: &DiffJson,
     mask: &Mask,
 ) -> Vec<Problem> {
-    let findings = reviewed.review.concerns.iter();
-    let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.concern(it))).collect();
+    let findings = reviewed.review.status_findings.iter();
+    let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.reported(it))).collect();
     let simulated = add_plan(&mut problems, reviewed);
     if reviewed.review.order.shows_steps {
         for problem in &mut problems {

@@ -318,8 +318,13 @@ impl RowBuilder<'_> {
 
     /// Returns a row for each service that will keep running, unless a finding says so.
     fn orphaned_services(&self) -> impl Iterator<Item = Row> {
-        let reported: Vec<_> =
-            self.reviewed.review.concerns.iter().flat_map(|it| &it.cause.removed_service).collect();
+        let reported: Vec<_> = self
+            .reviewed
+            .review
+            .status_findings
+            .iter()
+            .flat_map(|it| &it.cause.removed_service)
+            .collect();
         let left = self.reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
         left.filter(move |it| !reported.contains(&&it.name)).map(|service| {
             let text = "{is} no longer in the stack file, but {will} keep running";

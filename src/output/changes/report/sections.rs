@@ -41,7 +41,7 @@ pub(crate) struct Section {
 
 /// A row, ready to be printed.
 pub(crate) struct ShownRow {
-    pub sign: Sign,
+    pub symbol: Sign,
     /// The objects, such as `api and worker`.
     pub subject: String,
     /// What happens to them.
@@ -205,7 +205,7 @@ impl<'a> RowFolder<'a> {
         let (edits, omitted) = self.edits(row, stack);
         let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
         ShownRow {
-            sign: row.effect.kind.sign(),
+            symbol: row.effect.kind.symbol(),
             subject: self.subject(row),
             predicate,
             edits,

@@ -155,7 +155,7 @@ impl ComparedStack {
         let writer = EditWriter { versions: written, sources, mask, shows_locations };
 
         let mut problems: Vec<_> =
-            rejected.findings.iter().map(|it| Problem::of(mask.concern(it))).collect();
+            rejected.findings.iter().map(|it| Problem::of(mask.reported(it))).collect();
         problems.extend(rejected.unexplained.iter().map(|(weight, error)| {
             let message = format!("Docker will reject the file: {error}");
             Problem::without_finding(*weight, message, problems::SEE_CHECK)

@@ -201,7 +201,7 @@ fn mark(planned: &SwarmPlan, at: usize) -> Option<Mark> {
     if service.is_refused() {
         return failed("fails", "rejected");
     }
-    if words::task_count(planned, at).sign.is_some() {
+    if words::task_count(planned, at).status.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
         return if runs {
             failed("fails", "tasks are pending")

@@ -142,7 +142,7 @@ fn answer(planned: &SwarmPlan, map: Option<&ServiceMap>) -> Value {
     let findings = planned.other_findings().into_iter().map(|it| finding(it, planned));
 
     let services = human::services(planned);
-    let cell = |it: &TableCell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
+    let cell = |it: &TableCell| json!({ "text": it.text, "verdict": it.status.map(verdict_word) });
     let row = |it: &Vec<TableCell>| it.iter().map(cell).collect::<Value>();
 
     let has_risks = plan.succeeds() && plan.what_if.is_none() && planned.assumed_nodes.is_none();
@@ -170,15 +170,15 @@ fn answer(planned: &SwarmPlan, map: Option<&ServiceMap>) -> Value {
 }
 
 /// Returns a finding for the page's script, with the names of the `stacks` that have it.
-fn finding(concern: &ReportedFinding, planned: &SwarmPlan) -> Value {
+fn finding(reported: &ReportedFinding, planned: &SwarmPlan) -> Value {
     let is_same = |other: &ReportedFinding| {
         (other.line, other.column, other.rule, &other.path)
-            == (concern.line, concern.column, concern.rule, &concern.path)
+            == (reported.line, reported.column, reported.rule, &reported.path)
     };
-    let stacks = planned.concerns_by_stack.iter();
+    let stacks = planned.findings_by_stack.iter();
     let stacks = stacks.filter(|(_, own)| own.iter().any(is_same));
-    let mut value = finding_json(&concern.block());
-    value["breaks"] = concern.breaks.into();
+    let mut value = finding_json(&reported.block());
+    value["breaks"] = reported.breaks.into();
     value["stacks"] = stacks.map(|(name, _)| *name).collect();
     value
 }

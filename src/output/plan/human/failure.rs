@@ -244,7 +244,7 @@ fn part(
 
     for (name, line) in rows.iter().take(MOST) {
         let cell = |it: &words::FailureCell| TableCell {
-            sign: it.sign,
+            status: it.status,
             ..TableCell::from(it.text.as_str())
         };
         let mut row = vec![TableCell::from(name.as_str())];

@@ -19,7 +19,7 @@ pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut TerminalPage)
     page.table(&addresses(plan, fault))
 }
 
-/// Returns the table of the addresses that each network uses. A shortage gets the sign `fault`.
+/// Returns the table of the addresses that each network uses. A shortage gets the status `fault`.
 pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> ColumnTable {
     let mut table = ColumnTable::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
     for network in &plan.addresses {
@@ -38,9 +38,9 @@ fn usage_cell(used: u64, size: Option<u64>, fault: Sign) -> TableCell {
 
     let usage = format!("{used} of {size}");
     if used > size {
-        TableCell::signed(&format!("{usage} {}", fault.sign()), fault)
+        TableCell::with_status(&format!("{usage} {}", fault.sign()), fault)
     } else if used * 100 > size * NEARLY {
-        TableCell::signed(&format!("{usage} ! nearly full"), Sign::Risk)
+        TableCell::with_status(&format!("{usage} ! nearly full"), Sign::Risk)
     } else {
         TableCell::from(usage)
     }

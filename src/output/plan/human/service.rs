@@ -199,7 +199,7 @@ fn choose_form<'r>(
             let (index, _) = footnotes.insert_full(footnote);
             TableCell {
                 text: format!("{} [{}]", cell.short.text, index + 1),
-                sign: cell.short.sign,
+                status: cell.short.status,
             }
         }
     }

@@ -201,7 +201,7 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
         stacks: planned.stacks,
         labels: planned.telling_labels(),
         not_checked: planned.not_checked,
-        findings: planned.concerns.iter().map(StatusFindingJson::from).collect(),
+        findings: planned.status_findings.iter().map(StatusFindingJson::from).collect(),
     };
 
     write_json(out, &document)?;
@@ -247,10 +247,10 @@ fn summary<'a>(plan: &Plan, verdict: &'a words::PlanConclusion) -> Summary<'a> {
     });
 
     Summary {
-        verdict: verdict_word(verdict.sign),
+        verdict: verdict_word(verdict.status),
         text: &verdict.text,
         causes: causes.collect(),
-        succeeds: verdict.sign != Sign::Fails,
+        succeeds: verdict.status != Sign::Fails,
         tasks: words::tasks(plan),
         pending: plan.waiting(),
         abridged: plan.is_abridged,

@@ -15,7 +15,7 @@ pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::R
     for (index, step) in report.steps.iter().enumerate() {
         page.blank()?;
         page.title(&step.title(index))?;
-        write_step(step, report.sign, page)?;
+        write_step(step, report.status, page)?;
     }
 
     if !report.moved.is_empty() {
@@ -29,7 +29,7 @@ pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::R
     report.spread.iter().try_for_each(|it| page.command(2, it))
 }
 
-/// Writes a step, with no sign that is worse than the `verdict` of the report.
+/// Writes a step, with no status that is worse than the `verdict` of the report.
 fn write_step(
     step: &ShownMaintenanceStep,
     verdict: DeployStatus,
@@ -37,9 +37,9 @@ fn write_step(
 ) -> io::Result<()> {
     for effect in &step.services {
         let text = format!("{}: {}", effect.service, effect.text);
-        match effect.sign().min(verdict) {
+        match effect.status().min(verdict) {
             DeployStatus::Works => page.entry(2, &text)?,
-            sign => page.marked(2, sign.into(), &text)?,
+            status => page.marked(2, status.into(), &text)?,
         }
     }
 

@@ -15,7 +15,7 @@ pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Resul
 
     for (index, step) in report.steps.iter().enumerate() {
         writeln!(out, "\n#### {}\n", plain(&step.title(index)))?;
-        write_step(step, report.sign, out)?;
+        write_step(step, report.status, out)?;
     }
 
     if !report.moved.is_empty() {
@@ -32,19 +32,19 @@ pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Resul
     write!(out, "\n{SPREAD}\n\n{}", block(&report.spread.join("\n")))
 }
 
-/// Writes a step, with no sign that is worse than the `verdict` of the report.
+/// Writes a step, with no status that is worse than the `verdict` of the report.
 fn write_step(
     step: &ShownMaintenanceStep,
     verdict: DeployStatus,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     for effect in &step.services {
-        let sign = effect.sign().min(verdict);
-        writeln!(out, "- {}{}: {}", mark(sign), code(effect.service), with_code(&effect.text))?;
+        let status = effect.status().min(verdict);
+        writeln!(out, "- {}{}: {}", mark(status), code(effect.service), with_code(&effect.text))?;
     }
     if let Some(text) = &step.quorum {
-        let sign = DeployStatus::of_quorum(step.has_quorum);
-        writeln!(out, "- {}{}", mark(sign), plain(text))?;
+        let status = DeployStatus::of_quorum(step.has_quorum);
+        writeln!(out, "- {}{}", mark(status), plain(text))?;
     }
 
     step.actions.iter().try_for_each(|action| match action {
@@ -53,8 +53,8 @@ fn write_step(
     })
 }
 
-fn mark(sign: DeployStatus) -> &'static str {
-    match sign {
+fn mark(status: DeployStatus) -> &'static str {
+    match status {
         DeployStatus::Works => "",
         DeployStatus::Unknown | DeployStatus::Risk => "⚠️ ",
         DeployStatus::Fails => "❌ ",

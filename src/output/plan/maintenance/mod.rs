@@ -56,7 +56,7 @@ impl MaintenanceReport<'_> {
         let results = self.swarms.named().map(|(name, swarm)| {
             let subject = if self.swarms.are_several() { name } else { swarm.stack };
             let text = swarm.summary.clone();
-            (swarm.sign, SwarmResult { subject: Some(subject.to_owned()), text })
+            (swarm.status, SwarmResult { subject: Some(subject.to_owned()), text })
         });
         Conclusion {
             findings: self.swarms.findings(false, |_| Vec::new()),
@@ -98,7 +98,7 @@ pub(crate) struct SwarmMaintenance<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     other_swarms: &'a [serde_json::Value],
     #[serde(skip)]
-    sign: DeployStatus,
+    status: DeployStatus,
 }
 
 /// The number of running tasks of a service on each node, before the first step and after the last.
@@ -142,15 +142,16 @@ impl<'a> SwarmMaintenance<'a> {
         let deploy_fails = start == DeployStatus::Fails;
 
         // With an inventory that was only half understood, no step fails for certain.
-        let signs =
-            steps.iter().map(|it| it.sign().with_certainty(planned.half_read_inventory.is_none()));
-        let sign = start.with_maintenance(!planned.unknown_names().is_empty(), signs);
+        let statuses = steps
+            .iter()
+            .map(|it| it.status().with_certainty(planned.half_read_inventory.is_none()));
+        let status = start.with_maintenance(!planned.unknown_names().is_empty(), statuses);
 
         Self {
             schema: SCHEMA,
             stack: plan.stack,
             labels: planned.telling_labels(),
-            verdict: match sign {
+            verdict: match status {
                 DeployStatus::Works => "works",
                 DeployStatus::Unknown | DeployStatus::Risk => "risk",
                 DeployStatus::Fails => "fails",
@@ -162,13 +163,13 @@ impl<'a> SwarmMaintenance<'a> {
             spread: spread_commands(plan, swarm, maintenance),
             not_checked: planned.not_checked.cloned().unwrap_or_default(),
             other_swarms: &[],
-            sign,
+            status,
         }
     }
 
     /// Returns the status, which is a failure unless every task runs again with its data after the last step.
     pub(crate) fn status(&self) -> DeployStatus {
-        self.sign
+        self.status
     }
 
     fn table(&self) -> ColumnTable {
@@ -223,7 +224,7 @@ fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails:
     let impacts = [
         (
             "some tasks will not recover, or will start without their data, if you drain",
-            nodes_where(|step| step.sign() == DeployStatus::Fails),
+            nodes_where(|step| step.status() == DeployStatus::Fails),
         ),
         (
             "some services will be down when you drain",

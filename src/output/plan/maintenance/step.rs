@@ -78,7 +78,7 @@ pub(super) struct Effect<'a> {
     /// The effect as text.
     pub(super) text: String,
     #[serde(skip)]
-    sign: DeployStatus,
+    status: DeployStatus,
 }
 
 impl<'a> ShownMaintenanceStep<'a> {
@@ -126,10 +126,10 @@ impl<'a> ShownMaintenanceStep<'a> {
         format!("{}. {} ({})", index + 1, self.node, self.role)
     }
 
-    pub(super) fn sign(&self) -> DeployStatus {
+    pub(super) fn status(&self) -> DeployStatus {
         let own = DeployStatus::of_quorum(self.has_quorum)
             .max(DeployStatus::of_drain(false, self.is_awaited));
-        self.services.iter().map(Effect::sign).fold(own, Ord::max)
+        self.services.iter().map(Effect::status).fold(own, Ord::max)
     }
 }
 
@@ -294,7 +294,7 @@ impl<'a> Effect<'a> {
             drained: hit.after,
             restored,
             back_after_ms: hit.back_after,
-            sign: DeployStatus::of_drain(
+            status: DeployStatus::of_drain(
                 losses.iter().any(ActionCost::outlasts_drain),
                 hit.at_once == 0 || !losses.is_empty(),
             ),
@@ -373,7 +373,7 @@ impl<'a> Effect<'a> {
         parts.join("; ") + "."
     }
 
-    pub(super) fn sign(&self) -> DeployStatus {
-        self.sign
+    pub(super) fn status(&self) -> DeployStatus {
+        self.status
     }
 }

@@ -26,14 +26,14 @@ pub(in crate::output::plan) struct FailureRow {
     pub(in crate::output::plan) managers: FailureCell,
 }
 
-/// A count such as `2 → 4`. It has a sign if tasks, data or the quorum are lost.
+/// A count such as `2 → 4`. It has a status if tasks, data or the quorum are lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output::plan) struct FailureCell {
     pub(in crate::output::plan) text: String,
-    pub(in crate::output::plan) sign: Option<Sign>,
+    pub(in crate::output::plan) status: Option<Sign>,
 }
 
-/// Builds the table, and marks each loss with the sign `fault`.
+/// Builds the table, and marks each loss with the status `fault`.
 pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault: Sign) -> Matrix {
     let hit: BTreeSet<usize> =
         failures.iter().flat_map(|it| &it.hits).map(|it| it.service).collect();
@@ -46,7 +46,10 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault:
         let managers = format!("{} of {all}{quorum}", failure.managers);
         FailureRow {
             cells: services.iter().map(|at| cell(plan, failure, *at, fault)).collect(),
-            managers: FailureCell { text: managers, sign: (!failure.has_quorum).then_some(fault) },
+            managers: FailureCell {
+                text: managers,
+                status: (!failure.has_quorum).then_some(fault),
+            },
         }
     };
     Matrix { lines: failures.iter().map(line).collect(), services }
@@ -54,19 +57,19 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault:
 
 fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> FailureCell {
     let Some(hit) = failure.hit_of(service) else {
-        return FailureCell { text: plan.services[service].running().to_string(), sign: None };
+        return FailureCell { text: plan.services[service].running().to_string(), status: None };
     };
 
     let is_bad = !failure.moves_of(service).iter().all(is_harmless);
-    let sign = match (is_bad, loses_data(failure, service)) {
+    let status = match (is_bad, loses_data(failure, service)) {
         (_, true) => format!(" {} without data", fault.sign()),
         (true, false) => format!(" {}", fault.sign()),
         (false, false) => String::new(),
     };
     let text = if hit.at_once == hit.after {
-        format!("{}{sign}", hit.after)
+        format!("{}{status}", hit.after)
     } else {
-        format!("{} → {}{sign}", hit.at_once, hit.after)
+        format!("{} → {}{status}", hit.at_once, hit.after)
     };
-    FailureCell { text, sign: is_bad.then_some(fault) }
+    FailureCell { text, status: is_bad.then_some(fault) }
 }

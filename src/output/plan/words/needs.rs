@@ -166,7 +166,7 @@ pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
 
 fn update(planned: &SwarmPlan, at: usize, service: &Service) -> (UpdateImpact, TableCell) {
     let plan = planned.plan;
-    let problem = |text, sign| (UpdateImpact::Problem, TableCell::signed(text, sign));
+    let problem = |text, status| (UpdateImpact::Problem, TableCell::with_status(text, status));
     let unnoticed = |text: &str| (UpdateImpact::None, TableCell::from(text));
 
     if planned.broken.contains_key(service.name) {

@@ -81,17 +81,17 @@ const GROUPS: usize = 8;
 /// Describes all problems, except those of `--down` and `--drain`, which have their own section.
 /// Pending tasks with the same reasons and fixes are merged.
 pub(in crate::output::plan) fn problems(planned: &SwarmPlan) -> Vec<FindingBlock> {
-    let mut concerns: Vec<_> =
-        planned.concerns.iter().filter(|it| it.is_in_plan(planned.plan)).collect();
-    concerns.sort_by_key(|it| !it.breaks);
+    let mut status_findings: Vec<_> =
+        planned.status_findings.iter().filter(|it| it.is_in_plan(planned.plan)).collect();
+    status_findings.sort_by_key(|it| !it.breaks);
 
-    let mut blocks: Vec<_> = concerns.iter().map(|it| it.block()).collect();
+    let mut blocks: Vec<_> = status_findings.iter().map(|it| it.block()).collect();
     let mut simulated = simulated_problems(planned);
     if planned.hides_nodes() {
         // Without nodes, the simulation knows no more than a rule.
-        simulated.retain(|problem| !concerns.iter().any(|it| problem.is_reported_by(it)));
+        simulated.retain(|problem| !status_findings.iter().any(|it| problem.is_reported_by(it)));
     }
-    let others = add_simulation(concerns.into_iter().zip(&mut blocks).collect(), simulated);
+    let others = add_simulation(status_findings.into_iter().zip(&mut blocks).collect(), simulated);
 
     blocks.extend(others);
     blocks.sort_by_key(|it| Reverse(it.severity));

@@ -59,8 +59,8 @@ fn row(planned: &SwarmPlan, at: usize, is_deploy: bool, worst: Worst) -> PlanSer
     let service = &plan.services[at];
     let tasks = task_count(planned, at);
     let update = match update(planned, at, is_deploy) {
-        cell if cell.full.sign.is_none() && planned.broken.contains_key(service.name) => {
-            FlexibleCell::new(TableCell::signed(SEE_ERROR, Sign::Fails))
+        cell if cell.full.status.is_none() && planned.broken.contains_key(service.name) => {
+            FlexibleCell::new(TableCell::with_status(SEE_ERROR, Sign::Fails))
         }
         cell => cell,
     };
@@ -71,9 +71,9 @@ fn row(planned: &SwarmPlan, at: usize, is_deploy: bool, worst: Worst) -> PlanSer
     let failure = match worst {
         Some((failure, hit)) if has_failure_cell => {
             let mut cell = outcome(plan, failure, hit);
-            let sign = (hit.after == 0 || loses_data(failure, at)).then_some(Sign::Risk);
-            cell.full.sign = sign;
-            cell.short.sign = sign;
+            let status = (hit.after == 0 || loses_data(failure, at)).then_some(Sign::Risk);
+            cell.full.status = status;
+            cell.short.status = status;
             cell
         }
         _ => FlexibleCell::new("-"),
@@ -84,7 +84,7 @@ fn row(planned: &SwarmPlan, at: usize, is_deploy: bool, worst: Worst) -> PlanSer
         name: service.name.to_owned(),
         has_one_task_per_node: nodes.len() == nodes_of(service).count(),
         nodes,
-        is_bad: tasks.sign.is_some() || update.full.sign.is_some(),
+        is_bad: tasks.status.is_some() || update.full.status.is_some(),
         tasks,
         update,
         failure,
@@ -106,7 +106,7 @@ pub(in crate::output::plan) fn task_count(planned: &SwarmPlan, at: usize) -> Tab
     let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
     if (service.missing() > 0 || service.is_rejected()) && !waits {
         let fault = planned.fault();
-        TableCell::signed(&format!("{count} {}", fault.sign()), fault)
+        TableCell::with_status(&format!("{count} {}", fault.sign()), fault)
     } else if service.wanted() > 0
         && planned.broken.get(service.name) == Some(&DisprovedPart::Tasks)
     {
@@ -146,11 +146,11 @@ pub(in crate::output::plan) fn rows_after(planned: &SwarmPlan, failure: &Failure
         rows.push(RowAfter { name: service.name.to_owned(), before, after, nodes });
     }
 
-    rows.sort_by_key(|it| it.after.sign.is_none());
+    rows.sort_by_key(|it| it.after.status.is_none());
     rows
 }
 
-/// Like [`task_count`], after the recovery from a failure. Missing tasks and lost data get the sign `fault`.
+/// Like [`task_count`], after the recovery from a failure. Missing tasks and lost data get the status `fault`.
 fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign) -> TableCell {
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
@@ -158,9 +158,9 @@ fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign
     let left = hit.after.min(running(service)) as u64;
 
     if left < wanted {
-        TableCell::signed(&format!("{left}/{wanted} {}", fault.sign()), fault)
+        TableCell::with_status(&format!("{left}/{wanted} {}", fault.sign()), fault)
     } else if loses_data(failure, hit.service) {
-        TableCell::signed(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
+        TableCell::with_status(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
     } else {
         TableCell::from(format!("{left}/{wanted}"))
     }
@@ -208,7 +208,7 @@ fn update(planned: &SwarmPlan, at: usize, is_deploy: bool) -> FlexibleCell {
     let fault = planned.fault();
     let service = &plan.services[at];
     let failed = |text: &str| {
-        FlexibleCell::new(TableCell::signed(&format!("{} {text}", fault.sign()), fault))
+        FlexibleCell::new(TableCell::with_status(&format!("{} {text}", fault.sign()), fault))
     };
 
     if service.is_refused() {

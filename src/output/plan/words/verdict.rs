@@ -18,7 +18,7 @@ use crate::rules::framework::rule::Stops;
 
 /// The headline of the plan of a swarm, and its problems with the worst first.
 pub(in crate::output::plan) struct PlanConclusion {
-    pub(in crate::output::plan) sign: Sign,
+    pub(in crate::output::plan) status: Sign,
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
@@ -28,7 +28,7 @@ pub(in crate::output::plan) struct PlanConclusion {
 pub(in crate::output::plan) fn verdict(planned: &SwarmPlan) -> PlanConclusion {
     let causes = all_causes(planned);
     let text = with_down_nodes(planned.plan, headline(planned, &causes));
-    PlanConclusion { sign: planned.status_with_rejected().into(), text, causes }
+    PlanConclusion { status: planned.status_with_rejected().into(), text, causes }
 }
 
 /// Adds the nodes that are down to a headline.
@@ -44,9 +44,9 @@ pub(super) fn with_down_nodes(plan: &Plan, text: String) -> String {
 /// that is as serious.
 fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     let mut all = simulated_causes(planned);
-    for concern in planned.other_findings() {
-        let cause = if concern.breaks { Cause::Rejected } else { Cause::NotRunning };
-        all.push((cause, concern.message.clone()));
+    for reported in planned.other_findings() {
+        let cause = if reported.breaks { Cause::Rejected } else { Cause::NotRunning };
+        all.push((cause, reported.message.clone()));
     }
 
     let unknown = planned.unknown_names();

@@ -67,7 +67,7 @@ pub(crate) struct Rule {
     pub needs_registry: bool,
     /// Whether a change can have the effect on purpose, so that the findings name the comment that accepts them.
     pub can_be_planned: bool,
-    /// Whether the harm is done each time that the tasks of the service are replaced.
+    /// Whether the impact recurs each time that the tasks of the service are replaced.
     pub is_of_restart: bool,
     /// Whether the findings compare two versions of the repository, and hold whatever runs.
     pub is_of_repository: bool,
