@@ -23,7 +23,7 @@ use crate::change::trial::TrialDeploy;
 use crate::change::{age, debug_log, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::rules;

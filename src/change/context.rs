@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::change::departed::DepartedServices;
+use crate::change::departed_services::DepartedServices;
 use crate::change::reach::ChangeReach;
 use crate::deploy::DeployInputs;
 

@@ -9,10 +9,12 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::tally::TallyEntry;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::context::ChangeContext;
-use crate::change::departed::DepartedServices;
+use crate::change::departed_services::DepartedServices;
 use crate::change::history::StackHistory;
-use crate::change::lost::ReportedVersion;
-use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, excuses, lost};
+use crate::change::lost_inputs::ReportedVersion;
+use crate::change::{
+    ChangeProximity, RepositoryChange, debug_log, destination, excuses, lost_inputs,
+};
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
@@ -129,7 +131,7 @@ impl RepositoryChange {
         let checkout = &self.paths.searched.checkout;
         for stack in &report.stacks {
             if self.relations[stack.index] >= ChangeProximity::Touched {
-                let untracked = lost::untracked_files(stack, checkout, &self.paths.root);
+                let untracked = lost_inputs::untracked_files(stack, checkout, &self.paths.root);
                 difference.facts.entry(stack.index).or_default().lost.extend(untracked);
             }
         }
@@ -333,10 +335,10 @@ fn record_deploy_facts(
     old_files: &dyn Files,
     facts: &mut ChangeFacts,
 ) {
-    facts.lost = lost::inputs(old, new, current_files, old_files);
+    facts.lost = lost_inputs::inputs(old, new, current_files, old_files);
     // A missing `prod.env` could be in both lists, so unread env files are listed only if no input at all is lost.
     if facts.lost.is_empty() {
-        facts.unread_env_files = lost::unread_env_files(old, new);
+        facts.unread_env_files = lost_inputs::unread_env_files(old, new);
     }
     facts.destination = destination::between(old.deploy, new.deploy);
     facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();

@@ -12,15 +12,15 @@ pub(crate) mod compare;
 mod consequences;
 mod context;
 mod debug_log;
-mod departed;
+mod departed_services;
 mod destination;
 mod difference;
 pub(crate) mod earlier;
 mod excuses;
 pub(crate) mod existing_failures;
 pub(crate) mod history;
-mod loose;
-mod lost;
+mod loose_findings;
+mod lost_inputs;
 pub(crate) mod not_checked;
 pub(crate) mod old_state;
 mod outside_git;
@@ -32,17 +32,17 @@ mod repair;
 mod routes;
 pub(crate) mod settings;
 mod trial;
-mod unfollowed;
-mod unshown;
+mod unfollowed_files;
+mod unshown_edits;
 mod unused_inputs;
 pub(crate) mod weigh;
 mod written;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::StackImpact;
-pub(crate) use loose::LooseFinding;
+pub(crate) use loose_findings::LooseFinding;
 pub(crate) use reach::might_be_deploy_input;
-pub(crate) use unshown::skipped_stack;
+pub(crate) use unshown_edits::skipped_stack;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -53,10 +53,10 @@ use swarm_plan_core::parallel::in_parallel;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::change::base::ChangeBase;
 use crate::change::context::ChangeContext;
-use crate::change::departed::DepartedServices;
+use crate::change::departed_services::DepartedServices;
 use crate::change::earlier::EarlierProject;
 use crate::change::history::{BaseBranch, StackHistory};
-use crate::change::lost::BrokenCommand;
+use crate::change::lost_inputs::BrokenCommand;
 use crate::change::paths::ChangedPaths;
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{InputError, ParseCache, SharedFileSource, StackDeploy, relative};
@@ -258,7 +258,7 @@ impl RepositoryChange {
                 // If both sides have the same deploys, an unedited stack is only affected through other stacks, as
                 // when a neighbor takes its port.
                 self.only_neighbors_differ = earlier.project().has_deploys_of(project);
-                self.broken = lost::broken_commands(&earlier, &revision, project);
+                self.broken = lost_inputs::broken_commands(&earlier, &revision, project);
             }
             let project_if_first_parent = is_first_parent.then_some(&mut *project);
             self.bases.push(ChangeBase::new(earlier, request, today, project_if_first_parent)?);

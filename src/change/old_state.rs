@@ -27,7 +27,7 @@ use crate::change::context::ChangeContext;
 use crate::change::history::FixedRejection;
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::models::traefik::route_change::OtherStacks;
 
 /// The state of the swarm before a deploy. It belongs to one inventory.

@@ -7,7 +7,7 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::judge::judge_change;
 use crate::analysis::{self, DeployContext, Judgment, JudgmentScope, PreparedDeploy};
 use crate::deploy::DeployInputs;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::rules::framework::change::ChangeFacts;
 
 /// A simulated deploy.

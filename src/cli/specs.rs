@@ -18,7 +18,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{config, refusal};
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

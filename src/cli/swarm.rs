@@ -12,8 +12,8 @@ use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Live;
 use crate::cli::{live, refusal};
-use crate::deploy::chosen::{JudgedStack, SwarmDeploys};
-use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, together};
+use crate::deploy::judged_swarm::{JudgedStack, SwarmDeploys};
+use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, shared_simulation};
 use crate::output::Rejection;
 use crate::output::views::planned::PlannedSwarm;
 
@@ -155,8 +155,10 @@ fn needs_assumed_nodes(inventory: &Cluster, args: &Stack) -> bool {
 
 /// Gives a swarm without nodes the fewest that can run the deploys.
 fn with_assumed_nodes(mut cluster: Cluster, deploys: &SwarmDeploys) -> (Cluster, NodeSource) {
-    let nodes =
-        together::assumed_nodes(deploys.all.iter().map(|(deploy, _)| deploy), &deploys.workspace);
+    let nodes = shared_simulation::assumed_nodes(
+        deploys.all.iter().map(|(deploy, _)| deploy),
+        &deploys.workspace,
+    );
     let (assumed, _) = inventory::read(SourceId::default(), &nodes.inventory());
     cluster.nodes = assumed.nodes;
 

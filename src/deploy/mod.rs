@@ -7,36 +7,36 @@
 //! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
 
-pub(crate) mod chosen;
 mod derived;
 pub(crate) mod digests;
 pub(crate) mod drift;
 mod error;
 pub(crate) mod export;
-pub(crate) mod exposed;
+pub(crate) mod exposed_ports;
 pub(crate) mod footprint;
 mod inputs;
+pub(crate) mod judged_swarm;
 pub(crate) mod lookups;
-mod memory;
 pub(crate) mod neighbors;
 mod not_checked;
 mod old_side;
 mod options;
 pub(crate) mod outside_values;
+mod parse_cache;
 mod paths;
 mod read;
-pub(crate) mod refused;
+pub(crate) mod rejected_files;
 pub(crate) mod report;
+pub(crate) mod shared_simulation;
 mod source;
 mod swarm;
 mod swarm_context;
-pub(crate) mod together;
 pub(crate) mod variables;
 
 pub(crate) use error::InputError;
 pub(crate) use inputs::{DeployInputs, SharedFiles};
-pub(crate) use memory::ParseCache;
 pub(crate) use options::RunOptions;
+pub(crate) use parse_cache::ParseCache;
 pub(crate) use paths::{full_path, make_names_relative, relative};
 pub(crate) use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use source::DeploySource;

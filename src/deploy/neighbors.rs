@@ -11,7 +11,7 @@ use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, LoadedStack};
-use crate::deploy::{StackDeploy, Workspace, together};
+use crate::deploy::{StackDeploy, Workspace, shared_simulation};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{DeploySite, Home, NeighborCandidate, related_stacks};
 use crate::repository::disk::{absolute, is_handed_over, shown};
@@ -73,7 +73,7 @@ fn build_simulations(
             swarm.iter().map(|&index| (candidates[index], is_chosen(index))).collect();
         let member_at = |position: usize| loaded_member(swarm[position]);
         let places_in_swarm =
-            together::join_swarm(&deploys, &member_at, strongest_evidence, workspace);
+            shared_simulation::join_swarm(&deploys, &member_at, strongest_evidence, workspace);
         places.extend(swarm.iter().copied().zip(places_in_swarm));
     }
     places.retain(|(index, _)| is_chosen(*index));

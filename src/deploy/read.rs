@@ -14,7 +14,7 @@ use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::footprint::CreatedObjects;
-use crate::deploy::memory::{ParseCache, ParsedNodes};
+use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;

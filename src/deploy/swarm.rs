@@ -10,7 +10,7 @@ use swarm_plan_core::source::{Named, SourceId, Sources};
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::deploy::memory::{ParseCache, ParsedNodes};
+use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
 use crate::deploy_tools::command::SwarmSelection;
 
 /// The state of a running swarm.

@@ -21,7 +21,7 @@ use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
 use crate::deploy::{InputError, StackDeploy, Workspace, relative};
-use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::deploy_tools::{env_file, jinja, shell_file};

@@ -10,10 +10,10 @@ pub(crate) mod compose;
 mod dokploy;
 pub(crate) mod env_file;
 pub(crate) mod jinja;
-pub(crate) mod loaded;
+pub(crate) mod loaded_env_files;
 mod login;
 pub(crate) mod names;
-pub(crate) mod refused;
+pub(crate) mod refused_commands;
 pub(crate) mod shell_file;
 mod source_code;
 mod table;
@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{self, Input, Object, Stack};
 use swarm_plan_core::yaml::Document;
 
 use crate::deploy_tools::command::SwarmSelection;
-use crate::deploy_tools::loaded::LoadedEnvFiles;
+use crate::deploy_tools::loaded_env_files::LoadedEnvFiles;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::deploy_tools::tool_files::GeneratedEnvFile;
 
@@ -168,7 +168,7 @@ pub(crate) struct DeployMethod {
     pub(crate) absent_env_files: Vec<String>,
     /// The scripts with an unfinished merge, by their absolute paths, each with the index of its first such line.
     pub(crate) conflicts: BTreeMap<PathBuf, usize>,
-    pub(crate) refused: refused::RefusedCommands,
+    pub(crate) refused: refused_commands::RefusedCommands,
     /// Whether the deploy command is in a PowerShell script.
     pub(crate) is_in_powershell: bool,
     /// Whether Compose runs the stack files too.

@@ -15,13 +15,13 @@ mod downtime;
 mod excerpt;
 pub mod explain;
 pub(crate) mod finding;
+mod finding_metadata;
 mod fingerprint;
 mod github;
 mod gitlab;
 mod json;
 mod junit;
 mod links;
-mod mark;
 mod markdown;
 mod mask;
 #[cfg(feature = "miette")]
@@ -85,8 +85,8 @@ pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
 pub(crate) use diff::write_starred_diff;
 pub use diff::{starred, write_diff};
+pub(crate) use finding_metadata::FindingMetadata;
 pub use fingerprint::Prints;
-pub(crate) use mark::FindingMetadata;
 pub use mask::masked;
 pub(crate) use mask::{VOCABULARY, hidden_in_settings};
 pub(crate) use plan::{

@@ -10,7 +10,7 @@ use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint
 use crate::output::status_symbols::Sign;
 use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
-use crate::rules::framework::copies::CopyKeys;
+use crate::rules::framework::duplicates::CopyKeys;
 use crate::rules::framework::finding::{NoteRole, TrackedFinding};
 use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::{Check, Group, Stops};

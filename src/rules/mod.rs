@@ -52,10 +52,10 @@ mod yaml;
 
 mod causes;
 mod covered;
-mod former;
+mod former_ids;
 mod list;
+mod override_file;
 mod page;
-mod part;
 mod refusals;
 
 use std::sync::LazyLock;
@@ -68,10 +68,10 @@ pub use crate::compat::rule::list::{ALL, Entry, about, find, is_of_absence};
 pub(crate) use crate::rules::shared::lifetime::ended_server;
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
-pub use former::{GONE, current, is_gone};
+pub use former_ids::{GONE, current, is_gone};
 pub(crate) use list::BUILT_IN;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
-pub use part::is_part;
+pub use override_file::is_part;
 pub(crate) use placement::placing::eligible;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;

@@ -18,7 +18,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, DeploySource, RunOptions, StackDeploy};
 use crate::masking::mask::Mask;
 use crate::output::VOCABULARY;

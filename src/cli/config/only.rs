@@ -19,7 +19,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy::DeployInputs;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::masking::mask::stream;
 use crate::output::few;
 use crate::rules;

@@ -21,7 +21,7 @@ use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::output::views::outside_inputs::image_variables;

@@ -20,7 +20,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deploy::together::assumed_nodes;
+use crate::deploy::shared_simulation::assumed_nodes;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::deploy_tools::shell_file;
 use crate::output::{escaped, few};

@@ -7,7 +7,7 @@ use crate::analysis::settings;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::swarm::{self, NodeSource};
-use crate::deploy::chosen::SwarmDeploys;
+use crate::deploy::judged_swarm::SwarmDeploys;
 use crate::output::few;
 use crate::rules;
 

@@ -13,7 +13,7 @@ use crate::cli::plan::named_nodes::{UnavailableNodes, check_policy};
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm::{self, NodeSource};
 use crate::cli::terminal;
-use crate::deploy::chosen::SwarmDeploys;
+use crate::deploy::judged_swarm::SwarmDeploys;
 use crate::deploy::{StackDeploy, Workspace, lookups};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::views::planned::PlannedSwarm;

@@ -3,17 +3,17 @@
 //! The tree is the disk, a commit, or the disk with the buffers of an editor. `check` shows its report, and
 //! The `change` module compares those of two trees.
 
+mod accessed_files;
 mod baseline;
 mod batch;
-mod copies;
+mod duplicate_findings;
+mod encrypted_files;
 mod finding;
-mod reads;
 mod stack;
-mod unproven;
 
+pub(crate) use accessed_files::StackReads;
 pub(crate) use baseline::{Baseline, SavedFinding};
 pub(crate) use finding::{ListingFacts, RepositoryFinding};
-pub(crate) use reads::StackReads;
 pub(crate) use stack::StackReport;
 
 use swarm_plan_core::parallel;
@@ -86,7 +86,7 @@ impl RepositoryReport {
     /// Decides how each finding is listed: copies become one, and the baselines accept theirs. It can be called
     /// again after findings were added.
     pub(crate) fn settle(&mut self, baselines: &[Baseline]) {
-        let copies = copies::list_once(&mut self.stacks);
+        let copies = duplicate_findings::list_once(&mut self.stacks);
 
         for finding in self.stacks.iter_mut().flat_map(|it| &mut it.findings) {
             finding.is_accepted = false;
@@ -102,7 +102,7 @@ impl RepositoryReport {
     /// Keeps the stacks for which `keep` returns true. It can also remove findings.
     pub(crate) fn retain(&mut self, keep: impl FnMut(&mut StackReport) -> bool) {
         self.stacks.retain_mut(keep);
-        copies::list_once(&mut self.stacks);
+        duplicate_findings::list_once(&mut self.stacks);
     }
 
     /// Returns the report of the chosen stack with this index, if it has one.

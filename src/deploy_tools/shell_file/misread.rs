@@ -10,7 +10,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading, ToolEffects};
 
 use crate::deploy_tools::compose::template::is_name;
-use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedEnvFiles};
+use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedEnvFiles};
 use crate::deploy_tools::shell_file::{AssignmentLine, lines, unquoted};
 
 /// An env file of a deploy with at least one such line.

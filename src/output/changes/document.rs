@@ -15,7 +15,7 @@ use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
-use crate::output::changes::{Problem, ReviewedComparison, advice, left, words};
+use crate::output::changes::{Problem, ReviewedComparison, advice, leftover_objects, words};
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
 use crate::output::reported_finding::verdict_word;
@@ -269,11 +269,15 @@ impl<'a> DiffJson<'a> {
                     object: it.object.word(),
                     name: &it.name,
                     outcome: "left",
-                    note: left::note(diff, it, swarm),
+                    note: leftover_objects::note(diff, it, swarm),
                 })
                 .collect(),
             volumes: (diff.volumes.iter())
-                .map(|it| Volume { name: &it.name, service: &it.service, note: left::volume(it) })
+                .map(|it| Volume {
+                    name: &it.name,
+                    service: &it.service,
+                    note: leftover_objects::volume(it),
+                })
                 .collect(),
             findings: StatusFindingJson::all(status_findings.iter().filter(|it| it.is_new())),
             earlier_findings: StatusFindingJson::all(

@@ -6,7 +6,7 @@ mod documents;
 mod gate;
 mod html;
 mod last;
-mod left;
+mod leftover_objects;
 mod line;
 mod markdown;
 mod report;

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
-use crate::deploy::exposed::ExposedPort;
+use crate::deploy::exposed_ports::ExposedPort;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The findings of `check` about the published ports of a swarm.

@@ -13,7 +13,7 @@ use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
 use crate::change::settings::WrittenStack;
 use crate::change::weigh::Scale;
-use crate::deploy::refused::RejectedFiles;
+use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;

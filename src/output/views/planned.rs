@@ -13,7 +13,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::swarm::{SwarmMember, SwarmModel};
-use crate::deploy::chosen::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
+use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
 use crate::deploy::{InputError, StackDeploy};
 use crate::output::few;
 use crate::output::ports::ClosedPorts;
@@ -21,7 +21,7 @@ use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::{connections, status_findings};
 use crate::output::{Connections, ReportedFinding};
 use crate::rules;
-use crate::rules::framework::copies::first_holders;
+use crate::rules::framework::duplicates::first_holders;
 use crate::rules::framework::finding::FindingOrigin;
 
 impl SwarmDeploys {

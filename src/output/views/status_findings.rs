@@ -8,7 +8,7 @@ use crate::analysis::outcome::{StatusFinding, doubted_service};
 use crate::analysis::verdict::Weight;
 use crate::change::LooseFinding;
 use crate::change::weigh::weigh_alone;
-use crate::deploy::chosen::RejectedStack;
+use crate::deploy::judged_swarm::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::outline::Outlines;

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::unknown::Unknown;
 use crate::analysis::settings::StackDeploySettings;
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::Deployment;
-use crate::repository::discovery::forgotten::CommandVariables;
+use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::shell::OutputProcessing;
 use crate::repository::discovery::{DeployEvidence, DeployId, DeployRoute};
 

@@ -9,7 +9,7 @@ use crate::deploy_tools::DeployMethod;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::forgotten::assignments;
+use crate::repository::discovery::forgotten_variables::assignments;
 use crate::repository::discovery::label::telling_words;
 use crate::repository::discovery::words::{environment, spelled_out};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, LeftOut, Origin, Reason, Tree};

@@ -14,11 +14,11 @@
 //!
 //! [`Project`] combines the result with the settings (`declared`, `listed`).
 
-mod absent;
 mod builds;
 mod command_names;
+mod compose_only_files;
 mod conflicts;
-mod created;
+mod created_objects;
 mod debug_log;
 mod declared;
 mod default_name;
@@ -28,7 +28,7 @@ mod earlier;
 mod evidence;
 mod facts;
 mod followed;
-mod forgotten;
+mod forgotten_variables;
 mod gather;
 mod heuristics;
 mod instructions;
@@ -38,6 +38,7 @@ mod label;
 mod listed;
 mod locate;
 mod marks;
+mod missing_files;
 mod neighbors;
 mod open;
 mod overview;
@@ -49,7 +50,6 @@ pub(crate) mod programs;
 mod purpose;
 mod read;
 mod refused;
-mod refuted;
 mod resolve;
 mod role;
 mod route;
@@ -68,7 +68,6 @@ mod world;
 mod writes;
 
 pub use crate::compat::WithMade;
-pub(crate) use absent::AbsentFile;
 pub(crate) use default_name::default_stack_name;
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
@@ -78,6 +77,7 @@ pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, is_in_label, label};
 pub(crate) use marks::{looks_like_mark, template_marks};
+pub(crate) use missing_files::AbsentFile;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
 pub use open::{Failure, Project, root_of};
@@ -162,7 +162,7 @@ fn discover(
     let Choice { mut stacks, mut left_out, context } =
         choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
     steps.add_to_guesses(&unresolved, &mut stacks);
-    left_out.extend(refuted::take(&world, &context, &mut stacks));
+    left_out.extend(compose_only_files::take(&world, &context, &mut stacks));
 
     // The declared files can be outside the requested directories, where files were only skimmed.
     if !tree.asked.is_empty() {
@@ -177,7 +177,7 @@ fn discover(
 
     conflicts::record(tree, &all_scripts, &mut stacks);
     refused::record(tree, &facts, &mut stacks);
-    forgotten::record_commands(&world, &mut stacks);
+    forgotten_variables::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);
     doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
@@ -203,7 +203,7 @@ fn discover(
         purposes: context.purposes,
         gaps,
     };
-    let absent = absent::find(&world, &facts, &stacks);
+    let absent = missing_files::find(&world, &facts, &stacks);
 
     Discovery {
         stacks,

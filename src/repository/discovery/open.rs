@@ -12,17 +12,17 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::analysis::not_checked::UnreadFilePart;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
-use crate::repository::discovery::absent::AbsentFile;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::default_name::name_siblings;
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::missing_files::AbsentFile;
 use crate::repository::discovery::role::NodesByEnvironment;
 use crate::repository::discovery::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
     DeployEvidence, DeployFacts, DeployId, Deployment, LeftOut, Reason, RepositoryOverview, Tree,
-    debug_log, discover, forgotten, label, listed, name_of,
+    debug_log, discover, forgotten_variables, label, listed, name_of,
 };
 use crate::repository::disk::{base, below, clean, is_tidy};
 use crate::repository::phase::Phase;
@@ -132,7 +132,7 @@ impl Project {
         project.add_included(tree);
 
         name_siblings(&mut project.stacks);
-        forgotten::record_environments(tree, &project.stacks, &mut project.facts);
+        forgotten_variables::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
         project.index_by_file();
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::shell::deploy::CommandRefusal;
 
-use crate::deploy_tools::refused::RefusedCommand;
+use crate::deploy_tools::refused_commands::RefusedCommand;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};

@@ -8,12 +8,12 @@ use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::PartialStack;
 
 use crate::deploy_tools::Tool;
-use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::{env_file, shell_file};
 use crate::repository::discovery::deployment::{Deployment, Origin};
 use crate::repository::discovery::evidence::DeployEvidence;
 use crate::repository::discovery::facts::{DeployFacts, DiscoveredStack};
-use crate::repository::discovery::forgotten::CommandVariables;
+use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::heuristics;
 use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::locate::{self, TEMPLATES};

@@ -14,7 +14,7 @@ use crate::analysis::not_checked::UnreadFilePart;
 use crate::deploy_tools::{DeployMethod, DockerLogin, StackRemoval};
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::BuildFacts;
-use crate::repository::discovery::created::CreatedObject;
+use crate::repository::discovery::created_objects::CreatedObject;
 use crate::repository::discovery::overview::ScriptReads;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;

@@ -1,7 +1,6 @@
 //! Access to the disk. Only regular files of limited size are read, so that no read blocks. `/dev/null` is
 //! an empty file.
 
-mod ahead;
 pub mod base;
 pub(crate) mod boundary;
 pub(crate) mod changes;
@@ -10,17 +9,18 @@ pub mod clock;
 pub mod decode;
 pub mod discover;
 pub mod env_file;
+mod file_cache;
 mod git;
 mod git_process;
 mod head;
 pub(crate) mod history;
 mod ignores;
 mod listing;
+mod metadata_cache;
 mod objects;
 mod overlay;
 mod path;
 mod recorded;
-mod remembered;
 pub mod revision;
 pub(crate) mod touched;
 pub mod walk;
@@ -32,17 +32,17 @@ use std::path::Path;
 use swarm_plan_core::source::Files;
 
 use crate::masking::escape::escaped;
-pub(crate) use ahead::ReadAhead;
 pub(crate) use checkout::Checkout;
+pub(crate) use file_cache::ReadAhead;
 pub(crate) use git::{
     answer as ask_git, has_many_files, is_in_index, is_left_out, is_stored_with_cr, regular_files,
     run as run_git,
 };
 pub use head::Head;
+pub use metadata_cache::Remembered;
 pub(crate) use overlay::DirectoryOverlay;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{AccessRecord, FileAccess, RecordingFiles};
-pub use remembered::Remembered;
 pub use swarm_plan_core::source::clean;
 
 /// Reads files from the real file system.

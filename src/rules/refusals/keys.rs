@@ -12,7 +12,7 @@ use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::near;
-use crate::rules::part::is_part;
+use crate::rules::override_file::is_part;
 use crate::rules::refusals::meant_key::nearest;
 use crate::rules::refusals::specification::UnsupportedKeyAdvice;
 use crate::rules::refusals::{FindingWording, words};

@@ -1,7 +1,7 @@
 //! Searches a stack's files for secrets in plain text. Values shared through an alias or a merge
 //! key are reported once, at their anchor.
 
-mod loaded;
+mod deploy_env_files;
 mod references;
 mod replaced;
 pub(super) mod secret_file;
@@ -20,7 +20,7 @@ use crate::stack::search::Search;
 use crate::yaml::{Document, Entry, Node, Value};
 
 #[doc(hidden)]
-pub use loaded::in_loaded_file;
+pub use deploy_env_files::in_loaded_file;
 pub(super) use references::stray_names;
 
 /// The maximum nesting depth that is searched.

@@ -18,7 +18,9 @@ use crate::output::changes::report::effect::{Effect, EffectKind};
 use crate::output::changes::report::problems::{self, Problem};
 use crate::output::changes::report::rows::{self, Row, SERVICE};
 use crate::output::changes::report::{ReportOptions, verdict};
-use crate::output::changes::{RejectedComparison, ReviewedComparison, View, left, words};
+use crate::output::changes::{
+    RejectedComparison, ReviewedComparison, View, leftover_objects, words,
+};
 use crate::output::needs;
 use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::views::order::CaptionedLines;
@@ -355,9 +357,9 @@ fn details(reviewed: &ReviewedComparison, options: ReportOptions) -> Details {
             .extend(remedy.iter().flat_map(|it| it.lines()).map(|it| format!("help: {it}").into()));
     }
     if view.unchanged || is_page {
-        let left = left::groups(reviewed.diff, &review.swarm);
-        let left = left.iter().map(|it| left::sentence(it, true));
-        listings.extend(captioned(left::TITLE, left.collect()));
+        let left = leftover_objects::groups(reviewed.diff, &review.swarm);
+        let left = left.iter().map(|it| leftover_objects::sentence(it, true));
+        listings.extend(captioned(leftover_objects::TITLE, left.collect()));
     }
     if view.unchanged {
         listings.extend(captioned("Unchanged", unchanged_objects(reviewed)));

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::deploy_tools::loaded::EnvFileSyntax;
+use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployMethod, Tool};
+use crate::repository::discovery::compose_only_files::needs_compose;
 use crate::repository::discovery::path;
-use crate::repository::discovery::refuted::needs_compose;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, scalar};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};

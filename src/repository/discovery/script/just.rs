@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::deploy_tools::loaded::EnvFileSyntax;
+use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;

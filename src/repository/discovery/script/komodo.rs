@@ -4,7 +4,7 @@ use serde::Deserialize;
 use swarm_plan_core::source;
 use toml::Spanned;
 
-use crate::deploy_tools::loaded::EnvFileSyntax;
+use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployFlags, DeployMethod, StackRemoval, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;

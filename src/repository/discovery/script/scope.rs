@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
-use crate::deploy_tools::loaded::EnvFileSyntax;
+use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::only_reads;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::deploy_tools::loaded::LoadedEnvFiles;
+use crate::deploy_tools::loaded_env_files::LoadedEnvFiles;
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::{ShellState, used};

@@ -5,7 +5,7 @@ use swarm_plan_core::shell::is_name;
 use swarm_plan_core::stack::loader::Misreading;
 
 use crate::deploy_tools::env_file;
-use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::{self, UnexpandedValue};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};

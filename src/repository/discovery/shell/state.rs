@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use crate::deploy_tools::loaded::LoadedFile;
+use crate::deploy_tools::loaded_env_files::LoadedFile;
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;

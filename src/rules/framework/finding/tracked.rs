@@ -7,8 +7,8 @@ use swarm_plan_core::source::Sources;
 
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::Age;
-use crate::rules::framework::copies::{CopyKeys, InFile};
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::duplicates::{CopyKeys, InFile};
 use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::identity::FindingIdentity;
 

@@ -9,7 +9,7 @@ pub(super) use parse::rules;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::deploy_tools::loaded::{EnvFileSyntax, LoadedFile};
+use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::{self, JudgmentScope};
-use crate::deploy::chosen::JudgedStack;
+use crate::deploy::judged_swarm::JudgedStack;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;

@@ -9,7 +9,7 @@ use swarm_plan_core::swarm::spec::Specs;
 use crate::analysis::not_checked::GapKind;
 use crate::analysis::partial::finding_in_file;
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
-use crate::change::lost::BrokenCommand;
+use crate::change::lost_inputs::BrokenCommand;
 use crate::change::reach::deploy_start;
 use crate::change::read::{self, OrLog};
 use crate::change::{ChangeRequest, RepositoryChange};

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use crate::deploy::report::{ListingFacts, RepositoryFinding, StackReport};
 use crate::rules;
-use crate::rules::framework::copies::{CopyKeys, first_holders};
+use crate::rules::framework::duplicates::{CopyKeys, first_holders};
 use crate::rules::framework::finding::FindingOrigin;
 
 /// Where a finding is in a report, as indexes.
