@@ -339,8 +339,8 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     }
 
     let rule = rules::lookup(finding.rule);
-    // A stack that breaks `survive` or `min-available` fails in every command.
-    let breaks_policy = rule.is_some_and(|it| it.depends_on_capacity);
+    // Too little room on the nodes counts in every command, even if the deploy does not cause it.
+    let lacks_capacity = rule.is_some_and(|it| it.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
     let adds_outage = finding.is_new() && !finding.outages.is_empty();
@@ -348,7 +348,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     match finding.stops {
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_old_and_untouched => {
-            let is_serious = fails || breaks_policy || doubted_service(finding).is_some();
+            let is_serious = fails || lacks_capacity || doubted_service(finding).is_some();
             if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
         }
         // If both stacks of a conflict run, they are in different swarms.
@@ -357,7 +357,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
         }
         Stops::Deploy | Stops::Tasks => DeployStatus::of_problem(fails),
 
-        Stops::Nothing if breaks_policy || adds_outage => DeployStatus::of_problem(fails),
+        Stops::Nothing if lacks_capacity || adds_outage => DeployStatus::of_problem(fails),
         Stops::Nothing if finding.is_new() => DeployStatus::Risk,
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         Stops::Nothing

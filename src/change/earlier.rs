@@ -87,7 +87,7 @@ impl Likeness {
 }
 
 fn git_failed(error: &std::io::Error) -> InputError {
-    InputError::Invalid(format!("cannot run git: {error}"))
+    InputError::Git(format!("cannot run git: {error}"))
 }
 
 /// Opens a tree of the repository at `root`, to compare it with the `later` one.
@@ -102,7 +102,7 @@ pub(crate) fn revision(
 ) -> Result<Revision, InputError> {
     let opened = Revision::before(later, root, source.clone()).map_err(|it| git_failed(&it))?;
     let name = if let TreeSource::Commit(name) = source { name } else { "HEAD" };
-    opened.ok_or_else(|| InputError::Invalid(history::why_unknown(root, name)))
+    opened.ok_or_else(|| InputError::Git(history::why_unknown(root, name)))
 }
 
 impl EarlierProject {
@@ -130,11 +130,11 @@ impl EarlierProject {
         later: Option<&Project>,
     ) -> Result<Self, InputError> {
         let files =
-            revision.files_with_submodules().map_err(|it| InputError::Invalid(it.to_string()))?;
+            revision.files_with_submodules().map_err(|it| InputError::Git(it.to_string()))?;
         let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
         let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
         if let Some(path) = revision.lost.get() {
-            return Err(InputError::Invalid(revision.lacks(path).to_string()));
+            return Err(InputError::Git(revision.lacks(path).to_string()));
         }
         let unmatched = (0..project.stacks.len()).collect();
         Ok(Self { revision, project, inventories: Inventories::default(), files, unmatched })

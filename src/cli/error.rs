@@ -41,7 +41,10 @@ impl From<deploy::InputError> for Error {
         match error {
             deploy::InputError::Read { path, source } => Self::Read { path, source },
             deploy::InputError::Decode { path, source } => Self::Decode { path, source },
-            deploy::InputError::Invalid(message) => Self::Usage(message),
+            deploy::InputError::Invalid { input, details } => {
+                Self::Usage(format!("{input}: {details}"))
+            }
+            deploy::InputError::Git(message) => Self::Usage(message),
         }
     }
 }

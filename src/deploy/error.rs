@@ -14,8 +14,10 @@ pub(crate) enum InputError {
     Read { path: PathBuf, source: io::Error },
     /// The file is not text.
     Decode { path: PathBuf, source: Undecodable },
-    /// Any other problem, as a complete message.
-    Invalid(String),
+    /// The content of an input is invalid. The `details` can quote its values, so they are never logged.
+    Invalid { input: String, details: String },
+    /// Git fails or lacks something. Holds the complete message.
+    Git(String),
 }
 
 impl InputError {
@@ -26,11 +28,8 @@ impl InputError {
                 log::debug!("{consequence}: cannot read {}: {}", shown(path), source.kind());
             }
             Self::Decode { path, .. } => log::debug!("{consequence}: {} is not text", shown(path)),
-            // The first part of such a message names the input. The details can quote its values.
-            Self::Invalid(message) => log::debug!(
-                "{consequence}: invalid input ({})",
-                message.split(": ").next().unwrap_or_default()
-            ),
+            Self::Invalid { input, .. } => log::debug!("{consequence}: invalid input ({input})"),
+            Self::Git(_) => log::debug!("{consequence}: Git cannot read a revision"),
         }
     }
 }

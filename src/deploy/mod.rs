@@ -161,7 +161,7 @@ impl StackDeploy {
     /// The name by which reports tell the deploy from all others of its repository, such as
     /// `shop (production)`. It is the name of the stack if that is unique.
     pub(crate) fn label(&self) -> String {
-        label(&self.stack_name(), self.source.qualifier.as_deref())
+        label(&self.stack_name(), self.source.qualifier.as_ref().map(|it| &*it.text))
     }
 
     /// The name of the stack, or the guess that replaces it.

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::unknown::Unknown;
 use crate::analysis::settings::RenderingSettings;
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::{
-    DeployEvidence, DeployId, DeployRoute, Deployment, Origin, Project, ProjectSettings,
+    DeployEvidence, DeployId, DeployRoute, Deployment, Origin, Project, ProjectSettings, Qualifier,
     ScriptReads, path,
 };
 use crate::repository::disk;
@@ -27,7 +27,7 @@ pub(crate) struct DeploySource {
     /// Which of its repository's deploys it is; `None` if it belongs to no repository.
     pub id: Option<DeployId>,
     /// What its label adds to its name, if another deploy of the repository has that name too.
-    pub qualifier: Option<String>,
+    pub qualifier: Option<Qualifier>,
     /// The absolute path of the repository, where the paths in `method` start.
     pub root: PathBuf,
     /// The place of the evidence for the stack; `None` if the user names it.

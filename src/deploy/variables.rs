@@ -448,8 +448,8 @@ impl Reader<'_> {
                 });
             }
         } else if let Some(unread) = unparsed_lines.first() {
-            let message = format!("{}:{}: {}", shown(path), unread.line, unread.reason);
-            return Err(InputError::Invalid(message));
+            let input = format!("{}:{}", shown(path), unread.line);
+            return Err(InputError::Invalid { input, details: unread.reason.to_string() });
         }
 
         // The callback resolves references, such as `$HOST` in `URL=https://$HOST`.

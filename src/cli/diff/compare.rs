@@ -93,6 +93,7 @@ impl<'a> Comparer<'a> {
 
         let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
         let mut stack = self.compare_sides(old, new, impact, inspect)?;
+        stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.all_gaps.extend(&assumed);
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
             let (sources, loaded) = workspace.memory.load(&inputs);
@@ -267,6 +268,7 @@ fn removed(old: &OldSideSource) -> Result<ComparedStack, Error> {
         stack.services.iter().map(|it| Namespace(&inputs.name).name_of(&it.name.value)).collect();
     Ok(ComparedStack {
         left,
+        qualifier: deploy.source.qualifier.clone(),
         ..ComparedStack::new(deploy.about(), deploy.label(), StackState::Gone)
     })
 }

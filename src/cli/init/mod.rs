@@ -141,7 +141,7 @@ fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) 
     let mut swarms = Vec::new();
     for group in &groups {
         let members = || group.iter().map(|index| &deploys[*index]);
-        let qualifier = members().find_map(|it| it.source.qualifier.clone());
+        let qualifier = members().find_map(|it| Some(it.source.qualifier.clone()?.text));
         let title = qualifier.or_else(|| members().next().map(StackDeploy::stack_name));
         let name = unique_file_name(&title.unwrap_or_default(), &mut taken_names);
 

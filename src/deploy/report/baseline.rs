@@ -102,10 +102,10 @@ impl Baseline {
 
         let not_a_report = |why: String| {
             let advice = "save one with `swarm-plan check --format json > FILE`";
-            InputError::Invalid(format!(
-                "the baseline {} is not a report: {why}; {advice}",
-                shown(path)
-            ))
+            InputError::Invalid {
+                input: format!("the baseline {} is not a report", shown(path)),
+                details: format!("{why}; {advice}"),
+            }
         };
         let mut saved: SavedReport =
             read_json(&text).map_err(|error| not_a_report(error.to_string()))?;

@@ -235,12 +235,11 @@ fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
 
 fn edit(edit: &EditLine) -> String {
     let text = shown(&edit.text());
-    let text = match (edit.mark, text.split_once(" → ")) {
+    let text = match (edit.mark, &edit.sides) {
         (Mark::Added, _) => format!("<ins>{text}</ins>"),
         (Mark::Removed, _) => format!("<del>{text}</del>"),
-        (Mark::Changed, Some((old, new))) => {
-            let (key, old) = old.split_at(old.find(": ").map_or(0, |at| at + 2));
-            format!("{key}<del>{old}</del> → <ins>{new}</ins>")
+        (Mark::Changed, Some([old, new])) => {
+            format!("{}: <del>{}</del> → <ins>{}</ins>", shown(&edit.key), shown(old), shown(new))
         }
         (Mark::Changed, None) => text,
     };

@@ -34,7 +34,8 @@ impl SwarmDeploys {
     pub(crate) fn telling_file(&self) -> Option<String> {
         let [deploy] = self.chosen().collect::<Vec<_>>()[..] else { return None };
         let file = deploy.source.files.last()?;
-        let is_in_label = deploy.source.qualifier.as_ref()?.contains(file.file_name()?.to_str()?);
+        let is_in_label =
+            deploy.source.qualifier.as_ref()?.text.contains(file.file_name()?.to_str()?);
         (!is_in_label).then(|| file.display().to_string())
     }
 }

@@ -10,14 +10,14 @@ use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::Deployment;
 use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::shell::OutputProcessing;
-use crate::repository::discovery::{DeployEvidence, DeployId, DeployRoute};
+use crate::repository::discovery::{DeployEvidence, DeployId, DeployRoute, Qualifier};
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployFacts {
     pub(crate) id: DeployId,
     /// What its label adds to its name, if another deploy has that name too.
-    pub(crate) qualifier: Option<String>,
+    pub(crate) qualifier: Option<Qualifier>,
     /// The words that tell it from those deploys, such as `prod, scripts`. A command line can select it by them.
     pub(crate) keywords: Option<String>,
     /// Its entry in the settings.

@@ -75,7 +75,7 @@ pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
-pub(crate) use label::{DeployId, is_in_label, label};
+pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
 pub(crate) use marks::{looks_like_mark, template_marks};
 pub(crate) use missing_files::AbsentFile;
 pub use neighbors::{Home, deployed_by, neighbors};

@@ -245,7 +245,7 @@ impl Project {
     /// Returns the label of the stack at this index.
     pub(crate) fn label(&self, index: usize) -> String {
         let name = name_of(&self.root, &self.stacks[index]).unwrap_or_default();
-        label::label(&name, self.facts[index].qualifier.as_deref())
+        label::label(&name, self.facts[index].qualifier.as_ref().map(|it| &*it.text))
     }
 
     /// Returns the name of the stack at this index with its keywords, in the form of a label.

@@ -40,6 +40,8 @@ pub(crate) struct EditLine {
     pub value: Option<String>,
     /// The value with the parts that stay the same, if `value` leaves some out.
     whole_value: Option<String>,
+    /// The old and the new side, if `value` shows both.
+    pub sides: Option<[String; 2]>,
     /// Follows in parentheses, such as `from shop.env`.
     pub remarks: Vec<String>,
 }
@@ -65,13 +67,26 @@ impl Mark {
 
 impl EditLine {
     pub(super) fn new(mark: Mark, key: &str, value: &str) -> Self {
-        let words: Vec<_> = value.split_whitespace().collect();
-        let value = Some(with_short_masks(&with_short_digests(&words.join(" "))));
-        Self { value, ..Self::without_value(mark, key) }
+        Self { value: Some(on_one_line(value)), ..Self::without_value(mark, key) }
+    }
+
+    /// Creates a line that shows an `old` value and its replacement.
+    pub(super) fn replacement(key: &str, old: &str, new: &str) -> Self {
+        Self {
+            sides: Some([old, new].map(on_one_line)),
+            ..Self::new(Mark::Changed, key, &format!("{old} → {new}"))
+        }
     }
 
     pub(super) fn without_value(mark: Mark, key: &str) -> Self {
-        Self { mark, key: key.to_owned(), value: None, whole_value: None, remarks: Vec::new() }
+        Self {
+            mark,
+            key: key.to_owned(),
+            value: None,
+            whole_value: None,
+            sides: None,
+            remarks: Vec::new(),
+        }
     }
 
     /// Returns the line with nothing left out.
@@ -132,14 +147,16 @@ impl Slot<'_> {
 
         let [old_lines, new_lines] = [&old, &new]
             .map(|it| it.lines().map(str::trim).filter(|it| !it.is_empty()).collect::<Vec<_>>());
+        let replaced_by =
+            |new| EditLine::replacement(self.key, &format!("{}{old}", self.prefix), new);
         if old.split_whitespace().eq(new.split_whitespace()) {
             vec![self.line(Mark::Changed, "only whitespace has changed")]
         } else if old_lines.len().max(new_lines.len()) > 1 && !is_short(&old, &new) {
             self.items(&old_lines, &new_lines)
         } else if let Some(tag) = new_tag(&old, &new).filter(|_| self.key == "image") {
-            vec![self.line(Mark::Changed, &format!("{old} → {tag}"))]
+            vec![replaced_by(tag)]
         } else if is_short(&old, &new) {
-            vec![self.line(Mark::Changed, &format!("{old} → {new}"))]
+            vec![replaced_by(&new)]
         } else if old.chars().count().max(new.chars().count()) <= WHOLE {
             vec![self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
         } else {
@@ -199,6 +216,11 @@ impl Slot<'_> {
             line(Mark::Added, new, excerpt(&new_words, new_ranges)),
         ]
     }
+}
+
+fn on_one_line(value: &str) -> String {
+    let words: Vec<_> = value.split_whitespace().collect();
+    with_short_masks(&with_short_digests(&words.join(" ")))
 }
 
 /// Splits a value after its separators. Only a word that is too long to be shown whole is split like a path.

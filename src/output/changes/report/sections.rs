@@ -166,16 +166,13 @@ fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStac
     };
     let twins = all.iter().filter(|it| is_twin(it)).count();
 
-    let qualifier = stack.label.strip_prefix(stack.about.name.as_str()).unwrap_or_default();
-    let qualifier = qualifier.trim_matches([' ', '(', ')']);
-    if twins == 1 || qualifier.is_empty() {
-        files
-    } else if stack.about.from.ends_with(qualifier.rsplit(' ').next().unwrap_or_default()) {
+    let Some(qualifier) = stack.qualifier.as_ref().filter(|_| twins > 1) else { return files };
+    if qualifier.names_command {
         // No environment tells the twins apart, but their commands do.
         let are_all_alike = alike.iter().filter(|it| is_twin(it)).count() == twins;
         if are_all_alike { files } else { format!("{files}, {}", stack.about.from) }
     } else {
-        format!("{qualifier}: {files}")
+        format!("{}: {files}", qualifier.text)
     }
 }
 

@@ -25,6 +25,7 @@ use crate::output::needs;
 use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::views::order::CaptionedLines;
 use crate::output::{About, PlanFormat, few};
+use crate::repository::discovery::Qualifier;
 use crate::rules::framework::change::ChangeDoubt;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
@@ -41,6 +42,8 @@ const HIDING: [GapKind; 5] = [
 pub(crate) struct ComparedStack {
     pub about: About,
     pub label: String,
+    /// What the label adds to the name of the stack.
+    pub qualifier: Option<Qualifier>,
     pub state: StackState,
     /// Whether no known command deploys its file, so that the rows only say what would happen.
     pub is_hypothetical: bool,

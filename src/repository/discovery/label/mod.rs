@@ -3,6 +3,8 @@
 mod qualifier;
 mod swarm_choice;
 
+pub(crate) use qualifier::Qualifier;
+
 use std::collections::BTreeMap;
 use std::path::Path;
 

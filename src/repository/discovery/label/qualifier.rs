@@ -8,13 +8,21 @@ use crate::repository::discovery::label::{run_words, telling_words};
 use crate::repository::discovery::words::{environment, spelled_out};
 use crate::repository::discovery::{DeployFacts, DeployRoute, Deployment, Origin, path};
 
+/// What a label adds to the name of a stack, as in `shop (production)`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Qualifier {
+    pub text: String,
+    /// Whether it is the location of the deploy command, because nothing else tells the stacks apart.
+    pub names_command: bool,
+}
+
 /// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
 pub(super) fn add_to(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
     let candidates: Vec<_> =
         namesakes.iter().map(|it| candidates(&stacks[*it], &facts[*it])).collect();
     let mut users: FxHashMap<&str, usize> = FxHashMap::default();
     for texts in &candidates {
-        let distinct: BTreeSet<_> = texts.iter().map(|it| spelled_out(it)).collect();
+        let distinct: BTreeSet<_> = texts.iter().map(|it| spelled_out(&it.text)).collect();
         for text in distinct {
             *users.entry(text).or_default() += 1;
         }
@@ -22,19 +30,19 @@ pub(super) fn add_to(namesakes: &[usize], stacks: &[Deployment], facts: &mut [De
 
     let mut repetitions: FxHashMap<&String, usize> = FxHashMap::default();
     for (index, texts) in namesakes.iter().zip(&candidates) {
-        let unique = texts.iter().find(|it| users[spelled_out(it)] == 1).cloned();
+        let unique = texts.iter().find(|it| users[spelled_out(&it.text)] == 1).cloned();
         facts[*index].qualifier = unique.or_else(|| {
             // One command deploys the same files several times, with values that we don't know.
             let command = texts.last()?;
-            let count = repetitions.entry(command).or_default();
+            let count = repetitions.entry(&command.text).or_default();
             *count += 1;
-            Some(format!("run {count} of {command}"))
+            Some(Qualifier { text: format!("run {count} of {}", command.text), ..*command })
         });
     }
 }
 
 /// Returns the descriptions of a deploy, the most helpful first.
-fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
+fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
     let files = telling_words(&stack.files);
     let settings = settings(stack, facts);
 
@@ -51,8 +59,15 @@ fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
     all.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
     all.extend(stack.env_files.last().cloned());
 
+    let mut all: Vec<_> =
+        all.into_iter().map(|text| Qualifier { text, names_command: false }).collect();
     if let Origin::Deployed { path, line } | Origin::Settings { path, line } = &stack.from {
-        all.extend(path_endings(path).map(|it| format!("deployed by {it}:{line}")));
+        all.extend(
+            path_endings(path).map(|it| Qualifier {
+                text: format!("deployed by {it}:{line}"),
+                names_command: true,
+            }),
+        );
     }
     all
 }
