@@ -13,6 +13,7 @@ use crate::repository::discovery::Tree;
 use crate::repository::discovery::open::relative_to;
 use crate::repository::discovery::overview::ScriptReads;
 use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::make::ParsedMakefiles;
 use crate::repository::discovery::script::{self, ScriptFile};
 use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::shell::ParsedScripts;
@@ -31,14 +32,15 @@ struct Search {
     scripts: Vec<Rc<Followed>>,
     /// The facts of all `scripts` together.
     facts: Rc<ScriptFacts>,
+    parsed: ParsedScripts,
 }
 
 /// The facts in one script, and all that they depend on.
 struct Followed {
     script: ScriptFile,
     is_auxiliary: bool,
-    /// The units of the budget that it could spend.
-    share: usize,
+    /// The units of the budget that the scripts before it have spent.
+    spent_before: usize,
     /// The units that it has spent.
     spent: usize,
     questions: AccessRecord,
@@ -91,9 +93,13 @@ impl Followed {
         read.chain(called).chain([self.script.path.clone()]).collect()
     }
 
-    /// Whether this is the result for the same script, followed with the same limits.
-    fn is_for(&self, script: &ScriptFile, share: usize, is_auxiliary: bool) -> bool {
-        self.script == *script && self.share == share && self.is_auxiliary == is_auxiliary
+    /// Whether following `script` would give this result, after the scripts before it have spent that many units.
+    fn is_for(&self, script: &ScriptFile, spent_before: usize, is_auxiliary: bool) -> bool {
+        let starts = [self.spent_before, spent_before];
+        let [old_share, new_share] = starts.map(ScriptBudget::share_after);
+        let gets_as_far = old_share == new_share
+            || starts.iter().all(|it| ScriptBudget::suffices_after(*it, self.spent));
+        self.script == *script && gets_as_far && self.is_auxiliary == is_auxiliary
     }
 }
 
@@ -122,6 +128,7 @@ fn interpret(
     std::mem::swap(&mut facts.parsed, parsed);
     script::find_deploys(world, script, &mut facts);
     std::mem::swap(&mut facts.parsed, parsed);
+    facts.makefiles = ParsedMakefiles::default();
     facts
 }
 
@@ -160,14 +167,13 @@ pub(super) fn follow(
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut recorded_world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
 
-    let mut parsed = ParsedScripts::default();
+    let mut parsed = last.parsed;
     let mut spent = 0;
     let mut results = Vec::with_capacity(scripts.len());
     for &script in scripts {
-        let share = ScriptBudget::share_after(spent);
         let is_auxiliary = !may_deploy(script);
         let known =
-            unaffected.get(&script.path).filter(|it| it.is_for(script, share, is_auxiliary));
+            unaffected.get(&script.path).filter(|it| it.is_for(script, spent, is_auxiliary));
 
         let followed = known.cloned().unwrap_or_else(|| {
             recorded_world.lookups = Some(Mutex::default());
@@ -176,7 +182,7 @@ pub(super) fn follow(
             Rc::new(Followed {
                 script: script.clone(),
                 is_auxiliary,
-                share,
+                spent_before: spent,
                 spent: facts.budget.spent(),
                 questions: recording.take_record(),
                 lookups: lookups.unwrap_or_default(),
@@ -209,6 +215,7 @@ pub(super) fn follow(
         answers,
         scripts: results,
         facts: Rc::clone(&facts),
+        parsed,
     });
     facts
 }

@@ -1,5 +1,7 @@
 //! The files that deploy commands name, and that the repository does not have.
 
+use rustc_hash::{FxHashMap, FxHashSet};
+
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, WantedFile};
 use crate::repository::discovery::shell::ScriptPath;
@@ -40,16 +42,17 @@ pub(super) fn find(
     facts: &ScriptFacts,
     stacks: &[DiscoveredStack],
 ) -> Vec<AbsentFile> {
+    let generated = GeneratedFiles::of(facts);
     let mut absent = Vec::new();
     for deploy in &facts.deploys {
         let is_explained = |file: &String| {
             !placeholder::is_known(file)
                 || has_glob(file)
-                || is_name_generated(facts, file)
+                || generated.names.contains(path::name(file))
                 || is_found_elsewhere(stacks, deploy, file)
         };
 
-        for paths in inputs(facts, deploy) {
+        for paths in inputs(&generated, deploy) {
             if paths.iter().any(|it| world.has_file(it)) {
                 continue;
             }
@@ -58,7 +61,7 @@ pub(super) fn find(
                 line: deploy.line,
                 is_needed: deploy.evidence == DeployEvidence::Deployed
                     && !paths.iter().any(is_explained),
-                is_generated: paths.iter().any(|it| is_generated_by(facts, &deploy.path, it)),
+                is_generated: paths.iter().any(|it| generated.is_written_by(&deploy.path, it)),
                 paths,
             });
         }
@@ -70,7 +73,7 @@ pub(super) fn find(
 }
 
 /// Returns the possible paths of each file that a command deploys, or from which its script generates one.
-fn inputs(facts: &ScriptFacts, deploy: &DeployCommand) -> Vec<Vec<String>> {
+fn inputs(generated: &GeneratedFiles, deploy: &DeployCommand) -> Vec<Vec<String>> {
     let mut inputs = Vec::new();
     for wanted in &deploy.files {
         match wanted {
@@ -82,11 +85,9 @@ fn inputs(facts: &ScriptFacts, deploy: &DeployCommand) -> Vec<Vec<String>> {
         }
     }
 
-    for made in facts.made.iter().filter(|it| it.by == deploy.path) {
-        let name = path::name(&made.file.path);
-        if deploy.paths().any(|it| path::name(it) == name) {
-            inputs.extend(made.from.sources.iter().filter_map(possible_paths));
-        }
+    for file in deploy.paths() {
+        let sources = generated.sources.get(&(deploy.path.as_str(), path::name(file)));
+        inputs.extend(sources.into_iter().flatten().cloned());
     }
     inputs
 }
@@ -100,11 +101,6 @@ fn possible_paths(source: &ScriptPath) -> Option<Vec<String>> {
     Some(source.folders.iter().map(|it| path::join(it, &written)).collect())
 }
 
-/// Whether any script generates a file of this name.
-fn is_name_generated(facts: &ScriptFacts, file: &str) -> bool {
-    facts.made.iter().any(|it| path::name(&it.file.path) == path::name(file))
-}
-
 /// Whether a stack of this command has a file of this name.
 fn is_found_elsewhere(stacks: &[DiscoveredStack], deploy: &DeployCommand, file: &str) -> bool {
     let is_same = |it: &DeployRoute| it.run == deploy.run && it.position == deploy.position;
@@ -112,11 +108,37 @@ fn is_found_elsewhere(stacks: &[DiscoveredStack], deploy: &DeployCommand, file: 
     own.flat_map(|it| &it.stack.files).any(|it| path::name(it) == path::name(file))
 }
 
-/// Whether a script writes this very file, from others.
-fn is_generated_by(facts: &ScriptFacts, script: &str, file: &String) -> bool {
-    let is_file = |source: &ScriptPath| possible_paths(source).is_some_and(|it| it.contains(file));
-    facts.made.iter().filter(|made| made.by == script).any(|made| {
-        let sources = &made.from.sources;
-        is_file(&made.file) && !sources.is_empty() && !sources.iter().any(is_file)
-    })
+/// An index of the files that scripts write. A repository can have thousands of these, and of deploy commands.
+#[derive(Default)]
+struct GeneratedFiles<'a> {
+    names: FxHashSet<&'a str>,
+    /// The possible paths of each source, by the script and the name of the file that it generates.
+    sources: FxHashMap<(&'a str, &'a str), FxHashSet<Vec<String>>>,
+    /// The paths that each script writes from other files.
+    paths: FxHashMap<&'a str, FxHashSet<String>>,
+}
+
+impl<'a> GeneratedFiles<'a> {
+    fn of(facts: &'a ScriptFacts) -> Self {
+        let names = facts.made.iter().map(|it| path::name(&it.file.path)).collect();
+        let mut index = Self { names, ..Self::default() };
+
+        let deploying: FxHashSet<_> = facts.deploys.iter().map(|it| &it.path).collect();
+        let derived = facts.made.iter().filter(|it| !it.from.sources.is_empty());
+        for made in derived.filter(|it| deploying.contains(&it.by)) {
+            let sources: Vec<_> = made.from.sources.iter().filter_map(possible_paths).collect();
+            let mut paths = possible_paths(&made.file).unwrap_or_default();
+            paths.retain(|path| !sources.iter().any(|it| it.contains(path)));
+
+            index.paths.entry(&made.by).or_default().extend(paths);
+            let name = path::name(&made.file.path);
+            index.sources.entry((&made.by, name)).or_default().extend(sources);
+        }
+        index
+    }
+
+    /// Whether a script writes this very file, from others.
+    fn is_written_by(&self, script: &str, file: &str) -> bool {
+        self.paths.get(script).is_some_and(|it| it.contains(file))
+    }
 }

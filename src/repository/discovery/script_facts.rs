@@ -20,6 +20,7 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::route::ConditionBranch;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
+use crate::repository::discovery::script::make::ParsedMakefiles;
 use crate::repository::discovery::shell::{
     ExportedEnvironment, FileEdit, ParsedScripts, ProgramOutput, RunState, ScriptPath, ShellState,
 };
@@ -72,6 +73,7 @@ pub(super) struct ScriptFacts {
     pub(super) given_up: Vec<UnreadFilePart>,
     pub(super) budget: Rc<ScriptBudget>,
     pub(super) parsed: ParsedScripts,
+    pub(super) makefiles: ParsedMakefiles,
 }
 
 /// The text of a script, with a mapping to the lines of the file that contains it.

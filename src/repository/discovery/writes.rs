@@ -1,9 +1,10 @@
 //! Matches the files that scripts write against those that a stack needs.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::path;
@@ -197,20 +198,19 @@ pub(super) fn rewriters<'f>(
     let mut commands: BTreeSet<_> = edits.map(|it| (&it.words, is_own(it))).collect();
     commands.extend(processing.iter().flat_map(|it| &it.filters).map(|it| (it, true)));
 
+    let sources_of_file = LazyCell::new(|| {
+        let writes = facts.made.iter().filter(|it| !it.from.sources.is_empty());
+        let writes = writes.filter(|it| refers_to(world, &it.file, file));
+        writes.flat_map(|it| &it.from.sources).collect::<FxHashSet<_>>()
+    });
     for made in filtered.of(file) {
-        let is_moved_back = |later: &GeneratedFile| {
-            later.from.sources.contains(&made.file) && refers_to(world, &later.file, file)
-        };
+        let is_moved_back = || sources_of_file.contains(&made.file);
         // Without a deploy command, any YAML that is made from the file can be the one that is deployed.
         let may_be_deployed = found.facts.routes.is_empty() && made.file.path.contains(".y");
         // The result of Ansible's `template` has a path on the server, which is often computed.
         let is_template = made.from.processing.filters == [["template"]];
 
-        if may_be_deployed
-            || is_template
-            || refers_to(world, &made.file, file)
-            || facts.made.iter().any(is_moved_back)
-        {
+        if may_be_deployed || is_template || refers_to(world, &made.file, file) || is_moved_back() {
             commands.extend(made.from.processing.filters.iter().map(|it| (it, false)));
         }
     }

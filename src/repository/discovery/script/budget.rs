@@ -72,6 +72,16 @@ impl ScriptBudget {
         self.left.set(Some(Self::share_after(self.spent_in_total.get())));
     }
 
+    /// Whether a script that needs `units` is followed to its end after the earlier ones have `spent` this many.
+    pub(in crate::repository::discovery) fn suffices_after(spent: usize, units: usize) -> bool {
+        units < Self::share_after(spent + units)
+    }
+
+    /// Whether [`Self::spend`] would succeed.
+    pub(super) fn can_afford(&self, units: usize) -> bool {
+        self.left.get().is_some_and(|left| left >= units)
+    }
+
     /// Takes `units` from the budget. Returns false if it is exceeded, in which case the work must not be done.
     pub(in crate::repository::discovery) fn spend(&self, units: usize) -> bool {
         let Some(left) = self.left.get() else { return false };

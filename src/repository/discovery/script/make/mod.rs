@@ -1,8 +1,10 @@
 //! Makefiles: the commands that each target runs, including those of its prerequisites.
 
+mod cache;
 mod expand;
 mod parse;
 
+pub(in crate::repository::discovery) use cache::ParsedMakefiles;
 pub(crate) use parse::MakeRule;
 pub(super) use parse::rules;
 
@@ -71,7 +73,7 @@ pub(in crate::repository::discovery) fn call(
     facts: &mut ScriptFacts,
 ) -> ShellState {
     let budget = facts.budget.clone();
-    let make = read(world, path, text, &budget);
+    let make = facts.makefiles.get(world, path, text, &budget);
 
     let mut arguments = MakeVariables::default();
     let mut goals = Vec::new();
