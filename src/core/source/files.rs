@@ -31,6 +31,12 @@ pub trait Files {
         Vec::new()
     }
 
+    /// Like [`Self::committed`], but can leave out the files that Git knows to be unchanged since.
+    #[doc(hidden)]
+    fn possibly_changed(&self, path: &Path) -> Vec<PathBuf> {
+        self.committed(path)
+    }
+
     /// If these are the files of a commit, whether a file has changed since, although its old content is unknown.
     #[doc(hidden)]
     fn hides_change(&self, _path: &Path) -> bool {

@@ -12,11 +12,11 @@ pub(crate) fn changes_below(
     old: &dyn Files,
     new: &dyn Files,
 ) -> impl Iterator<Item = PathBuf> {
-    let files = old.committed(path);
-    let committed: BTreeSet<PathBuf> = files.iter().cloned().collect();
-    let start = if files.is_empty() { Vec::new() } else { vec![path.to_owned()] };
+    let committed: BTreeSet<PathBuf> = old.committed(path).into_iter().collect();
+    let start = if committed.is_empty() { Vec::new() } else { vec![path.to_owned()] };
 
-    let edited = files.into_iter().filter(|file| match (old.read(file), new.read_hint(file)) {
+    let candidates = old.possibly_changed(path).into_iter();
+    let edited = candidates.filter(|file| match (old.read(file), new.read_hint(file)) {
         (Err(_), Err(_)) => old.hides_change(file),
         (before, after) => before.ok() != after.ok(),
     });

@@ -25,6 +25,9 @@ const MAX_LINKS: usize = 40;
 const MAX_KEPT: usize = 1 << 18;
 const MAX_KEPT_IN_TOTAL: usize = 64 << 20;
 
+/// The number of files from which asking Git about them is faster than reading them.
+const MANY_FILES: usize = 200;
+
 /// Where a version of the files of a repository is stored.
 #[derive(Clone, Debug)]
 pub(crate) enum TreeSource {
@@ -561,11 +564,20 @@ impl Revision {
             && self.kept_bytes.fetch_add(content.len(), Ordering::Relaxed) < MAX_KEPT_IN_TOTAL
     }
 
+    /// Returns the content of an unchanged file, if it was read for this commit or a later one with the same file.
+    fn kept_content(&self, path: &str) -> Option<Vec<u8>> {
+        let own = locked(&self.unchanged).get(path).cloned();
+        own.or_else(|| {
+            let later = &self.descendant.as_ref()?.tree;
+            if later.entry(path) == self.entry(path) { later.kept_content(path) } else { None }
+        })
+    }
+
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        if let Some(content) = locked(&self.unchanged).get(path) {
-            return Ok(content.clone());
+        if let Some(content) = self.kept_content(path) {
+            return Ok(content);
         }
         let today = self.later.read(&self.root.join(path));
         if self.shares_blob(path) {
@@ -692,6 +704,24 @@ impl Files for Revision {
         let below = entries.range(start.clone()..).take_while(|(name, _)| name.starts_with(&start));
         let files = below.filter(|(_, entry)| entry.kind == EntryKind::File);
         files.map(|(name, _)| self.root.join(name)).filter(|it| it.starts_with(&path)).collect()
+    }
+
+    fn possibly_changed(&self, path: &Path) -> Vec<PathBuf> {
+        let mut files = self.committed(path);
+        let is_before_work_tree = self.later.tree_of(&self.root).is_none() && !self.is_shown;
+        if files.len() >= MANY_FILES
+            && is_before_work_tree
+            && self.is_compared_by_git()
+            && let Some(directory) = self.name_of(path)
+        {
+            // A file that the index does not list counts as touched.
+            let names: Vec<_> = files.iter().filter_map(|it| self.name_of(it)).collect();
+            let touched = touched::below(&self.root, &format!("./{directory}"), &names);
+            let changed = touched.iter().chain(&self.staged().changed);
+            let changed: BTreeSet<_> = changed.map(|it| self.root.join(it)).collect();
+            files.retain(|it| changed.contains(it));
+        }
+        files
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
