@@ -244,11 +244,14 @@ impl Simulation {
 
     /// The swarm after all deploys. If possible, it has room for the `upcoming` services of a later deploy.
     pub(super) fn result(&self, upcoming: &[ServiceSpec]) -> Cluster {
+        // Over running tasks, our search also uses the facts about the specs, and can give another order.
+        let is_first_deploy = self.input.cluster.tasks.as_ref().is_none_or(Vec::is_empty);
         plan::after_deploys(
             &self.input.stacks(),
             &self.input.networks,
             self.input.cluster.clone(),
             upcoming,
+            self.input.search.get().filter(|_| is_first_deploy),
         )
     }
 

@@ -18,6 +18,7 @@ use crate::change::{ChangeProximity, RepositoryChange, StackImpact, age};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::repository::disk;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
@@ -181,9 +182,12 @@ impl ChangeBase {
                 && relations[index] >= ChangeProximity::Touched
             {
                 in_swarm.set_earlier(|nodes| {
-                    if let Some(known) =
-                        self.version(index).and_then(|it| it.swarm.in_swarm.as_ref())
+                    if let Some(old) = self.version(index)
+                        && let Some(known) = &old.swarm.in_swarm
                     {
+                        if self.has_same_inventory(old, new, &today.workspace) {
+                            in_swarm.reuse_simulation_of(known);
+                        }
                         return known.shared_member();
                     }
                     let old = self.before(index, new);
@@ -192,6 +196,15 @@ impl ChangeBase {
                 });
             }
         }
+    }
+
+    /// Whether the `old` deploy in this base and the `new` one get their nodes from a file with the same content.
+    fn has_same_inventory(&self, old: &StackDeploy, new: &StackDeploy, today: &Workspace) -> bool {
+        let content = |deploy: &StackDeploy, workspace: &Workspace| {
+            let path = deploy.swarm.nodes.as_ref().filter(|_| deploy.swarm.live.is_none())?;
+            workspace.inventories.read(&disk::absolute(path).ok()?).ok()
+        };
+        content(old, &self.stacks.workspace).is_some_and(|it| Some(it) == content(new, today))
     }
 
     /// Checks the update from this base to today's stack `new` with this index, for problems such as a removed route or a

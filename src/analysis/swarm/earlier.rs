@@ -2,7 +2,7 @@
 //! the way from there to today's files.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::{Cluster, inventory};
@@ -20,12 +20,18 @@ use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 pub(super) struct SwarmBeforeChange {
     /// The earlier version of each stack that the change touches.
     members: Vec<OnceLock<Arc<SwarmMember>>>,
+    /// The swarm that the report of the base has simulated, if its nodes are the same.
+    of_base: OnceLock<Weak<SwarmModel>>,
     transition: OnceLock<Transition>,
 }
 
 impl SwarmBeforeChange {
     pub(super) fn of_size(stacks: usize) -> Self {
-        Self { members: vec![OnceLock::new(); stacks], transition: OnceLock::new() }
+        Self {
+            members: vec![OnceLock::new(); stacks],
+            of_base: OnceLock::new(),
+            transition: OnceLock::new(),
+        }
     }
 }
 
@@ -70,10 +76,19 @@ impl SwarmModel {
         member
     }
 
+    /// Returns the swarm as it was before the change. That of the base may already have searched for a placement.
+    fn with_earlier_stacks(&self) -> Arc<Self> {
+        let entries = self.entries_with(|at| Arc::clone(self.earlier(at)));
+        let of_base = self.past.of_base.get().and_then(Weak::upgrade).filter(|base| {
+            base.entries.len() == entries.len()
+                && base.entries.iter().zip(&entries).all(|(one, other)| one.is_placed_like(other))
+        });
+        of_base.unwrap_or_else(|| Self::new(entries, Arc::clone(&self.before)))
+    }
+
     fn transition(&self) -> &Transition {
         self.past.transition.get_or_init(|| {
-            let old_entries = self.entries_with(|at| Arc::clone(self.earlier(at)));
-            let old = Self::new(old_entries, Arc::clone(&self.before));
+            let old = self.with_earlier_stacks();
             let added =
                 |at: usize| added_tasks(&self.earlier(at).specs, &self.entries[at].member.specs);
             let upcoming: Vec<_> =
@@ -112,6 +127,19 @@ fn added_tasks(earlier: &Specs, today: &Specs) -> Vec<ServiceSpec> {
     today.services.iter().filter_map(added).collect()
 }
 
+impl SwarmEntry {
+    /// Whether both deploys give the scheduler the same work.
+    fn is_placed_like(&self, other: &Self) -> bool {
+        let (own, theirs) = (&self.member, &other.member);
+        self.is_weak == other.is_weak
+            && self.run == other.run
+            && own.specs == theirs.specs
+            && own.uncertain == theirs.uncertain
+            && own.removed == theirs.removed
+            && own.jobs == theirs.jobs
+    }
+}
+
 impl SwarmMember {
     /// Whether its deploy leaves the services of the `earlier` specs as they are.
     fn keeps(&self, earlier: &Specs) -> bool {
@@ -123,6 +151,11 @@ impl StackInSwarm {
     /// Records what the stack was before a change. `earlier` gets the nodes.
     pub(crate) fn set_earlier(&self, earlier: impl FnOnce(&Cluster) -> Arc<SwarmMember>) {
         self.swarm.past.members[self.index].get_or_init(|| earlier(&self.swarm.before));
+    }
+
+    /// Lets the swarm use the simulation in which the stack was before a change. Both must have the same nodes.
+    pub(crate) fn reuse_simulation_of(&self, earlier: &Self) {
+        self.swarm.past.of_base.get_or_init(|| Arc::downgrade(&earlier.swarm));
     }
 
     /// The specs and requirements of the stack.

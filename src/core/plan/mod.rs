@@ -196,17 +196,19 @@ pub fn full<'a>(
 
 /// Returns the cluster as it is after deploying `specs`.
 pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
-    after_deploys(&DeployedStacks::one(specs), specs, cluster, &[])
+    after_deploys(&DeployedStacks::one(specs), specs, cluster, &[], None)
 }
 
 /// Like [`deployed`] for several stacks. `specs` has their networks. If possible, the tasks are
-/// placed so that the `upcoming` services of a later deploy fit too.
+/// placed so that the `upcoming` services of a later deploy fit too. `known_search` is the result of
+/// [`DeployedStacks::search`], if the caller has it.
 #[doc(hidden)]
 pub fn after_deploys(
     stacks: &DeployedStacks,
     specs: &Specs,
     cluster: Cluster,
     upcoming: &[ServiceSpec],
+    known_search: Option<&PlacementSearch>,
 ) -> Cluster {
     let wanted = stacks.specs();
     let options = stacks.options(specs, &cluster);
@@ -219,7 +221,10 @@ pub fn after_deploys(
     let preferred = stacks.trial_with_room_for(upcoming, &cluster, &options);
     let mut placed = place_as_in(&preferred.unwrap_or_default());
     if placed.services.iter().any(|service| service.waiting() > 0) {
-        placed = place_as_in(stacks.search(specs, &cluster, facts).best_trial());
+        placed = match known_search {
+            Some(search) => place_as_in(search.best_trial()),
+            None => place_as_in(stacks.search(specs, &cluster, facts).best_trial()),
+        };
     }
 
     let services = placed.settled.services;
