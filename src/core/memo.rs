@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
-/// The total size in bytes of the texts above which all results are forgotten. It bounds a long editor session.
+/// The usual limit. It suits results that are much larger than their texts.
 const MAX_BYTES: usize = 1 << 18;
 
 /// The results of one function, by the whole text of its input.
@@ -14,12 +14,24 @@ pub struct Memo<V>(Mutex<Results<V>>);
 struct Results<V> {
     by_text: FxHashMap<Vec<u8>, V>,
     bytes: usize,
+    /// The total size in bytes of the texts above which all results are forgotten. It bounds a long editor session.
+    max_bytes: usize,
 }
 
 impl<V: Clone> Memo<V> {
     #[expect(clippy::new_without_default, reason = "it is only used for statics")]
     pub const fn new() -> Self {
-        Self(Mutex::new(Results { by_text: FxHashMap::with_hasher(FxBuildHasher), bytes: 0 }))
+        Self::with_limit(MAX_BYTES)
+    }
+
+    /// Returns a memo for small results about whole files.
+    pub(crate) const fn of_files() -> Self {
+        Self::with_limit(16 << 20)
+    }
+
+    const fn with_limit(max_bytes: usize) -> Self {
+        let by_text = FxHashMap::with_hasher(FxBuildHasher);
+        Self(Mutex::new(Results { by_text, bytes: 0, max_bytes }))
     }
 
     /// Returns the result for a text. `compute` must depend on nothing else. Other threads do not wait for it.
@@ -32,7 +44,7 @@ impl<V: Clone> Memo<V> {
         let value = compute();
 
         let mut results = lock();
-        if results.bytes > MAX_BYTES {
+        if results.bytes > results.max_bytes {
             results.by_text.clear();
             results.bytes = 0;
         }

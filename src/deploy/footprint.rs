@@ -20,7 +20,7 @@ use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::models::traefik;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
-pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
+const MAX_KEPT_BYTES: usize = 32 << 10;
 
 /// The names of networks, secrets and configs that a deploy creates, or expects others to have created.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

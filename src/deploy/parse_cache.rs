@@ -1,6 +1,7 @@
 //! A cache of parsed inventories and stacks, shared by the deploys of a workspace.
 
 use std::path::PathBuf;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
@@ -10,10 +11,13 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis;
-use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, MAX_KEPT_BYTES};
+use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::repository::discovery::DeployId;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
+
+/// The size in bytes of all stack files that a cache keeps in parsed form, which is about 20 times as large.
+const MAX_CACHED_BYTES: usize = 12 << 20;
 
 /// A parsed inventory or swarm.
 pub(super) struct ParsedNodes {
@@ -56,6 +60,8 @@ pub(crate) struct ParseCache {
     stacks: Shared<(StackKey, Arc<CreatedObjects>), KeptStack>,
     /// `None` unless the files cannot change.
     loaded: Option<Shared<StackKey, WholeStack>>,
+    /// The size of the stack files that were parsed for `loaded`.
+    loaded_bytes: AtomicUsize,
 }
 
 impl std::fmt::Debug for ParseCache {
@@ -96,11 +102,9 @@ impl ParseCache {
         };
 
         let deploy = &inputs.deploy;
-        // Large stacks would take too much memory. The results of image lookups and the text of a stack that was
-        // exported from a swarm do not come from files, so the cache would not notice if they differed.
-        let is_cacheable = inputs.size() < MAX_KEPT_BYTES
-            && deploy.options.lookups.are_off()
-            && deploy.source.exported.is_none();
+        // The results of image lookups and the text of a stack that was exported from a swarm do not come from files,
+        // so the cache would not notice if they differed.
+        let is_cacheable = deploy.options.lookups.are_off() && deploy.source.exported.is_none();
         // Only commands that need each stack several times have this cache.
         let cache = match &self.loaded {
             Some(cache) if is_cacheable => cache,
@@ -116,6 +120,11 @@ impl ParseCache {
             && cached.stack.release == inputs.environment.release()
         {
             return (cached.sources.clone(), cached.stack.clone());
+        }
+
+        let bytes_before = self.loaded_bytes.fetch_add(inputs.size(), Ordering::Relaxed);
+        if bytes_before + inputs.size() > MAX_CACHED_BYTES {
+            return parse();
         }
 
         let (sources, stack) = parse();

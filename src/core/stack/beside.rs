@@ -9,6 +9,7 @@ use indexmap::IndexSet;
 
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
+use crate::memo::Memo;
 use crate::shell::deploy::CommandRefusal;
 use crate::source::{Files, Named, Span};
 use crate::stack::derived::DerivedCache;
@@ -238,6 +239,9 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
 /// Reads the stack's `.env` and config files, skipping any that are missing or too large, and
 /// checks which secret files Git tracks.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
+    // A check of a change prepares each stack several times.
+    static HASHES: Memo<String> = Memo::of_files();
+
     let mut found = Beside::default();
     let content = |path: &Path| read_within(LARGEST, path, disk);
 
@@ -249,7 +253,7 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     let configs = stack.configs.iter().filter(|it| !is_true(&it.external));
     for file in configs.filter_map(|config| config.file.as_ref()) {
         let Some(bytes) = content(Path::new(&file.value)) else { continue };
-        let hash = sha256(&bytes).chars().take(DIGITS).collect();
+        let hash = HASHES.of(&bytes, || sha256(&bytes).chars().take(DIGITS).collect());
         found.hashes.insert(file.value.clone(), hash);
         if memchr::memmem::find(&bytes, b"\r\n").is_some() {
             found.with_windows_lines.insert(file.value.clone());

@@ -10,12 +10,15 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{self, AnalyzedDeploy, DeployContext};
-use crate::deploy::footprint::{LoadedStack, MAX_KEPT_BYTES};
+use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{DeployInputs, InputError};
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;
+
+/// In a report of more stacks than this, each is freed after its check to make room for the findings of the next.
+const MAX_STACKS_KEPT_AFTER_CHECK: usize = 100;
 
 /// A stack whose files have been read.
 struct StackInBatch {
@@ -25,7 +28,7 @@ struct StackInBatch {
     inputs: DeployInputs,
     /// The stack, if it was parsed for its neighbors.
     parsed: Mutex<Option<Stack>>,
-    /// Whether the parsed stack can be kept after its check without raising the peak memory use.
+    /// Whether the parsed stack can be kept after its check without raising the peak memory use by much.
     is_cheap_to_keep: bool,
 }
 
@@ -44,15 +47,14 @@ impl StackInBatch {
                 sources,
                 inputs,
                 parsed: Mutex::new(Some(stack)),
-                // All preloaded stacks were in memory at once, so freeing this one would not lower the peak.
-                is_cheap_to_keep: true,
+                is_cheap_to_keep: stacks.chosen.len() <= MAX_STACKS_KEPT_AFTER_CHECK,
             });
         }
 
         let mut inputs = stacks.chosen[index].clone().read_from(&stacks.workspace)?;
         // Comparing two revisions needs the stack several times, so a small one is parsed now, through the
         // workspace's cache. Any other stack is parsed later, by its analysis.
-        let (sources, stack) = if options.is_compared && inputs.size() < MAX_KEPT_BYTES {
+        let (sources, stack) = if options.is_compared && inputs.size() < LARGE_SOURCE_BYTES {
             let (sources, stack) = stacks.workspace.memory.load(&inputs);
             (sources, Some(stack))
         } else {

@@ -78,7 +78,7 @@ fn count_stacks_per_file(stacks: &[StackReport]) -> FxHashMap<String, usize> {
 
 /// Returns the findings of all stacks, in order.
 fn occurrences(stacks: &[StackReport]) -> Vec<Occurrence> {
-    let mut all = Vec::new();
+    let mut all = Vec::with_capacity(stacks.iter().map(|it| it.findings.len()).sum());
     for (index, stack) in stacks.iter().enumerate() {
         for (at, finding) in stack.findings.iter().enumerate() {
             all.push(Occurrence {

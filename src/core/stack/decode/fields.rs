@@ -196,7 +196,7 @@ impl StackDecoder<'_> {
 
     /// Decodes a list of `key=value`. The last duplicate wins, at the position of the first.
     fn label_list(&mut self, items: &[Node]) -> Labels {
-        let mut labels = Labels::new();
+        let mut labels = Labels::with_capacity(items.len());
         let mut positions: FxHashMap<String, usize> = FxHashMap::default();
 
         for item in items {

@@ -19,7 +19,7 @@ impl StackDecoder<'_> {
         field: &str,
     ) -> Vec<FileReference> {
         let items = of.get(key).and_then(Node::as_list).unwrap_or_default();
-        let mut found = Vec::new();
+        let mut found = Vec::with_capacity(items.len());
 
         for (at, item) in items.iter().enumerate() {
             let mut reference = FileReference { place: item.place, ..FileReference::default() };

@@ -13,7 +13,7 @@ use crate::yaml::{Node, Value};
 impl StackDecoder<'_> {
     pub(super) fn mounts(&mut self, of: &FieldsToDecode) -> Vec<Mount> {
         let items = of.get("volumes").and_then(Node::as_list).unwrap_or_default();
-        let mut found = Vec::new();
+        let mut found = Vec::with_capacity(items.len());
         for (at, item) in items.iter().enumerate() {
             match &item.value {
                 Value::Map(_) => found.extend(self.long_mount(item, at)),

@@ -171,7 +171,7 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
 /// Returns the exposed secrets of an env file or a config file.
 pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> {
     // Many stacks can load one env file, and both sides of a change have the same configs.
-    static FOUND: [Memo<Vec<Leak>>; 2] = [const { Memo::new() }; 2];
+    static FOUND: [Memo<Vec<Leak>>; 2] = [const { Memo::of_files() }; 2];
     let search = || secret::find(&Text { name: None, value: text, context: section.context() });
     let leaks = match section {
         Section::EnvFile => FOUND[0].of(text.as_bytes(), search),
