@@ -1,5 +1,9 @@
 //! Known limits of single programs, according to the table of programs.
 
+use std::sync::LazyLock;
+
+use rustc_hash::FxHashMap;
+
 use crate::image::product::program;
 use crate::image::{repository, table};
 
@@ -47,6 +51,13 @@ fn namesake(image: &str) -> Option<&'static str> {
     fn end(name: &str) -> Option<&str> {
         name.strip_suffix("/server").unwrap_or(name).rsplit('/').next()
     }
-    let own = end(repository(image));
-    table::names().find(|it| end(it) == own)
+    static BY_END: LazyLock<FxHashMap<Option<&str>, &str>> = LazyLock::new(|| {
+        let mut index = FxHashMap::default();
+        for name in table::names() {
+            index.entry(end(name)).or_insert(name);
+        }
+        index
+    });
+
+    BY_END.get(&end(repository(image))).copied()
 }

@@ -1,5 +1,6 @@
 //! Compares the definitions that several services give one name. Traefik has one set of names for the whole swarm.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use swarm_plan_core::image::traefik::TraefikKeyType;
@@ -114,12 +115,13 @@ pub(super) fn check(
         !object.is_open
             && entry.is_some_and(|it| it.is_active() && it.is_fixed(&object.node.name_at, stack))
     };
-    if has_unknown_part(object.name()) {
+    if has_unknown_part(object.name()) || !counts(own) {
         return None;
     }
 
     let mut is_later = false;
-    let mut conflicts = Vec::new();
+    let mut mild_conflict = None;
+    let is_own_certain = LazyCell::new(|| entry.certainly_defines(object.node, stack));
     for other in view.named(object.protocol, object.section, object.name()).take(MAX_COMPARED) {
         if other.id() == own.id() {
             is_later = true;
@@ -128,13 +130,24 @@ pub(super) fn check(
 
         let is_in_own_stack = other.entry.is_some_and(|it| it.stack.is_none());
         let reports_itself = is_report && is_later && is_in_own_stack;
-        if !reports_itself && counts(other) && counts(own) {
-            conflicts.extend(conflict(own, entry, other, stack));
+        if reports_itself || !counts(other) {
+            continue;
+        }
+
+        // Only an outage comes before the first conflict, so no other fault is worth building.
+        let is_outage = || {
+            *is_own_certain
+                && other.entry.is_some_and(|it| it.certainly_defines(other.object.node, stack))
+                && difference(own, other).is_some()
+        };
+        if mild_conflict.is_none() || is_outage() {
+            match conflict(own, entry, other, stack) {
+                Some(fault) if fault.is_outage() => return Some(fault),
+                fault => mild_conflict = mild_conflict.or(fault),
+            }
         }
     }
-
-    // An outage comes before a milder conflict.
-    conflicts.into_iter().min_by_key(|it| !it.is_outage())
+    mild_conflict
 }
 
 /// Returns the fault of a definition in `entry`, if it differs from the `other` or mixes two programs with it.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
@@ -42,8 +42,8 @@ pub(crate) fn first_holders<'a>(
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
 
     let mut holders = vec![0; findings.len()];
-    let mut counts = FxHashMap::default();
-    let mut first_in_file = FxHashMap::default();
+    let mut counts = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
+    let mut first_in_file = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
     let mut first_of_conflict = FxHashMap::default();
     for (index, (stack, copies, _)) in findings {
         // The second equal finding of a stack is a copy of the second in another.

@@ -171,6 +171,10 @@ impl TraefikNode {
         let known = self.children.iter().rposition(|it| it.is(name));
         let index = known.unwrap_or_else(|| {
             let value_at = name_at.clone();
+            // Most keys have one child, and a first push would make room for four.
+            if self.children.is_empty() {
+                self.children.reserve_exact(1);
+            }
             self.children.push(Self {
                 name: name.to_owned(),
                 name_at,
