@@ -264,7 +264,7 @@ impl<'a> Trial<'a, '_> {
 
         if rules::is_part(self.prepared.stack.files.iter().map(|it| &it.document.root)) {
             for finding in findings.iter_mut() {
-                if rules::lookup(finding.rule).is_some_and(|it| it.reports_absence()) {
+                if rules::lookup(finding.rule).is_some_and(Rule::reports_absence) {
                     finding.assumptions.push(Assumption::NoBaseFile);
                 }
             }

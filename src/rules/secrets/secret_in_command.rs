@@ -65,7 +65,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Command {
         return;
     }
-    report(exposure, stack, &help(exposure, stack), found);
+    report(exposure, stack, help(exposure, stack), found);
 }
 
 /// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
