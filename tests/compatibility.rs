@@ -15,6 +15,7 @@ use swarm_plan::hidden::Hidden;
 use swarm_plan::output::{Checked, Format, Report, fingerprints};
 use swarm_plan::plan::{self, diff};
 use swarm_plan::rollout::{DeadEnd, Left, Status, Stuck, What};
+use swarm_plan::rule::{Check, Options, Rule};
 use swarm_plan::scheduler::{Fate, Pass, Scheduled};
 use swarm_plan::source::{Place, Span};
 use swarm_plan::stack::check::json_problems;
@@ -207,4 +208,37 @@ fn parse_errors_are_strings() {
     let _ = |it: validate::Refusal| -> (validate::By, String) { (it.by, it.message) };
     let _ = |it: &Newer| -> &'static str { it.docker };
     let _: fn(&yaml::Node) -> Vec<(Span, String)> = json_problems;
+}
+
+#[test]
+fn a_program_can_run_its_own_rule() {
+    static RULE: Rule = Rule {
+        id: "own-rule",
+        check: Check::Service(|service, _, found| {
+            found.report(service.name.span(), "own message").help = Some("own help".into());
+        }),
+        ..Rule::USUAL
+    };
+    let checked = Case::of("services: { web: { image: nginx } }").check();
+
+    let mut found = Found::default();
+    RULE.run(&checked.analysis.stack, &checked.sources, &Options::default(), &mut found);
+
+    let [finding] = found.listed() else { panic!("{found:?}") };
+    assert_eq!((finding.rule, finding.message.as_str()), ("own-rule", "own message"));
+    assert_eq!(finding.help.as_deref(), Some("own help"));
+}
+
+#[test]
+fn a_built_in_rule_finds_the_same_when_a_program_runs_it() {
+    let checked = Case::of("services: { web: { image: 'nginx:latest' } }").all_rules().check();
+    let rule = swarm_plan::rules::find("image-latest-tag").unwrap().rule;
+
+    let mut found = Found::default();
+    rule.run(&checked.analysis.stack, &checked.sources, &Options::default(), &mut found);
+
+    let [finding] = found.listed() else { panic!("{found:?}") };
+    let expected = checked.analysis.diagnostics.iter().find(|it| it.rule == rule.id).unwrap();
+    assert_eq!((&finding.message, &finding.help), (&expected.message, &expected.help));
+    assert_eq!((finding.span, finding.severity), (expected.span, expected.severity));
 }
