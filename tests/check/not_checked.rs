@@ -90,7 +90,9 @@ fn ports_names_what_can_hide_a_port() {
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("nodes.yml", NODES), overlay]);
     let report = folder.run("ports").out;
     assert!(report.contains("Could not read: the skipped file live.yml"), "{report}");
-    assert!(report.contains("Not checked: ports that depend on PORT ("), "{report}");
+    let not_checked: Vec<_> = report.lines().filter(|it| it.starts_with("Not checked:")).collect();
+    assert_eq!(not_checked.len(), 1, "{report}");
+    assert!(not_checked[0].contains("; ports that depend on PORT ("), "{report}");
     assert!(folder.run("ports --format markdown").out.contains("ports that depend on PORT ("));
     assert_eq!(folder.json("ports shop")["not_checked"][0]["names"][0], "PORT");
 }
