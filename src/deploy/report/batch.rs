@@ -13,6 +13,7 @@ use crate::analysis::{self, AnalyzedDeploy, DeployContext};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{DeployInputs, InputError};
+use crate::rules::framework::diagnostic::Severity;
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;
@@ -47,7 +48,8 @@ impl StackInBatch {
                 sources,
                 inputs,
                 parsed: Mutex::new(Some(stack)),
-                is_cheap_to_keep: stacks.chosen.len() <= MAX_STACKS_KEPT_AFTER_CHECK,
+                // All preloaded stacks were in memory at once.
+                is_cheap_to_keep: true,
             });
         }
 
@@ -93,7 +95,11 @@ pub(super) fn check(
     for batch in readable.chunk_by_mut(are_small_together) {
         let analyses = analyze(batch);
         for (stack, analysis) in batch.iter_mut().zip(analyses) {
-            report.stacks.push(finish_stack_report(stack, analysis, options));
+            let mut checked = finish_stack_report(stack, analysis, options);
+            if stacks.chosen.len() > MAX_STACKS_KEPT_AFTER_CHECK && !has_fix_for_error(&checked) {
+                checked.analyzed = None;
+            }
+            report.stacks.push(checked);
         }
     }
 
@@ -101,6 +107,12 @@ pub(super) fn check(
         progress.step(job_count);
     }
     report
+}
+
+/// Whether trying the fixes needs the original analysis. An error can combine the findings of several rules, so a new
+/// analysis with only its own rule would not repeat it.
+fn has_fix_for_error(stack: &StackReport) -> bool {
+    stack.findings.iter().any(|it| it.severity == Severity::Error && it.fix.is_some())
 }
 
 /// Whether two consecutive stacks are small enough to be held in memory in parsed form together.
