@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
-/// The usual limit. It suits results that are much larger than their texts.
+/// The default limit on the cached texts, in bytes. It is low because a result can be much larger than its text.
 const MAX_BYTES: usize = 1 << 18;
 
 /// The results of one function, by the whole text of its input.
@@ -14,7 +14,7 @@ pub struct Memo<V>(Mutex<Results<V>>);
 struct Results<V> {
     by_text: FxHashMap<Vec<u8>, V>,
     bytes: usize,
-    /// The total size in bytes of the texts above which all results are forgotten. It bounds a long editor session.
+    /// The total size in bytes of the texts above which all results are forgotten. This limits an editor's memory use.
     max_bytes: usize,
 }
 

@@ -29,7 +29,7 @@ pub(crate) struct RunOptions {
     pub is_named: bool,
     /// Whether [`with_known_inputs`](super::StackDeploy::with_known_inputs) was applied.
     pub has_known_inputs: bool,
-    /// Whether `-c` names files that are no stack of their repository. Nothing then says that the
+    /// Whether `-c` names files that are not a stack of their repository. Nothing then says that the
     /// repository's stacks take room on its nodes.
     pub is_unrelated_to_repository: bool,
 }

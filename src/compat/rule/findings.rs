@@ -20,7 +20,7 @@ pub struct Findings<'a> {
     out: &'a mut Found,
     /// The number of findings that `out` listed before this rule started.
     before: usize,
-    /// The latest finding that was about an unknown value. Nobody reads it.
+    /// Holds a finding about an unknown value, so that the caller can edit it without it being reported.
     discarded: Option<Diagnostic>,
 }
 

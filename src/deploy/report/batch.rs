@@ -48,7 +48,7 @@ impl StackInBatch {
                 sources,
                 inputs,
                 parsed: Mutex::new(Some(stack)),
-                // All preloaded stacks were in memory at once.
+                // All preloaded stacks were in memory at once, so keeping this one adds little to the peak.
                 is_cheap_to_keep: true,
             });
         }

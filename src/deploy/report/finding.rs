@@ -38,7 +38,7 @@ impl RepositoryFinding {
         Self { tracked, listing: Some(listing), is_accepted: false, is_other_secret: false }
     }
 
-    /// Whether a report lists it: it is no copy, and no baseline accepts it.
+    /// Whether a report lists it: it is not a duplicate, and no baseline accepts it.
     pub(crate) fn is_listed(&self) -> bool {
         self.listing.is_some() && (!self.is_accepted || self.is_other_secret)
     }
