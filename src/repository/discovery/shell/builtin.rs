@@ -4,8 +4,9 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::only_reads;
 use crate::repository::discovery::shell::environment::MAX_PATH;
+use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
-use crate::repository::discovery::shell::state::{ProgramOutput, ShellFlow, ShellState};
+use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 use crate::repository::discovery::world::has_glob;
 
 const NAMES: [&str; 24] = [

@@ -10,8 +10,9 @@ use crate::repository::discovery::programs::{ProgramAction, mentions_renderer};
 use crate::repository::discovery::script::{make, mentions_deploy};
 use crate::repository::discovery::script_facts::ScriptSource;
 use crate::repository::discovery::shell::docker::{options, positionals};
+use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::ShellInterpreter;
-use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
+use crate::repository::discovery::shell::state::ShellState;
 
 /// The maximum depth of scripts and targets that call each other.
 const MAX_CALL_DEPTH: usize = 8;

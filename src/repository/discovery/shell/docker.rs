@@ -17,8 +17,9 @@ use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script_facts::WantedFile;
 use crate::repository::discovery::shell::client::{DockerCall, limit_logins};
 use crate::repository::discovery::shell::exported::Renderer;
+use crate::repository::discovery::shell::output::{ProgramOutput, ScriptPath};
 use crate::repository::discovery::shell::run::ShellInterpreter;
-use crate::repository::discovery::shell::state::{ProgramOutput, ScriptPath, ShellState};
+use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::sudo::{kept_only_by_option, may_pass_variables};
 
 /// The commands of Compose that end its global options.

@@ -7,9 +7,10 @@ use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
 use crate::repository::discovery::shell::load::LoadedTextUse;
+use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
-use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
+use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::world::{PathMatch, SearchAmong};
 use crate::repository::discovery::{path, placeholder};
 

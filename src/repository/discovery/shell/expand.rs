@@ -7,8 +7,9 @@ use swarm_plan_core::shell::quote;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::script::budget::MAX_VALUE;
+use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
-use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
+use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::world::is_specific;
 
 /// The longest word in which braces are expanded, in bytes.

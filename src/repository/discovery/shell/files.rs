@@ -10,9 +10,10 @@ use crate::repository::discovery::shell::FileEdit;
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::filter::filtered;
+use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::ShellInterpreter;
-use crate::repository::discovery::shell::state::{ProgramOutput, ShellState};
+use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::steps::is_understood;
 
 impl ShellInterpreter<'_, '_> {

@@ -12,9 +12,8 @@ use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_O
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
-use crate::repository::discovery::shell::state::{
-    CopyOnWrite, ProgramOutput, ShellFlow, ShellState,
-};
+use crate::repository::discovery::shell::output::ProgramOutput;
+use crate::repository::discovery::shell::state::{CopyOnWrite, ShellFlow, ShellState};
 use crate::repository::discovery::shell::table::VariableTable;
 use crate::repository::discovery::steps::is_understood;
 use crate::repository::discovery::world::{DiscoveryFiles, has_glob};
