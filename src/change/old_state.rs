@@ -24,6 +24,7 @@ use crate::analysis::tally::FindingTally;
 use crate::analysis::{self, ContentLoading, DeployContext};
 use crate::change::StackImpact;
 use crate::change::context::ChangeContext;
+use crate::change::history::Acceptance;
 use crate::change::history::FixedRejection;
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
@@ -57,6 +58,8 @@ pub(crate) struct OldStack {
     pub is_refused: bool,
     /// Whether Docker might reject the files at any step, including for a missing config or secret file.
     pub(super) may_be_rejected: bool,
+    /// How far Docker gets with the files, decided on first use.
+    pub(super) acceptance: OnceLock<Acceptance>,
     /// See [`DeployInputs::object_names`].
     pub(super) object_names: BTreeMap<PathBuf, String>,
     /// Its proxies with their files.
@@ -213,6 +216,7 @@ impl OldState {
             inputs: Some(inputs.clone()),
             rejected_inputs: None,
             findings: OnceLock::new(),
+            acceptance: OnceLock::new(),
         };
         (Self::of_files(name, stack), load_error)
     }

@@ -41,14 +41,14 @@ impl StackImpact {
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
         let knows_what_is_deployed = new.context().running().is_some();
-        let deploys_nothing = timeline.versions[NEW].acceptance == Acceptance::Rejected;
+        let deploys_nothing = timeline.versions[NEW].acceptance() == Acceptance::Rejected;
         if knows_what_is_deployed || deploys_nothing {
             return None;
         }
 
         // If Docker rejects the base, this change is the first to deploy what the base added, such as a password.
         let mut highest_severity = None;
-        let is_base_rejected = timeline.versions[BASE].acceptance == Acceptance::Rejected;
+        let is_base_rejected = timeline.versions[BASE].acceptance() == Acceptance::Rejected;
         if is_base_rejected
             && let Some(flag_per_finding) = timeline.added_since_deployable(&new, &self.findings)
         {

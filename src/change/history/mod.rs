@@ -13,5 +13,6 @@ mod timeline;
 pub(super) mod uncertain;
 
 pub use provenance::Origin;
+pub(super) use rejected::Acceptance;
 pub(crate) use rejected::FixedRejection;
 pub(crate) use timeline::{BaseBranch, StackHistory};

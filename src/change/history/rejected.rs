@@ -26,7 +26,7 @@ use crate::rules::framework::rule::Stops;
 
 /// How far Docker gets with a version of a stack, whatever was deployed before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Acceptance {
+pub(in crate::change) enum Acceptance {
     /// It stops before it updates any service.
     Rejected,
     /// The manager rejects a service, possibly after others were updated.
@@ -39,7 +39,9 @@ impl Acceptance {
     pub(super) fn of(state: &OldState) -> Self {
         let Some(stack) = &state.stack else { return Self::Accepted };
         match &stack.inputs {
-            Some(inputs) if stack.may_be_rejected => Self::of_inputs(inputs),
+            Some(inputs) if stack.may_be_rejected => {
+                *stack.acceptance.get_or_init(|| Self::of_inputs(inputs))
+            }
             _ => Self::Accepted,
         }
     }
@@ -146,7 +148,7 @@ impl OldState {
         }
 
         let Some(mut timeline) = history.timeline_of_errors(new) else { return };
-        let are_new_files_rejected = timeline.versions[NEW].acceptance == Acceptance::Rejected;
+        let are_new_files_rejected = timeline.versions[NEW].acceptance() == Acceptance::Rejected;
         if are_new_files_rejected {
             return;
         }
@@ -243,7 +245,7 @@ impl VersionTimeline<'_> {
         new: &DeployInputs,
         findings: &[RepositoryFinding],
     ) -> Option<Vec<bool>> {
-        if self.versions[BASE].acceptance != Acceptance::Rejected {
+        if self.versions[BASE].acceptance() != Acceptance::Rejected {
             return None;
         }
 

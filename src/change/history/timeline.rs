@@ -138,7 +138,7 @@ pub(super) struct StackVersion {
     pub loaded: LoadedStack,
     /// The result of deploying it.
     pub state: OldState,
-    pub acceptance: Acceptance,
+
     /// The number of commits between the last one that has it and the base.
     pub age: usize,
 }
@@ -153,7 +153,12 @@ impl StackVersion {
         let loaded = LoadedStack::read(deploy, &Workspace::of(files))
             .or_log("the search of the history stops")?;
         let state = OldState::revision(loaded.clone(), "", depth);
-        Some(Self { acceptance: Acceptance::of(&state), loaded, state, age })
+        Some(Self { loaded, state, age })
+    }
+
+    /// Returns how far Docker gets with this version.
+    pub(super) fn acceptance(&self) -> Acceptance {
+        Acceptance::of(&self.state)
     }
 }
 
@@ -197,7 +202,7 @@ impl<'a> VersionTimeline<'a> {
             if older == self.versions.len() {
                 self.read_older()?;
             }
-            if self.versions[older].acceptance >= least {
+            if self.versions[older].acceptance() >= least {
                 return Some(older);
             }
         }
@@ -261,7 +266,7 @@ impl<'a> VersionTimeline<'a> {
         failure: &FailureKey,
     ) -> bool {
         (newest..old).all(|new| {
-            self.versions[new].acceptance == Acceptance::Rejected
+            self.versions[new].acceptance() == Acceptance::Rejected
                 || self.transition(old, new).has(failure)
         })
     }

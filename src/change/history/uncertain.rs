@@ -101,7 +101,7 @@ impl UncertainBase {
     ) {
         let filter = FailureFilter::from_level(Severity::Warning);
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
-        let change_fixes_deploy = timeline.versions[NEW].acceptance == Acceptance::Accepted;
+        let change_fixes_deploy = timeline.versions[NEW].acceptance() == Acceptance::Accepted;
         if !change_fixes_deploy {
             return;
         }
