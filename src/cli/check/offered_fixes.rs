@@ -119,6 +119,12 @@ fn limit_rules(inputs: &mut DeployInputs, offered: &BTreeSet<Key>) -> BTreeSet<&
     if !asked.contains(rules::id::UNUSED_IGNORE) {
         let covering = rules::COVERED.iter().filter(|(_, covered)| asked.contains(covered));
         asked.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
+
+        // The error for wrong indentation combines the findings of all these rules.
+        let symptoms = rules::id::SYMPTOMS_OF_INDENTATION.concat();
+        if symptoms.iter().any(|it| asked.contains(it)) {
+            asked.extend(symptoms);
+        }
         inputs.deploy.options.levels.choose(Some(&asked), &BTreeSet::new());
     }
     asked

@@ -13,7 +13,6 @@ use crate::analysis::{self, AnalyzedDeploy, DeployContext};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{DeployInputs, InputError};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;
@@ -96,7 +95,7 @@ pub(super) fn check(
         let analyses = analyze(batch);
         for (stack, analysis) in batch.iter_mut().zip(analyses) {
             let mut checked = finish_stack_report(stack, analysis, options);
-            if stacks.chosen.len() > MAX_STACKS_KEPT_AFTER_CHECK && !has_fix_for_error(&checked) {
+            if stacks.chosen.len() > MAX_STACKS_KEPT_AFTER_CHECK {
                 checked.analyzed = None;
             }
             report.stacks.push(checked);
@@ -107,12 +106,6 @@ pub(super) fn check(
         progress.step(job_count);
     }
     report
-}
-
-/// Whether trying the fixes needs the original analysis. An error can combine the findings of several rules, so a new
-/// analysis with only its own rule would not repeat it.
-fn has_fix_for_error(stack: &StackReport) -> bool {
-    stack.findings.iter().any(|it| it.severity == Severity::Error && it.fix.is_some())
 }
 
 /// Whether two consecutive stacks are small enough to be held in memory in parsed form together.
