@@ -57,7 +57,7 @@ impl Search {
             std::mem::take(&mut self.stack_files),
             std::mem::take(&mut self.callable),
         );
-        if !are_comparable(&old, world) {
+        if self.root != world.tree.root {
             self.answers = AccessRecord::default();
             return FxHashMap::default();
         }
@@ -101,17 +101,6 @@ impl Followed {
             || starts.iter().all(|it| ScriptBudget::suffices_after(*it, self.spent));
         self.script == *script && gets_as_far && self.is_auxiliary == is_auxiliary
     }
-}
-
-/// Whether two worlds have the same root, search cost and stack files, apart from the files that those name.
-fn are_comparable(old: &DiscoveryFiles, new: &DiscoveryFiles) -> bool {
-    let without_files = |(path, summary): (&String, &StackFile)| {
-        (path.clone(), StackFile { files: Vec::new(), ..summary.clone() })
-    };
-
-    old.tree.root == new.tree.root
-        && old.search_cost() == new.search_cost()
-        && old.stack_files.iter().map(without_files).eq(new.stack_files.iter().map(without_files))
 }
 
 /// Interprets a script after others have `spent` some of the budget. All scripts share the cache `parsed`.
@@ -255,8 +244,25 @@ mod tests {
     }
 
     #[test]
+    fn a_script_that_only_resembles_a_caller_or_a_writer_is_not_followed() {
+        deployed(&[
+            ("c.yml", "services:\n  web:\n    image: nginx\n    env_file: conf/web\n"),
+            ("caller.sh", "./up.sh\n"),
+            ("comment.sh", "# Run up.sh first.\ndate\n"),
+            ("longer.sh", "./configure\n"),
+            ("up.sh", "docker stack deploy -c c.yml shop\n"),
+            ("writer.sh", "cp -r sample conf\n"),
+        ]);
+        let scripts = LAST.with_borrow(|it| it.scripts.clone());
+        let mut followed: Vec<_> = scripts.iter().map(|it| it.script.path.as_str()).collect();
+        followed.sort_unstable();
+        assert_eq!(followed, ["caller.sh", "up.sh", "writer.sh"]);
+    }
+
+    #[test]
     fn a_script_is_followed_again_only_if_its_inputs_change() {
         assert!(after_writing("notes.txt", "").0.is_empty());
+        assert!(after_writing("c.yml", "services:\n  web:\n    image: nginx\n").0.is_empty());
         assert_eq!(after_writing("apps/wiki.txt", "wiki\n").0, ["all.sh"]);
         assert_eq!(after_writing("new.sh", "docker stack deploy -c a.yml new\n").0, ["new.sh"]);
 

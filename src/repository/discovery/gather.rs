@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::{Deployment, Origin};
 use crate::repository::discovery::path;
-use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::discovery::words::words;
 use crate::repository::discovery::world::DiscoveryFiles;
@@ -29,7 +28,7 @@ pub(super) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
 /// set, and the files that the deploy creates.
 pub(super) fn complete(
     world: &DiscoveryFiles,
-    facts: &ScriptFacts,
+    writes: &writes::WritesByFile,
     method: &DeployMethod,
     with_examples: &BTreeSet<&str>,
     stack: &mut Deployment,
@@ -38,7 +37,7 @@ pub(super) fn complete(
     settle_given_variables(world, stack);
 
     let missing = missing_files(world, stack, method).into_iter();
-    stack.made = missing.filter(|it| writes::is_written(world, facts, it)).collect();
+    stack.made = missing.filter(|it| writes::is_written(world, writes, it)).collect();
 }
 
 /// Gives a guessed stack the `.env` of its directory or of the root. An example without a `.env` means that

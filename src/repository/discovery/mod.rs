@@ -252,11 +252,11 @@ fn with_callers<'a>(
         .filter(|it| matches!(it.kind, ScriptFormat::Shell | ScriptFormat::Make))
         .partition(|it| is_wanted(&it.text));
 
-    let mut found = Vec::new();
-    for _ in 0..MAX_CHAIN {
-        found.extend(&added);
+    let mut found = added.clone();
+    for _ in 1..MAX_CHAIN {
         let names = CommandNames::new(added.iter().map(|it| script::command_name(&it.path)));
         (added, rest) = rest.into_iter().partition(|it| names.are_called_in(&it.text));
+        found.extend(&added);
     }
     found
 }
@@ -271,9 +271,7 @@ fn interpret_scripts(
     let is_caller = |script: &&ScriptFile| {
         let includes_jobs =
             script.path == script::gitlab::PIPELINE && script.text.contains("include");
-        script::starts(world, &script.text)
-            || script::may_write(world, &script.text)
-            || includes_jobs
+        script::may_call(world, script) || script::may_write(world, &script.text) || includes_jobs
     };
     let relevant = scripts.iter().chain(possible_callers.iter().filter(is_caller));
 
@@ -287,10 +285,10 @@ fn interpret_scripts(
     let deploying = with_callers(callable, script::mentions_deploy);
     let commands = CommandNames::new(deploying.iter().map(|it| script::command_name(&it.path)));
     let may_deploy = |script: &ScriptFile| {
-        script::mentions_deploy(&script.text)
+        // A pipeline can also deploy through an action or a file that it includes.
+        script.kind == ScriptFormat::Yaml
+            || script::mentions_deploy(&script.text)
             || commands.are_called_in(&script.text)
-            // A pipeline can also deploy through an action or a file that it includes.
-            || script.kind == ScriptFormat::Yaml
     };
 
     followed::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
@@ -506,13 +504,14 @@ fn complete_stacks(
     stacks: &mut [DiscoveredStack],
 ) {
     let with_examples = gather::with_examples(world.tree);
+    let writes = writes::by_file(world, facts.made.iter());
     let source_code = (!facts.builds.is_empty())
         .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
 
     for DiscoveredStack { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
-        gather::complete(world, facts, &own.method, &with_examples, stack);
+        gather::complete(world, &writes, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
 
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());

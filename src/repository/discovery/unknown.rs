@@ -314,8 +314,9 @@ fn files_beside_copy(
         _ => script.kind != ScriptFormat::Document,
     };
     let copies = |script: &ScriptFile, file: &str| {
-        let mut paths = script.text.lines().flat_map(copied_paths);
-        paths.any(|it| Path::new(file).ends_with(it))
+        let name = path::name(file);
+        let mut paths = script.text.lines().filter(|it| it.contains(name)).flat_map(copied_paths);
+        script.text.contains(name) && paths.any(|it| Path::new(file).ends_with(it))
     };
     let Some(script) = scripts.iter().find(|it| may_deploy(it) && copies(it, first)) else {
         return Vec::new();

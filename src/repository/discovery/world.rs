@@ -20,14 +20,14 @@ use crate::repository::disk;
 pub(super) struct DiscoveryFiles<'t> {
     /// Scripts must not use its list of files directly, because [`DiscoveryFiles::lookups`] would miss that.
     pub(super) tree: &'t Tree<'t>,
-    /// The stack files and their override files, by path.
+    /// The stack files and their override files, by path. Scripts must use [`DiscoveryFiles::stack_file`].
     pub(super) stack_files: BTreeMap<String, StackFile>,
     /// The texts of those that are already in memory.
     pub(super) stack_texts: FxHashMap<String, Arc<str>>,
     /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`DiscoveryFiles::script`].
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
-    commands: BTreeSet<String>,
+    commands: FxHashSet<String>,
     /// Searches a text for all `commands` at once.
     command_names: OnceLock<CommandNames>,
     /// Matches the names of the files and directories that stack files need and the tree lacks.
@@ -54,6 +54,11 @@ pub(super) enum FileLookup {
     /// Whether this text has such a word.
     Call(String),
     Missing,
+    StackFile(String),
+    /// Whether any directory has a stack file with this name.
+    StackFileName(String),
+    StackPaths,
+    SearchCost,
 }
 
 /// The arguments of a search: the working directories, the path, and the kind of entry.
@@ -112,6 +117,12 @@ impl<'t> DiscoveryFiles<'t> {
             FileLookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
             FileLookup::Command(word) => self.is_command(word) == other.is_command(word),
             FileLookup::Call(text) => self.has_call(text) == other.has_call(text),
+            FileLookup::StackFile(path) => self.stack_file(path) == other.stack_file(path),
+            FileLookup::StackFileName(name) => {
+                self.has_stack_file_named(name) == other.has_stack_file_named(name)
+            }
+            FileLookup::StackPaths => self.stack_paths().eq(other.stack_paths()),
+            FileLookup::SearchCost => self.search_cost() == other.search_cost(),
             FileLookup::Missing => {
                 self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
             }
@@ -126,7 +137,25 @@ impl<'t> DiscoveryFiles<'t> {
 
     /// Returns the budget that a search of all files takes. It is rounded, so that one more file rarely changes it.
     pub(super) fn search_cost(&self) -> usize {
+        self.note(|| FileLookup::SearchCost);
         self.tree.files.len().next_power_of_two()
+    }
+
+    /// Returns the summary of the file at a path, if it is a stack file.
+    pub(super) fn stack_file(&self, path: &str) -> Option<&StackFile> {
+        self.note(|| FileLookup::StackFile(path.to_owned()));
+        self.stack_files.get(path)
+    }
+
+    /// Returns the paths of all stack files, sorted.
+    pub(super) fn stack_paths(&self) -> impl ExactSizeIterator<Item = &String> {
+        self.note(|| FileLookup::StackPaths);
+        self.stack_files.keys()
+    }
+
+    fn has_stack_file_named(&self, name: &str) -> bool {
+        self.note(|| FileLookup::StackFileName(name.to_owned()));
+        self.named(name).iter().any(|it| self.stack_files.contains_key(*it))
     }
 
     /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].
@@ -176,10 +205,7 @@ impl<'t> DiscoveryFiles<'t> {
             Some(&text[text[..at].trim_end_matches(is_name).len()..end])
         });
 
-        names.any(|name| {
-            name.contains('*')
-                || self.named(name).iter().any(|it| self.stack_files.contains_key(*it))
-        })
+        names.any(|name| name.contains('*') || self.has_stack_file_named(name))
     }
 
     /// Returns whether `text` names a file or directory that a stack file needs and the tree lacks.
@@ -201,7 +227,7 @@ impl<'t> DiscoveryFiles<'t> {
         let mut names = BTreeSet::new();
         for file in needed.filter(|it| !self.tree.has(it) && !it.contains('$')) {
             let absent = path::ancestors(&file).into_iter().take_while(|it| !self.has_folder(it));
-            names.extend(absent.map(|it| regex::escape(path::name(&it))));
+            names.extend(absent.map(|it| whole_word(path::name(&it))));
             // A loop can write the files of a directory without naming them.
             names.insert(format!("{}/[$]", regex::escape(path::name(path::folder(&file)))));
         }
@@ -455,6 +481,16 @@ impl<'t> DiscoveryFiles<'t> {
             }
         }
     }
+}
+
+/// Returns a pattern that matches a name, but not as a part of a longer word, as `conf` is in `configure`.
+fn whole_word(name: &str) -> String {
+    let boundary = |edge: Option<char>| {
+        if edge.is_some_and(|it| it.is_ascii_alphanumeric()) { r"(?-u:\b)" } else { "" }
+    };
+    let start = boundary(name.chars().next());
+    let end = boundary(name.chars().next_back());
+    format!("{start}{}{end}", regex::escape(name))
 }
 
 /// Returns the entries of the sorted `paths` that begin with `start`.

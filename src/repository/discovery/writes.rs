@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::path;
@@ -76,7 +76,7 @@ impl<'f, T> CommandsByFile<'f, T> {
         all: impl Iterator<Item = &'f T>,
         sources: fn(&T) -> &[ScriptPath],
     ) -> Self {
-        let mut by_path: IndexMap<&ScriptPath, Vec<&T>> = IndexMap::new();
+        let mut by_path: IndexMap<&ScriptPath, Vec<&T>, FxBuildHasher> = IndexMap::default();
         for command in all {
             for source in sources(command) {
                 by_path.entry(source).or_default().push(command);
@@ -106,6 +106,17 @@ impl<'f, T> CommandsByFile<'f, T> {
     }
 }
 
+/// The commands that write each file.
+pub(super) type WritesByFile<'f> = CommandsByFile<'f, GeneratedFile>;
+
+/// Indexes commands by the files that they write.
+pub(super) fn by_file<'f>(
+    world: &DiscoveryFiles,
+    writes: impl Iterator<Item = &'f GeneratedFile>,
+) -> WritesByFile<'f> {
+    CommandsByFile::new(world, writes, |it| std::slice::from_ref(&it.file))
+}
+
 /// Returns the name of the file in a path, unless it has a glob or an unknown part.
 fn literal_name(source: &ScriptPath) -> Option<String> {
     let written = written(source);
@@ -115,7 +126,8 @@ fn literal_name(source: &ScriptPath) -> Option<String> {
 
 /// The commands of all scripts that edit or filter files.
 pub(super) struct Rewrites<'f> {
-    facts: &'f ScriptFacts,
+    /// The commands that generate a file from other files.
+    derived: WritesByFile<'f>,
     in_place: CommandsByFile<'f, FileEdit>,
     /// The edits in place of a file with an unknown name, by their run.
     unnamed: FxHashMap<&'f str, Vec<&'f FileEdit>>,
@@ -146,7 +158,7 @@ impl<'f> Rewrites<'f> {
 
         let filtered = facts.made.iter().filter(|it| !it.from.processing.filters.is_empty());
         Self {
-            facts,
+            derived: by_file(world, facts.made.iter().filter(|it| !it.from.sources.is_empty())),
             in_place: CommandsByFile::new(world, edits(), |it| std::slice::from_ref(&it.file)),
             unnamed,
             by_name,
@@ -156,22 +168,22 @@ impl<'f> Rewrites<'f> {
 }
 
 /// Returns whether a path in a script refers to `file`, which is relative to the root.
-pub(super) fn refers_to(world: &DiscoveryFiles, source: &ScriptPath, file: &str) -> bool {
+fn refers_to(world: &DiscoveryFiles, source: &ScriptPath, file: &str) -> bool {
     literal_name(source).is_none_or(|it| it == path::name(file))
         && Referent::of(world, source).includes(file)
 }
 
 /// Returns whether a command writes `file`, which the repository lacks, or a directory that has it.
-pub(super) fn is_written(world: &DiscoveryFiles, facts: &ScriptFacts, file: &str) -> bool {
+pub(super) fn is_written(world: &DiscoveryFiles, writes: &WritesByFile, file: &str) -> bool {
     let absent = path::ancestors(file).into_iter().take_while(|it| !world.has_folder(it));
     absent.into_iter().any(|wanted| {
-        facts.made.iter().any(|made| {
+        writes.of(&wanted).any(|made| {
             // A copy of the file needs the file.
             let is_read = |source: &ScriptPath| {
                 !source.path.contains(':')
                     && source.folders.iter().any(|at| path::join(at, &source.path) == wanted)
             };
-            refers_to(world, &made.file, &wanted) && !made.from.sources.iter().any(is_read)
+            !made.from.sources.iter().any(is_read)
         })
     })
 }
@@ -180,7 +192,7 @@ pub(super) fn is_written(world: &DiscoveryFiles, facts: &ScriptFacts, file: &str
 /// arguments, and has whether it is a part of the deploy.
 pub(super) fn rewriters<'f>(
     world: &DiscoveryFiles,
-    Rewrites { facts, in_place, unnamed, by_name, filtered }: &Rewrites<'f>,
+    Rewrites { derived, in_place, unnamed, by_name, filtered }: &Rewrites<'f>,
     found: &'f DiscoveredStack,
     file: &str,
 ) -> BTreeSet<(&'f Vec<String>, bool)> {
@@ -199,9 +211,7 @@ pub(super) fn rewriters<'f>(
     commands.extend(processing.iter().flat_map(|it| &it.filters).map(|it| (it, true)));
 
     let sources_of_file = LazyCell::new(|| {
-        let writes = facts.made.iter().filter(|it| !it.from.sources.is_empty());
-        let writes = writes.filter(|it| refers_to(world, &it.file, file));
-        writes.flat_map(|it| &it.from.sources).collect::<FxHashSet<_>>()
+        derived.of(file).flat_map(|it| &it.from.sources).collect::<FxHashSet<_>>()
     });
     for made in filtered.of(file) {
         let is_moved_back = || sources_of_file.contains(&made.file);

@@ -58,9 +58,9 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
 
     // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
     let is_for_swarm =
-        |file: &String| world.stack_files.get(file).is_some_and(|it| it.signs > 0 || it.is_unread);
+        |file: &String| world.stack_file(file).is_some_and(|it| it.signs > 0 || it.is_unread);
     let is_for_compose = |file: &String| {
-        world.stack_files.get(file).is_some_and(|it| it.builds)
+        world.stack_file(file).is_some_and(|it| it.builds)
             || world.stack_text(file).contains("container_name:")
             || needs_compose(world, file)
     };
@@ -109,10 +109,10 @@ fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Ve
     let depth = discovery.and_then(|it| it.get("depth")).and_then(scalar);
     let depth = depth.and_then(|it| it.parse().ok()).filter(|it| *it > 0).unwrap_or(usize::MAX);
     let prefix = if directory.is_empty() { String::new() } else { format!("{directory}/") };
-    if !budget.spend(world.stack_files.len() * 16) {
+    if !budget.spend(world.stack_paths().len() * 16) {
         return Vec::new();
     }
-    let below = world.stack_files.keys().filter(|file| {
+    let below = world.stack_paths().filter(|file| {
         file.strip_prefix(&prefix).is_some_and(|it| it.matches('/').count() <= depth)
     });
     let directories: BTreeSet<&str> = below.map(|it| path::folder(it)).collect();
@@ -157,7 +157,7 @@ fn deployment(
         Some(items.iter().filter_map(Node::as_text).map(|it| path::join(directory, it)).collect())
     };
 
-    let exists = |file: &String| world.stack_files.contains_key(file);
+    let exists = |file: &String| world.stack_file(file).is_some();
     let files = paths("compose_files").filter(|it| !it.is_empty()).or_else(|| {
         DEFAULT_FILES.iter().map(|it| path::join(directory, it)).find(exists).map(|it| vec![it])
     });

@@ -107,6 +107,15 @@ pub(super) fn starts(world: &DiscoveryFiles, text: &str) -> bool {
     world.has_call(text)
 }
 
+/// Like [`starts`] for a whole file. The comments of a shell script often name other scripts, but call none.
+pub(super) fn may_call(world: &DiscoveryFiles, script: &ScriptFile) -> bool {
+    if script.kind != ScriptFormat::Shell {
+        return starts(world, &script.text);
+    }
+    let mut commands = script.text.lines().filter(|it| !it.trim_start().starts_with('#'));
+    commands.any(|line| starts(world, line))
+}
+
 /// Returns whether `text` can have a command that writes a stack file or a file that a stack needs.
 pub(super) fn may_write(world: &DiscoveryFiles, text: &str) -> bool {
     text.contains("sed -i") || world.mentions_stack_file(text) || world.mentions_missing(text)

@@ -33,8 +33,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
 
         // The file can be in another repository, so only its exact path counts.
         let path = path::join("", file.as_text().unwrap_or_default().trim_start_matches('/'));
-        let is_stack =
-            world.stack_files.get(&path).is_some_and(|it| it.has_services && !it.is_template);
+        let is_stack = world.stack_file(&path).is_some_and(|it| it.has_services && !it.is_template);
         if !is_stack || template.get("type").and_then(scalar).as_deref() != Some(SWARM_STACK) {
             continue;
         }

@@ -391,7 +391,7 @@ impl<'r, 't> Reader<'r, 't> {
     fn may_get_stack(&self, text: &str) -> bool {
         let mut copies = self.facts.made.iter().map(|it| path::name(&it.file.path));
         let folder = path::join("", text.split_whitespace().next_back().unwrap_or_default());
-        let mut names = self.world.stack_files.keys().filter(|it| it.starts_with(&folder));
+        let mut names = self.world.stack_paths().filter(|it| it.starts_with(&folder));
         text.contains(".y") && copies.any(|it| it.contains(".y") && text.contains(it))
             || names.any(|it| path::folder(it) == folder)
     }

@@ -149,7 +149,7 @@ impl ShellInterpreter<'_, '_> {
 
         // The lines of a stack file are no list of stacks or of variables.
         let source = state.input.sources.first()?;
-        let is_stack = |it: &PathMatch| self.world.stack_files.contains_key(&it.path);
+        let is_stack = |it: &PathMatch| self.world.stack_file(&it.path).is_some();
         if self.find(state, &source.path).first().is_some_and(is_stack) {
             return None;
         }
