@@ -23,7 +23,8 @@ pub(crate) fn name(path: &str) -> &str {
 }
 
 fn last_slash(path: &str) -> Option<usize> {
-    memchr::memrchr(b'/', path.as_bytes())
+    // Names are too short for `memrchr` to pay off.
+    path.bytes().rposition(|it| it == b'/')
 }
 
 /// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.

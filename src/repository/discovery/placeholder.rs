@@ -59,14 +59,23 @@ pub(super) fn stream(number: usize) -> String {
 }
 
 pub(super) fn is_known(text: &str) -> bool {
-    text.is_ascii() || !text.contains([VARIABLE, CONTENT, STREAM])
+    text.is_ascii() || first_placeholder(text).is_none()
+}
+
+/// Returns the byte offset of the first unknown part.
+fn first_placeholder(text: &str) -> Option<usize> {
+    /// The first byte of all our private-use characters in UTF-8. Searching for it saves decoding the text.
+    const LEADING_BYTE: u8 = 0xf3;
+
+    let start = text.bytes().position(|it| it == LEADING_BYTE)?;
+    Some(start + text[start..].find([VARIABLE, CONTENT, STREAM])?)
 }
 
 /// Splits a string into its known and unknown parts.
 pub(super) fn parts(text: &str) -> Vec<StringPart<'_>> {
     let mut parts = Vec::new();
     let mut rest = text;
-    while let Some(start) = rest.find([VARIABLE, CONTENT, STREAM]) {
+    while let Some(start) = first_placeholder(rest) {
         if start > 0 {
             parts.push(StringPart::Known(&rest[..start]));
         }

@@ -10,7 +10,7 @@ use crate::repository::discovery::programs::{ProgramAction, mentions_renderer};
 use crate::repository::discovery::script::{make, mentions_deploy};
 use crate::repository::discovery::script_facts::ScriptSource;
 use crate::repository::discovery::shell::docker::{options, positionals};
-use crate::repository::discovery::shell::output::ProgramOutput;
+use crate::repository::discovery::shell::output::StandardStream;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 
@@ -156,7 +156,7 @@ fn state_of_callee(
     wrappers: &[String],
     variables: WrapperEnvironment,
 ) -> ShellState {
-    let mut state = ShellState { output: ProgramOutput::default(), ..caller.clone() };
+    let mut state = ShellState { output: StandardStream::default(), ..caller.clone() };
     state.start_process();
     state.variables.retain(|it, _| caller.given.contains(it));
     for (name, value) in caller.known_values() {

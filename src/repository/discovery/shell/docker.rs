@@ -64,7 +64,7 @@ impl ShellInterpreter<'_, '_> {
         self.record_images(state, words);
 
         let is_standalone =
-            |word: &str| path::name(word).trim_end_matches(".exe") == "docker-compose";
+            |word: &str| matches!(path::name(word), "docker-compose" | "docker-compose.exe");
         let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
         Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
     }
@@ -86,7 +86,7 @@ impl ShellInterpreter<'_, '_> {
     /// Interprets `docker stack config`, whose arguments start at the index `at`.
     fn stack_config(&self, state: &ShellState, words: &[String], at: usize) -> ShellState {
         let mut state = state.clone();
-        state.output = ProgramOutput::default();
+        state.output.take();
         for file in &options(&words[at..], &["-c", "--compose-file"]) {
             let read =
                 ProgramOutput { sources: vec![state.source(file)], ..ProgramOutput::default() };
@@ -283,9 +283,9 @@ impl ShellInterpreter<'_, '_> {
         }
         printed.processing.compose = Some(Box::new(pipeline));
 
-        state.output = printed;
+        state.output = printed.into();
         if let Some(target) = options(words, &["-o", "--output"]).pop() {
-            let printed = std::mem::take(&mut state.output);
+            let printed = state.output.take();
             self.facts.wrote(self.place, &state, &target, printed);
         }
         state
@@ -429,6 +429,7 @@ pub(super) fn ssh_destination(words: &[String]) -> Option<String> {
 }
 
 /// Returns the index of the first argument after a two-word command such as `stack deploy`.
+#[inline]
 pub(super) fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize> {
     let found = words
         .windows(2)

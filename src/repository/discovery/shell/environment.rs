@@ -7,7 +7,6 @@ use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
 use crate::repository::discovery::shell::load::LoadedTextUse;
-use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
 use crate::repository::discovery::shell::state::ShellState;
@@ -141,7 +140,9 @@ impl ShellInterpreter<'_, '_> {
         }
 
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
-            self.inputs.insert(name.to_owned());
+            if !self.inputs.contains(name) {
+                self.inputs.insert(name.to_owned());
+            }
             // GitLab passes all variables from the project's settings to every job.
             let is_in_job = self.place.path.contains("gitlab")
                 || self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE);
@@ -253,7 +254,7 @@ impl ShellInterpreter<'_, '_> {
                 _ if placeholder::is_known(&field) => {}
                 // A loop exports the lines of its input.
                 _ if !state.input.sources.is_empty() => {
-                    let input = ProgramOutput::clone(&std::mem::take(&mut state.input));
+                    let input = state.input.take();
                     return self.load(state, &input, LoadedTextUse::Unknown);
                 }
                 _ => {

@@ -7,7 +7,7 @@ use swarm_plan_core::shell::quote;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::script::budget::MAX_VALUE;
-use crate::repository::discovery::shell::output::ProgramOutput;
+use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::world::is_specific;
@@ -63,11 +63,25 @@ impl Fields {
 impl ShellInterpreter<'_, '_> {
     /// Expands a word into fields.
     pub(super) fn fields(&mut self, state: &mut ShellState, word: &str) -> Vec<String> {
-        let mut fields = Fields::default();
-        let word = self.resolved(state, word);
-        for it in braces(&word) {
-            self.expand(state, &it, false, &mut fields);
-            fields.end();
+        self.fields_of_all(state, &[word])
+    }
+
+    /// Expands the words of a command into one list of fields.
+    pub(super) fn fields_of_all(
+        &mut self,
+        state: &mut ShellState,
+        words: &[impl AsRef<str>],
+    ) -> Vec<String> {
+        let mut fields = Fields { done: Vec::with_capacity(words.len()), ..Fields::default() };
+        for word in words {
+            let word = self.resolved(state, word.as_ref());
+            let may_have_braces = word.len() <= MAX_BRACES && word.contains(',');
+            let alternatives =
+                if may_have_braces { &braces(&word) } else { std::slice::from_ref(&word) };
+            for alternative in alternatives {
+                self.expand(state, alternative, false, &mut fields);
+                fields.end();
+            }
         }
         fields.done
     }
@@ -344,11 +358,11 @@ impl ShellInterpreter<'_, '_> {
         if !self.facts.budget.spend(state.copied_size(state.addresses())) {
             return ProgramOutput::default();
         }
-        let inner = ShellState { output: ProgramOutput::default(), ..state.clone() };
+        let inner = ShellState { output: StandardStream::default(), ..state.clone() };
         self.captures += 1;
         let states = self.nested(vec![inner], script);
         self.captures -= 1;
-        states.into_iter().next().map(|it| it.output).unwrap_or_default()
+        states.into_iter().next().map(|mut it| it.output.take()).unwrap_or_default()
     }
 }
 
@@ -406,9 +420,6 @@ fn braces(word: &str) -> Vec<Cow<'_, str>> {
     const MAX_PAIRS: usize = 4;
 
     let mut found = vec![Cow::from(word)];
-    if word.len() > MAX_BRACES || !word.contains(',') {
-        return found;
-    }
 
     for _ in 0..MAX_PAIRS {
         let next = expand_one_pair(&found);

@@ -24,14 +24,14 @@ impl ShellInterpreter<'_, '_> {
             return self.copy(state, &positionals(words, with_value));
         }
 
-        let mut printed = std::mem::take(&mut *state.input);
+        let mut printed = state.input.take();
         self.record_edits(state, program, words);
 
         // `tee` prints its input, but also writes files.
         if let Some(text) = self.filtered_text(program, words, &printed)
             && program != "tee"
         {
-            state.output = ProgramOutput { text: Some(text), ..printed };
+            state.output = ProgramOutput { text: Some(text), ..printed }.into();
             return;
         }
 
@@ -48,13 +48,19 @@ impl ShellInterpreter<'_, '_> {
             let names = format.map(|it| used(it).collect());
             printed.renderings.push(self.rendering(state, Renderer::Envsubst(names)));
         }
+
+        let targets = self.targets(program, words);
+        let only_reaches_terminal = self.captures == 0 && targets.is_empty();
+        if only_reaches_terminal {
+            return;
+        }
+
         if !matches!(program, "cat" | "tee") {
             let arguments = words.iter().filter(|it| !is_yaml(it)).cloned();
             let command = [program.to_owned()].into_iter().chain(arguments).collect();
             printed.processing.filters.push(command);
         }
 
-        let targets = self.targets(program, words);
         for file in input_files(program, words, &targets) {
             printed.text = None;
             printed.sources.push(state.source(file));
@@ -62,7 +68,7 @@ impl ShellInterpreter<'_, '_> {
         for target in targets {
             self.facts.wrote(self.place, state, &target, printed.clone());
         }
-        state.output = printed;
+        state.output = printed.into();
     }
 
     /// Returns the text that a filter prints for an input, if both are known.

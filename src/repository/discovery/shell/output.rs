@@ -1,5 +1,6 @@
 //! What the programs of a script print, as far as that is known.
 
+use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use crate::repository::discovery::shell::exported::RenderCommand;
@@ -48,7 +49,7 @@ impl ProgramOutput {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        *self == Self::default()
+        self == NO_OUTPUT
     }
 
     /// Appends the output of a later command.
@@ -70,3 +71,62 @@ impl ProgramOutput {
         self.is_changed |= more.is_changed;
     }
 }
+
+/// The standard input or output of a state. It is usually empty, and then takes no memory of its own. Otherwise, states
+/// share it until one of them changes it.
+#[derive(Clone, Debug, Default)]
+pub(super) struct StandardStream(Option<Rc<ProgramOutput>>);
+
+impl StandardStream {
+    /// Returns the content, and leaves the stream empty.
+    pub(super) fn take(&mut self) -> ProgramOutput {
+        self.0.take().map(Rc::unwrap_or_clone).unwrap_or_default()
+    }
+
+    /// Returns the approximate number of bytes.
+    pub(super) fn size(&self) -> usize {
+        self.0.as_ref().map_or(0, |it| it.size())
+    }
+}
+
+impl From<ProgramOutput> for StandardStream {
+    fn from(content: ProgramOutput) -> Self {
+        Self(Some(Rc::new(content)))
+    }
+}
+
+impl PartialEq for StandardStream {
+    fn eq(&self, other: &Self) -> bool {
+        self.0 == other.0 || self.is_empty() && other.is_empty()
+    }
+}
+
+impl Deref for StandardStream {
+    type Target = ProgramOutput;
+
+    fn deref(&self) -> &ProgramOutput {
+        self.0.as_deref().unwrap_or(NO_OUTPUT)
+    }
+}
+
+impl DerefMut for StandardStream {
+    fn deref_mut(&mut self) -> &mut ProgramOutput {
+        Rc::make_mut(self.0.get_or_insert_default())
+    }
+}
+
+/// The default output, as a constant that can be borrowed.
+const NO_OUTPUT: &ProgramOutput = &ProgramOutput {
+    text: None,
+    is_changed: false,
+    sources: Vec::new(),
+    env_files: Vec::new(),
+    others: false,
+    renderings: Vec::new(),
+    processing: OutputProcessing {
+        compose: None,
+        is_interpolated: false,
+        filters: Vec::new(),
+        saved_as: Vec::new(),
+    },
+};

@@ -117,7 +117,7 @@ impl ShellInterpreter<'_, '_> {
             || self.functions.contains_key(&words[0]);
         let has_own_environment = !assignments.is_empty() || command.len() < words.len();
         for outcome in &mut after {
-            let printed = std::mem::replace(&mut outcome.output, outer_output.clone());
+            let printed = std::mem::replace(&mut outcome.output, outer_output.clone()).take();
             self.deliver(outcome, printed, made);
             if is_in_shell {
                 for (name, _) in assignments.iter().filter_map(|it| it.split_once('=')) {
@@ -140,8 +140,7 @@ impl ShellInterpreter<'_, '_> {
             {
                 after.extend(self.eval(state, arguments));
             } else {
-                let words: Vec<_> =
-                    command.iter().flat_map(|it| self.fields(&mut state, it)).collect();
+                let words = self.fields_of_all(&mut state, command);
                 after.extend(self.program(state, &words));
             }
         }

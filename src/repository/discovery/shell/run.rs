@@ -1,10 +1,10 @@
 //! Interprets a script without side effects. If a condition cannot be decided, both branches are
 //! followed. Loops over globs use the files of the repository.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use rustc_hash::FxHashSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use swarm_plan_core::shell::command::{Redirect, ShellCommand};
 
@@ -12,7 +12,7 @@ use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_O
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
-use crate::repository::discovery::shell::output::ProgramOutput;
+use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::state::{CopyOnWrite, ShellFlow, ShellState};
 use crate::repository::discovery::shell::table::VariableTable;
 use crate::repository::discovery::steps::is_understood;
@@ -32,8 +32,8 @@ pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
     pub(super) world: &'w DiscoveryFiles<'t>,
     pub(super) place: &'w ScriptSource,
     pub(super) facts: &'w mut ScriptFacts,
-    pub(super) functions: BTreeMap<String, Rc<Vec<ShellCommand>>>,
-    called: BTreeSet<String>,
+    pub(super) functions: FxHashMap<String, Rc<Vec<ShellCommand>>>,
+    called: FxHashSet<String>,
     /// The outputs of process substitutions, `<(…)`, indexed by the number in their placeholder.
     pub(super) streams: Vec<ProgramOutput>,
     /// The byte offset of the current command in the outermost script.
@@ -54,7 +54,7 @@ pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
     /// The variables that can affect a deploy.
     pub(super) relevant: FxHashSet<String>,
     /// The variables that the script reads but never sets, and so expects from its environment.
-    pub(super) inputs: BTreeSet<String>,
+    pub(super) inputs: FxHashSet<String>,
     /// Whether the environment may have additional variables that the repository does not show.
     pub(super) has_more: bool,
 }
@@ -69,8 +69,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             world,
             place,
             facts,
-            functions: BTreeMap::new(),
-            called: BTreeSet::new(),
+            functions: FxHashMap::default(),
+            called: FxHashSet::default(),
             streams: Vec::new(),
             at: 0,
             inner: 0,
@@ -81,7 +81,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             substitutions: BTreeMap::new(),
             captures: 0,
             relevant: ["DOCKER_HOST", "DOCKER_CONTEXT"].map(str::to_owned).into_iter().collect(),
-            inputs: BTreeSet::new(),
+            inputs: FxHashSet::default(),
             has_more: false,
         }
     }
@@ -118,7 +118,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     /// Runs each function that was never called, with the variables of the final `states` and the initial `trail`.
     fn run_uncalled_functions(&mut self, states: &[ShellState], trail: &CopyOnWrite<RunState>) {
         let uncalled = self.functions.iter().filter(|(name, _)| !self.called.contains(*name));
-        let uncalled: Vec<_> =
+        let uncalled: BTreeMap<_, _> =
             uncalled.map(|(name, body)| (name.clone(), Rc::clone(body))).collect();
 
         for (name, body) in uncalled {
@@ -271,7 +271,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         self.captures -= usize::from(made.is_some());
 
         for state in &mut states {
-            let printed = std::mem::replace(&mut state.output, outer_output.clone());
+            let printed = std::mem::replace(&mut state.output, outer_output.clone()).take();
             self.deliver(state, printed, made.as_deref());
             state.input.clone_from(&outer_input);
         }
@@ -316,7 +316,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     fn append_target(&mut self, state: &mut ShellState, word: &str) -> String {
         let file = self.string(state, word);
         let mut paths = state.folders.iter().map(|it| path::join(it, &file));
-        if !paths.any(|it| self.world.stack_files.contains_key(&it)) {
+        if !paths.any(|it| self.world.stack_file(&it).is_some()) {
             return file;
         }
 
@@ -353,12 +353,12 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
     /// Runs a pipeline. Returns a state for each different output that it can have.
     fn pipe(&mut self, state: &ShellState, stages: &[ShellCommand]) -> Vec<ShellState> {
-        let mut ways = vec![ShellState { output: ProgramOutput::default(), ..state.clone() }];
+        let mut ways = vec![ShellState { output: StandardStream::default(), ..state.clone() }];
         for (index, stage) in stages.iter().enumerate() {
             // A stage reads what the previous one printed.
             if index > 0 {
                 for way in &mut ways {
-                    way.input = std::mem::take(&mut way.output).into();
+                    way.input = std::mem::take(&mut way.output);
                 }
             }
 
@@ -403,7 +403,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         ends.push(self.list(ways, otherwise));
 
         // A stack that is removed if it exists is gone in either case.
-        if matches!(arms, [(head, _)] if asks_for_stack(head)) {
+        let removes_stack = ends.iter().flatten().any(|it| it.trail.has_removals());
+        if removes_stack && matches!(arms, [(head, _)] if asks_for_stack(head)) {
             share_removals(&mut ends);
         }
         distinct(ends.into_iter().flatten().collect())
@@ -528,16 +529,11 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         let outer = state.variables.clone();
 
         let mut inner = state;
-        let joined = arguments.join(" ");
-        let numbers: Vec<String> = (1..=arguments.len()).map(|it| it.to_string()).collect();
-        let numbered =
-            numbers.iter().zip(arguments).map(|(name, value)| (name.as_str(), value.as_str()));
-        set_arguments(&mut inner.variables, &numbered.chain([("@", joined.as_str())]).collect());
+        inner.variables.copy_arguments_from(&argument_variables(arguments));
         let mut states = self.list(vec![inner], body);
 
-        let outer = self::arguments(&outer);
         for state in &mut states {
-            set_arguments(&mut state.variables, &outer);
+            state.variables.copy_arguments_from(&outer);
             if state.flow == ShellFlow::Returned {
                 state.flow = ShellFlow::On;
             }
@@ -562,9 +558,10 @@ fn matches_pattern(word: &str, pattern: &str) -> Option<bool> {
 /// Returns the different outputs of the states, in order.
 fn distinct_outputs(states: Vec<ShellState>) -> Vec<ProgramOutput> {
     let mut outputs = Vec::new();
-    for state in states {
-        if !outputs.contains(&state.output) {
-            outputs.push(state.output);
+    for mut state in states {
+        let output = state.output.take();
+        if !outputs.contains(&output) {
+            outputs.push(output);
         }
     }
     outputs
@@ -582,22 +579,14 @@ fn share_removals(ends: &mut [Vec<ShellState>]) {
     }
 }
 
-/// Returns the variables that are arguments of a script or a function.
-fn arguments(variables: &VariableTable) -> BTreeMap<&str, &str> {
-    let is_position = |name: &str| name.bytes().all(|it| it.is_ascii_digit()) && name != "0";
-    let numbered = variables.numbered().filter(|(name, _)| is_position(name));
-    numbered.chain(variables.get("@").map(|it| ("@", it))).collect()
-}
-
-/// Replaces all such variables.
-fn set_arguments(variables: &mut VariableTable, new: &BTreeMap<&str, &str>) {
-    let stale = arguments(variables).into_keys().filter(|it| !new.contains_key(it));
-    for name in stale.map(str::to_owned).collect::<Vec<_>>() {
-        variables.remove(&name);
+/// Returns `$1`, `$2`, … and `$@` for the arguments of a function.
+fn argument_variables(arguments: &[String]) -> VariableTable {
+    let mut variables = VariableTable::default();
+    for (argument, number) in arguments.iter().zip(1_usize..) {
+        variables.insert(&number.to_string(), argument);
     }
-    for (name, value) in new {
-        variables.insert(name, value);
-    }
+    variables.insert("@", &arguments.join(" "));
+    variables
 }
 
 /// Merges equivalent states, and drops those beyond the limit.

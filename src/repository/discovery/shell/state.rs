@@ -9,7 +9,7 @@ use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::shell::output::{ProgramOutput, ScriptPath, list_size};
+use crate::repository::discovery::shell::output::{ScriptPath, StandardStream, list_size};
 use crate::repository::discovery::shell::table::{VariableNameSet, VariableTable};
 use crate::repository::discovery::shell::trail::RunState;
 
@@ -51,8 +51,8 @@ pub(in crate::repository::discovery) struct ShellState {
     pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
     /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
-    pub(super) input: CopyOnWrite<ProgramOutput>,
-    pub(super) output: ProgramOutput,
+    pub(super) input: StandardStream,
+    pub(super) output: StandardStream,
     pub(super) flow: ShellFlow,
     pub(in crate::repository::discovery) trail: CopyOnWrite<RunState>,
 }
@@ -275,7 +275,7 @@ impl ShellState {
 
     /// Returns all variables that have a [`Self::known_value`].
     pub(in crate::repository::discovery) fn known_values(&self) -> BTreeMap<String, String> {
-        let exported = self.literals.iter().filter(|(name, _)| self.given.contains(name));
+        let exported = self.literals.unordered().filter(|(name, _)| self.given.contains(name));
         exported.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
@@ -303,11 +303,7 @@ impl ShellState {
         if self.env_files == other.env_files {
             self.from_files.intersect(&other.from_files);
         }
-        if self.literals != other.literals {
-            self.literals.retain(|name, value| {
-                other.literals.get(name) == Some(value) || self.from_files.get(name).is_some()
-            });
-        }
+        self.literals.intersect_except(&other.literals, |name| self.from_files.get(name).is_some());
         if self.trail != other.trail {
             self.trail.intersect(&other.trail);
         }
@@ -375,7 +371,7 @@ impl ShellState {
         }
 
         for (name, value) in
-            self.variables.iter().filter(|(_, value)| !placeholder::is_known(value))
+            self.variables.unordered().filter(|(_, value)| !placeholder::is_known(value))
         {
             state.variables.insert(name, &placeholder::bind(value, values));
         }

@@ -1,28 +1,53 @@
 //! The variables of a state. A script copies and compares its states at every command, so both are cheap.
 
-use std::collections::BTreeMap;
 use std::hash::BuildHasher;
 use std::rc::Rc;
 
-use rustc_hash::FxBuildHasher;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 /// The memory that an entry of a collection takes in addition to its text, in bytes.
 pub(super) const ENTRY: usize = 48;
 
 /// Values by name, shared between states until one of them makes a change.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::repository::discovery) struct VariableTable(Rc<Content>);
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Content {
-    entries: BTreeMap<Rc<str>, Rc<str>>,
+    /// This field is first, because it decides most comparisons.
     totals: Totals,
+    /// Copies of a table share these too, so an assignment copies only the shard of its variable.
+    shards: [Shard; SHARDS],
+}
+
+/// Some of the entries of a table, or `None` instead of an empty map.
+type Shard = Option<Rc<FxHashMap<Rc<str>, Rc<str>>>>;
+
+const SHARDS: usize = 12;
+
+/// The shard that has `$1`, `$2`, … and `$@`, and nothing else. A function call replaces it as a whole.
+const ARGUMENTS: usize = 0;
+
+/// Returns the index of the shard in which a variable belongs.
+fn shard_of(name: &str) -> usize {
+    let is_position = !matches!(name, "" | "0") && name.bytes().all(|it| it.is_ascii_digit());
+    if is_position || name == "@" {
+        return ARGUMENTS;
+    }
+    let last_byte = name.bytes().next_back().map_or(0, usize::from);
+    1 + (name.len() + last_byte) % (SHARDS - 1)
+}
+
+/// Returns the names and values in a shard, in no order.
+fn entries(shard: &Shard) -> impl Iterator<Item = (&Rc<str>, &Rc<str>)> {
+    shard.iter().flat_map(|it| it.iter())
 }
 
 /// Sums over all entries. Tables with different totals are different.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Totals {
     hash: u64,
+    entries: usize,
     name_bytes: usize,
     value_bytes: usize,
 }
@@ -30,34 +55,30 @@ struct Totals {
 impl Totals {
     fn add(&mut self, name: &str, value: &str) {
         self.hash ^= FxBuildHasher.hash_one((name, value));
+        self.entries += 1;
         self.name_bytes += name.len();
         self.value_bytes += value.len();
     }
 
     fn subtract(&mut self, name: &str, value: &str) {
         self.hash ^= FxBuildHasher.hash_one((name, value));
+        self.entries -= 1;
         self.name_bytes -= name.len();
         self.value_bytes -= value.len();
     }
 }
 
-impl PartialEq for VariableTable {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-            || self.0.totals == other.0.totals && self.0.entries == other.0.entries
-    }
-}
-
 impl VariableTable {
     pub(in crate::repository::discovery) fn get(&self, name: &str) -> Option<&str> {
-        self.0.entries.get(name).map(|it| &**it)
+        self.0.shards[shard_of(name)].as_ref()?.get(name).map(|it| &**it)
     }
 
     pub(in crate::repository::discovery) fn insert(&mut self, name: &str, value: &str) {
         if self.get(name) == Some(value) {
             return;
         }
-        let Content { entries, totals } = Rc::make_mut(&mut self.0);
+        let Content { totals, shards } = Rc::make_mut(&mut self.0);
+        let entries = Rc::make_mut(shards[shard_of(name)].get_or_insert_default());
         totals.add(name, value);
         if let Some(old) = entries.get_mut(name) {
             totals.subtract(name, old);
@@ -71,15 +92,23 @@ impl VariableTable {
         if self.get(name).is_none() {
             return;
         }
-        let Content { entries, totals } = Rc::make_mut(&mut self.0);
-        if let Some(old) = entries.remove(name) {
+        let Content { totals, shards } = Rc::make_mut(&mut self.0);
+        let shard = &mut shards[shard_of(name)];
+        if let Some(old) = shard.as_mut().and_then(|it| Rc::make_mut(it).remove(name)) {
             totals.subtract(name, &old);
         }
+        shard.take_if(|it| it.is_empty());
     }
 
     /// Keeps the entries for whose name and value `keep` returns true.
     pub(super) fn retain(&mut self, keep: impl Fn(&str, &str) -> bool) {
-        let dropped = self.0.entries.iter().filter(|(name, value)| !keep(name, value));
+        for shard in 0..SHARDS {
+            self.retain_in(shard, &keep);
+        }
+    }
+
+    fn retain_in(&mut self, shard: usize, keep: &dyn Fn(&str, &str) -> bool) {
+        let dropped = entries(&self.0.shards[shard]).filter(|(name, value)| !keep(name, value));
         for name in dropped.map(|(name, _)| Rc::clone(name)).collect::<Vec<_>>() {
             self.remove(&name);
         }
@@ -87,24 +116,49 @@ impl VariableTable {
 
     /// Keeps the entries that another table has too.
     pub(super) fn intersect(&mut self, other: &Self) {
-        if self != other {
-            self.retain(|name, value| other.get(name) == Some(value));
+        self.intersect_except(other, |_| false);
+    }
+
+    /// Like [`Self::intersect`], but also keeps each variable whose name `is_exempt`.
+    pub(super) fn intersect_except(&mut self, other: &Self, is_exempt: impl Fn(&str) -> bool) {
+        if self == other {
+            return;
         }
+        for shard in 0..SHARDS {
+            if self.0.shards[shard] != other.0.shards[shard] {
+                self.retain_in(shard, &|name, value| {
+                    other.get(name) == Some(value) || is_exempt(name)
+                });
+            }
+        }
+    }
+
+    /// Replaces `$1`, `$2`, … and `$@` with those of another table.
+    pub(super) fn copy_arguments_from(&mut self, other: &Self) {
+        let arguments = &other.0.shards[ARGUMENTS];
+        if self.0.shards[ARGUMENTS] == *arguments {
+            return;
+        }
+        let Content { totals, shards } = Rc::make_mut(&mut self.0);
+        entries(&shards[ARGUMENTS]).for_each(|(name, value)| totals.subtract(name, value));
+        entries(arguments).for_each(|(name, value)| totals.add(name, value));
+        shards[ARGUMENTS].clone_from(arguments);
     }
 
     /// Returns the entries, sorted by name.
     pub(super) fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.0.entries.iter().map(|(name, value)| (&**name, &**value))
+        let mut sorted: Vec<_> = self.unordered().collect();
+        sorted.sort_unstable_by_key(|(name, _)| *name);
+        sorted.into_iter()
     }
 
-    /// Returns the entries whose names start with a digit.
-    pub(super) fn numbered(&self) -> impl Iterator<Item = (&str, &str)> {
-        // `:` follows `9` in ASCII.
-        self.iter().skip_while(|(name, _)| *name < "0").take_while(|(name, _)| *name < ":")
+    /// Like [`Self::iter`], without the cost of sorting.
+    pub(super) fn unordered(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.shards.iter().flat_map(entries).map(|(name, value)| (&**name, &**value))
     }
 
     pub(super) fn len(&self) -> usize {
-        self.0.entries.len()
+        self.0.totals.entries
     }
 
     /// Returns a number that changes when the table is copied.
@@ -173,6 +227,21 @@ mod tests {
         let plain = table(&[("A", "1"), ("B", "2")]);
         assert_eq!((&changed, changed.size()), (&plain, plain.size()));
         assert_ne!(plain, table(&[("A", "2"), ("B", "1")]));
+    }
+
+    #[test]
+    fn copying_arguments_leaves_the_other_variables() {
+        let mut caller =
+            table(&[("0", "run.sh"), ("1", "a"), ("2", "b"), ("@", "a b"), ("A", "1")]);
+        caller.copy_arguments_from(&table(&[
+            ("0", "other.sh"),
+            ("1", "c"),
+            ("@", "c"),
+            ("B", "2"),
+        ]));
+        let expected = [("0", "run.sh"), ("1", "c"), ("@", "c"), ("A", "1")];
+        assert_eq!(caller, table(&expected));
+        assert!(caller.iter().eq(expected));
     }
 
     #[test]
