@@ -1,4 +1,4 @@
-//! What the programs of a script print, as far as that is known.
+//! The output of the programs in a script, and the streams that carry it between commands.
 
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
