@@ -22,7 +22,7 @@ use crate::repository::disk::{
 const MAX_LINKS: usize = 40;
 
 /// The size in bytes of the largest file that is kept after it was read, and that of all kept files.
-const MAX_KEPT: usize = 1 << 18;
+const MAX_KEPT: usize = 1 << 20;
 const MAX_KEPT_IN_TOTAL: usize = 64 << 20;
 
 /// The number of files from which asking Git about them is faster than reading them.
@@ -57,8 +57,8 @@ pub struct Revision {
     folded_paths: OnceLock<FxHashMap<String, String>>,
     /// The submodules that are checked out, by their paths from the root.
     submodules: OnceLock<BTreeMap<String, Revision>>,
-    /// The content of files that were read and are the same in `later`, by their paths from the root.
-    unchanged: Mutex<FxHashMap<String, Vec<u8>>>,
+    /// The files that were read and are the same in `later`, by their paths from the root.
+    unchanged: Mutex<FxHashMap<String, UnchangedFile>>,
     /// The stored content of the other files that were read, and what a checkout does to it.
     changed: Mutex<FxHashMap<String, (Vec<u8>, CheckoutConversion)>>,
     /// The size of the content in `unchanged` and `changed`.
@@ -71,6 +71,13 @@ pub struct Revision {
     differences: Mutex<FxHashMap<String, Arc<TreeChanges>>>,
     /// The absolute paths of the untracked files that count as they are today, like ignored ones.
     unversioned: BTreeSet<PathBuf>,
+}
+
+/// A file that has the same content in a revision and in the later tree.
+struct UnchangedFile {
+    size: u64,
+    /// `None` if there was no room to keep it.
+    content: Option<Vec<u8>>,
 }
 
 /// A later commit, and the changes that lead to it. A search of the history reads a few files from many commits, so it
@@ -550,7 +557,9 @@ impl Revision {
 
     /// Whether a file is the same in the later tree, as far as that is known without reading it.
     fn is_known_unchanged(&self, path: &str) -> bool {
-        self.shares_blob(path) || locked(&self.unchanged).contains_key(path)
+        let is_kept = |file: &UnchangedFile| file.content.is_some();
+        self.shares_blob(path)
+            || locked(&self.newest_with(path).unchanged).get(path).is_some_and(is_kept)
     }
 
     /// Returns the size in bytes of a file that was too large to read. `path` is relative to the root.
@@ -564,19 +573,33 @@ impl Revision {
             && self.kept_bytes.fetch_add(content.len(), Ordering::Relaxed) < MAX_KEPT_IN_TOTAL
     }
 
-    /// Returns the content of an unchanged file, if it was read for this commit or a later one with the same file.
-    fn kept_content(&self, path: &str) -> Option<Vec<u8>> {
-        let own = locked(&self.unchanged).get(path).cloned();
-        own.or_else(|| {
-            let later = &self.descendant.as_ref()?.tree;
-            if later.entry(path) == self.entry(path) { later.kept_content(path) } else { None }
-        })
+    /// Returns the newest open commit that has the same version of a file. It keeps the file for all of them.
+    fn newest_with(&self, path: &str) -> &Self {
+        match &self.descendant {
+            Some(Descendant { tree, .. }) if tree.entry(path) == self.entry(path) => {
+                tree.newest_with(path)
+            }
+            _ => self,
+        }
+    }
+
+    /// Returns the size in bytes of the result of [`Self::check_out`].
+    fn size_in_checkout(&self, path: &str) -> io::Result<u64> {
+        if let Some(known) = locked(&self.newest_with(path).unchanged).get(path) {
+            return Ok(known.size);
+        }
+        match self.check_out(path) {
+            Ok(content) => Ok(content.len() as u64),
+            Err(error) => self.excessive_size(path).ok_or(error),
+        }
     }
 
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        if let Some(content) = self.kept_content(path) {
+        let newest = self.newest_with(path);
+        if let Some(content) = locked(&newest.unchanged).get(path).and_then(|it| it.content.clone())
+        {
             return Ok(content);
         }
         let today = self.later.read(&self.root.join(path));
@@ -588,9 +611,9 @@ impl Revision {
         if let (Some(entry), Ok(content)) = (self.entry(path), &today)
             && has_hash(content, &entry.hash)
         {
-            if self.can_keep(content) {
-                locked(&self.unchanged).insert(path.to_owned(), content.clone());
-            }
+            let size = content.len() as u64;
+            let content = newest.can_keep(content).then(|| content.clone());
+            locked(&newest.unchanged).insert(path.to_owned(), UnchangedFile { size, content });
             return today;
         }
         if today.is_err() && git::is_withheld(&self.root.join(path)) {
@@ -744,10 +767,7 @@ impl Files for Revision {
         }
 
         match self.origin(path)? {
-            Origin::Commit(name) => match self.check_out(&name) {
-                Ok(content) => Ok(content.len() as u64),
-                Err(error) => self.excessive_size(&name).ok_or(error),
-            },
+            Origin::Commit(name) => self.size_in_checkout(&name),
             Origin::Directory(path) => Disk.size(&path),
             Origin::Disk(path) => self.later.size(&path),
             Origin::Submodule(submodule, path) => submodule.size(&path),
