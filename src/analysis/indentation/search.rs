@@ -1,7 +1,10 @@
 //! Searches for the shift of lines that corrects the structure of a stack file.
 
 use std::iter::successors;
+use std::sync::{Arc, Mutex, PoisonError};
 
+use rustc_hash::FxHashMap;
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::keys::{NEWEST, known};
 use swarm_plan_core::yaml::{self, Document};
@@ -15,6 +18,9 @@ const MAX_SIZE: usize = 128 << 10;
 
 /// The most shifts that are tried for one problem. Each needs the file to be parsed again.
 const MAX_TRIALS: usize = 60;
+
+/// The results of [`SuspectFile::faults_after`] for one file.
+type Trials = FxHashMap<Shift, Option<StructureFaults>>;
 
 /// A stack file that might have wrong indentation.
 pub(super) struct SuspectFile<'a> {
@@ -61,27 +67,45 @@ impl<'a> SuspectFile<'a> {
     /// Returns the shift near the row `at` that leaves the fewest faults, if there is one that helps.
     pub(super) fn correct(&self, at: usize) -> Option<Reindentation> {
         let shifts = Shift::near(&self.rows, at, &self.alignment);
-        let mut best: Option<Reindentation> = None;
+        let trials = self.trials();
+        let mut trials = trials.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut best: Option<(Shift, StructureFaults)> = None;
 
         for shift in shifts.into_iter().filter(|it| self.is_plausible(*it)).take(MAX_TRIALS) {
-            let text = shift.moved_text(&self.lines, &self.rows);
-            let document = yaml::parse(self.source, &text);
-            if !document.errors.is_empty() {
+            let Some(faults) = trials.entry(shift).or_insert_with(|| self.faults_after(shift))
+            else {
                 // The rows line up, so the file probably has a mistake of another kind.
                 break;
-            }
+            };
 
-            let faults = StructureFaults::of(&document, &text, self.names);
             let count = faults.count();
-            let is_best = best.as_ref().is_none_or(|it| count < it.faults.count());
-            if is_best && self.is_improved(&faults, at) {
-                best = Some(Reindentation { shift, document, faults });
+            let is_best = best.as_ref().is_none_or(|(_, least)| count < least.count());
+            if is_best && self.is_improved(faults, at) {
+                best = Some((shift, faults.clone()));
                 if count == 0 {
                     break;
                 }
             }
         }
-        best
+
+        let (shift, faults) = best?;
+        let document = yaml::parse(self.source, &shift.moved_text(&self.lines, &self.rows));
+        Some(Reindentation { shift, document, faults })
+    }
+
+    /// Returns the shifts that were already tried. Each deploy of the file, in each revision, tries the same ones.
+    fn trials(&self) -> Arc<Mutex<Trials>> {
+        static BY_FILE: Memo<Arc<Mutex<Trials>>> = Memo::new();
+
+        let names = self.names.iter().flat_map(|it| [it.section.as_str(), it.name]);
+        BY_FILE.of_list(names.chain([self.text]), Arc::default)
+    }
+
+    /// Returns the faults that a shift leaves, or `None` if the result is not valid YAML.
+    fn faults_after(&self, shift: Shift) -> Option<StructureFaults> {
+        let text = shift.moved_text(&self.lines, &self.rows);
+        let document = yaml::parse(self.source, &text);
+        document.errors.is_empty().then(|| StructureFaults::of(&document, &text, self.names))
     }
 
     /// Whether the file is better with these faults, given that its problem is at the row `at`.

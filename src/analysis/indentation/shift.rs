@@ -13,7 +13,7 @@ use crate::models::words::{code, listed};
 const MAX_ENDS: usize = 40;
 
 /// Moves the rows `first` to `last` by the same distance, so that the first is indented by `width` spaces.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct Shift {
     pub first: usize,
     pub last: usize,
