@@ -185,21 +185,25 @@ fn member(inputs: &DeployInputs, mut sources: Sources, stack: Stack) -> SwarmMem
     SwarmMember::of(&prepared, &sources)
 }
 
-/// Loads a stack with its node inventory, as a simulation or check needs it.
+/// Reads a stack with its node inventory, as a simulation or check needs it.
 ///
 /// Returns `None` if a file cannot be read, if the inventory is a pipe, or if loading would look up images.
-fn preload_with_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<LoadedStack> {
+fn read_with_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInputs> {
     if !deploy.can_load_ahead() {
         return None;
     }
-    LoadedStack::read(deploy.clone(), workspace)
+    deploy
+        .clone()
+        .read_from(workspace)
         .inspect_err(|error| error.log("retrying a stack without its nodes"))
         .ok()
 }
 
-/// Loads enough of a stack for its footprint, even if its inventory is unreadable. Logs why if that fails.
-fn load_without_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<LoadedStack> {
-    LoadedStack::read(deploy.without_nodes(), workspace)
+/// Reads enough of a stack for its footprint, even if its inventory is unreadable. Logs why if that fails.
+fn read_without_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInputs> {
+    deploy
+        .without_nodes()
+        .read_from(workspace)
         .inspect_err(|error| error.log("a stack is unknown to its neighbors"))
         .ok()
 }
@@ -228,14 +232,15 @@ impl Footprint {
 
         let with_nodes = match purpose {
             LoadPurpose::FootprintOnly => None,
-            LoadPurpose::Simulation | LoadPurpose::Check => preload_with_nodes(deploy, workspace),
+            LoadPurpose::Simulation | LoadPurpose::Check => read_with_nodes(deploy, workspace),
         };
         let has_nodes = with_nodes.is_some();
-        let Some(loaded) = with_nodes.or_else(|| load_without_nodes(deploy, workspace)) else {
+        let Some(inputs) = with_nodes.or_else(|| read_without_nodes(deploy, workspace)) else {
             return Default::default();
         };
 
-        let LoadedStack { inputs, stack, .. } = &loaded;
+        let parsed = workspace.memory.load_shared(&inputs);
+        let (_, stack) = &*parsed;
         // An editor has absolute paths, which are too long for a message.
         let shown_file = match last_file.file_name() {
             Some(name) if inputs.in_editor => name,
@@ -252,10 +257,14 @@ impl Footprint {
         let is_small = inputs.size() < MAX_KEPT_BYTES;
         match purpose {
             LoadPurpose::Simulation if has_nodes => {
-                let member = member(&loaded.inputs, loaded.sources, loaded.stack);
+                let (sources, stack) = Arc::unwrap_or_clone(parsed);
+                let member = member(&inputs, sources, stack);
                 (Self { member: Some(Arc::new(member)), ..footprint }, None)
             }
-            LoadPurpose::Check if has_nodes && is_small => (footprint, Some(loaded)),
+            LoadPurpose::Check if has_nodes && is_small => {
+                let (sources, stack) = Arc::unwrap_or_clone(parsed);
+                (footprint, Some(LoadedStack { inputs, sources, stack }))
+            }
             _ => (footprint, None),
         }
     }

@@ -46,8 +46,7 @@ fn key_of(deploy: &StackDeploy) -> StackKey {
 /// A whole stack, with the deploy and the sources that it was loaded from.
 struct WholeStack {
     deploy: StackDeploy,
-    sources: Sources,
-    stack: Stack,
+    parsed: Arc<(Sources, Stack)>,
 }
 
 type Shared<K, T> = Mutex<FxHashMap<K, Arc<T>>>;
@@ -94,11 +93,16 @@ impl ParseCache {
     /// Parses the stack of `inputs`, or returns a copy from the cache. Also returns the sources of `inputs`, followed
     /// by the env files of the services.
     pub(crate) fn load(&self, inputs: &DeployInputs) -> (Sources, Stack) {
+        Arc::unwrap_or_clone(self.load_shared(inputs))
+    }
+
+    /// Like [`Self::load`], without making a copy.
+    pub(crate) fn load_shared(&self, inputs: &DeployInputs) -> Arc<(Sources, Stack)> {
         let parse = || {
             let mut sources = inputs.sources.clone();
             let interpolate = true;
             let stack = analysis::load(&mut sources, &inputs.request(), interpolate);
-            (sources, stack)
+            Arc::new((sources, stack))
         };
 
         let deploy = &inputs.deploy;
@@ -117,9 +121,10 @@ impl ParseCache {
         // The same files can give another stack with other variables, settings or another Docker release.
         if let Some(cached) = cached
             && cached.deploy.has_same_load_inputs(deploy)
-            && cached.stack.release == inputs.environment.release()
+            && let (_, stack) = &*cached.parsed
+            && stack.release == inputs.environment.release()
         {
-            return (cached.sources.clone(), cached.stack.clone());
+            return Arc::clone(&cached.parsed);
         }
 
         let bytes_before = self.loaded_bytes.fetch_add(inputs.size(), Ordering::Relaxed);
@@ -127,10 +132,10 @@ impl ParseCache {
             return parse();
         }
 
-        let (sources, stack) = parse();
-        let entry = Arc::new(WholeStack { deploy: deploy.clone(), sources, stack });
-        lock_cache().insert(key, Arc::clone(&entry));
-        (entry.sources.clone(), entry.stack.clone())
+        let parsed = parse();
+        let entry = WholeStack { deploy: deploy.clone(), parsed: Arc::clone(&parsed) };
+        lock_cache().insert(key, Arc::new(entry));
+        parsed
     }
 
     /// Returns the result of `parse` for the text of an inventory.

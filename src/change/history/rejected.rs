@@ -199,8 +199,8 @@ impl OldState {
         };
         let Some(old_files) = old.files() else { return false };
 
-        let (_, stack) = workspace.memory.load(new);
-        new.object_names(&stack).iter().any(|(file, name)| {
+        let (_, stack) = &*workspace.memory.load_shared(new);
+        new.object_names(stack).iter().any(|(file, name)| {
             old.object_names.get(file).is_some_and(|it| it != name)
                 && !read::differs(old_files, new.tree(), file)
         })

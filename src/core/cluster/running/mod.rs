@@ -26,6 +26,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 use crate::cluster::snapshot::Snapshot;
+use crate::memo::Memo;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
 use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
@@ -151,8 +152,11 @@ pub enum Content {
 impl Content {
     /// Hashes the data that a deploy sends.
     pub fn of(data: &Data) -> Self {
+        /// Most configs are the same in all versions of a stack.
+        static HASHES: Memo<String> = Memo::of_files();
+
         match data.bytes() {
-            Some(bytes) => Self::Hash(sha256(&bytes), Some(bytes.len())),
+            Some(bytes) => Self::Hash(HASHES.of(&bytes, || sha256(&bytes)), Some(bytes.len())),
             None => Self::Unknown,
         }
     }

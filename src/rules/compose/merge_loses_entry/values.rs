@@ -12,7 +12,9 @@ use crate::rules::framework::rule::Findings;
 const DEPTH: usize = 16;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    if stack.files.len() < 2 {
+    // Printing the merged stack is slow, and few files have such a value.
+    let mut overrides = stack.files.iter().skip(1).flat_map(|it| entries(it.tree(), &["services"]));
+    if !overrides.any(|service| has_zero(&service.node)) {
         return;
     }
 
@@ -24,6 +26,14 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 compare(ours, left, DEPTH, found);
             }
         }
+    }
+}
+
+/// Whether a value, or one in its nested mappings, is one that Docker reads as missing.
+fn has_zero(node: &Node) -> bool {
+    match node.as_map() {
+        Some(map) => map.entries.iter().any(|it| has_zero(&it.node)),
+        None => is_zero(node),
     }
 }
 
