@@ -84,15 +84,21 @@ pub(super) fn paths(text: &str) -> Vec<String> {
         text.replace('"', "")
     };
 
-    let words =
-        plain.split(|it: char| !it.is_alphanumeric() && !"_./*-".contains(it)).map(|word| {
-            // `${FILE:-live.env}`, `$DIR/live.env` and `../live.env` all give `live.env`.
-            ["-", "*/", "./", "../"].iter().fold(word, |rest, it| rest.trim_start_matches(it))
-        });
-    words
+    let is_in_path = |it: char| it.is_alphanumeric() || matches!(it, '_' | '.' | '/' | '*' | '-');
+    plain
+        .split(|it| !is_in_path(it))
+        .map(without_path_prefix)
         .filter(|it| (2..200).contains(&it.len()) && !it.contains("**"))
         .map(str::to_owned)
         .collect()
+}
+
+/// Returns `live.env` for what remains of `${FILE:-live.env}`, `$DIR/live.env` and `../live.env`.
+fn without_path_prefix(word: &str) -> &str {
+    if !word.starts_with(['-', '*', '.']) {
+        return word;
+    }
+    ["-", "*/", "./", "../"].iter().fold(word, |rest, it| rest.trim_start_matches(it))
 }
 
 /// Whether a name, such as `TAG` or `image_tag`, probably means the same variable in every file. A plain word such as

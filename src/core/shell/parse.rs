@@ -80,16 +80,12 @@ impl ShellParser<'_> {
     pub(super) fn skip_spaces(&mut self) {
         loop {
             let rest = self.rest();
-            let cut = if rest.starts_with("\\\n") {
-                2
-            } else if rest.starts_with("\\\r\n") {
-                3
-            } else if rest.starts_with([' ', '\t', '\r']) {
-                1
-            } else if rest.starts_with('#') {
-                rest.find('\n').unwrap_or(rest.len())
-            } else {
-                return;
+            let cut = match rest.as_bytes() {
+                [b' ' | b'\t' | b'\r', ..] => 1,
+                [b'\\', b'\n', ..] => 2,
+                [b'\\', b'\r', b'\n', ..] => 3,
+                [b'#', ..] => rest.find('\n').unwrap_or(rest.len()),
+                _ => return,
             };
             self.at += cut;
         }
@@ -155,7 +151,9 @@ impl ShellParser<'_> {
 
     pub(super) fn is_at_keyword(&self, word: &str) -> bool {
         let rest = self.rest();
-        rest.starts_with(word)
+        // The first byte decides nearly all of these many comparisons.
+        rest.as_bytes().first() == word.as_bytes().first()
+            && rest.starts_with(word)
             && rest[word.len()..]
                 .chars()
                 .next()
@@ -374,6 +372,10 @@ impl ShellParser<'_> {
     /// Parses a redirection. Irrelevant ones, such as `2>&1`, become [`Redirect::Other`].
     fn redirect(&mut self) -> Option<Redirect> {
         let rest = self.rest();
+        if !matches!(rest.as_bytes(), [b'<' | b'>' | b'&' | b'0'..=b'9', ..]) {
+            return None;
+        }
+
         // The sign can follow a file descriptor, as in `2>`, or the `&` of `&>`.
         let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
         let prefix_length = if rest.starts_with("&>") { 1 } else { digits };
@@ -440,7 +442,8 @@ impl ShellParser<'_> {
 
         let word = &self.text[start..self.at];
         // The `)` after a pattern of `case` seems to end a substitution.
-        self.is_lost |= word.split_once("$(").is_some_and(|(_, inner)| inner.contains("case "));
+        self.is_lost |= word.contains(' ')
+            && word.split_once("$(").is_some_and(|(_, inner)| inner.contains("case "));
         if self.rest().is_empty() && quote::word(&format!("{word}\n ")) > word.len() + 1 {
             self.refuse(start);
         }

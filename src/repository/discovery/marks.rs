@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use memchr::memmem;
 use regex::Regex;
+use swarm_plan_core::memo::Memo;
 
 use crate::models::words::typos;
 use crate::repository::discovery::locate::TEMPLATES;
@@ -36,6 +37,13 @@ const MAX_MARKS: usize = 200;
 ///
 /// A program that is not understood may replace everything that is spelled like a mark.
 pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
+    /// Each deploy of a file asks again, in each revision.
+    static REPLACED: Memo<BTreeSet<String>> = Memo::new();
+
+    REPLACED.of_list(words.iter().map(String::as_str).chain([text]), || find_replaced(words, text))
+}
+
+fn find_replaced(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
     match ProgramAction::of(program) {
         ProgramAction::Renders => return rendered_keys(arguments, text),

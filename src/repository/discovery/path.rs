@@ -24,7 +24,7 @@ pub(crate) fn name(path: &str) -> &str {
 
 fn last_slash(path: &str) -> Option<usize> {
     // Names are too short for `memrchr` to pay off.
-    path.bytes().rposition(|it| it == b'/')
+    path.as_bytes().iter().rposition(|it| *it == b'/')
 }
 
 /// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.
@@ -34,18 +34,18 @@ pub(crate) fn join(folder: &str, path: &str) -> String {
     let is_absolute = if start.is_empty() { path } else { start };
     let is_absolute = is_absolute.starts_with('/') && !is_absolute.starts_with(ROOT);
 
-    let mut parts: Vec<&str> = Vec::new();
+    let mut joined = String::with_capacity(start.len() + path.len() + 1);
     for part in start.split('/').chain(path.split('/')) {
         match part {
             "" | "." => {}
-            ".." if parts.last().is_some_and(|it| *it != "..") => {
-                parts.pop();
+            ".." if !matches!(name(&joined), "" | "..") => {
+                joined.truncate(last_slash(&joined).unwrap_or(0))
             }
-            _ => parts.push(part),
+            _ if joined.is_empty() => joined.push_str(part),
+            _ => joined.extend(["/", part]),
         }
     }
 
-    let joined = parts.join("/");
     if is_absolute { format!("/{joined}") } else { joined }
 }
 

@@ -67,7 +67,7 @@ fn first_placeholder(text: &str) -> Option<usize> {
     /// The first byte of all our private-use characters in UTF-8. Searching for it saves decoding the text.
     const LEADING_BYTE: u8 = 0xf3;
 
-    let start = text.bytes().position(|it| it == LEADING_BYTE)?;
+    let start = text.as_bytes().iter().position(|it| *it == LEADING_BYTE)?;
     Some(start + text[start..].find([VARIABLE, CONTENT, STREAM])?)
 }
 

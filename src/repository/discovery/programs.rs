@@ -160,7 +160,7 @@ fn find(name: &str) -> Option<&'static Row> {
     static BY_NAME: LazyLock<FxHashMap<&str, &Row>> = LazyLock::new(|| {
         PROGRAMS.iter().flat_map(|row| row.names.split(' ').map(move |name| (name, row))).collect()
     });
-    if name.bytes().any(|it| it.is_ascii_uppercase()) {
+    if name.as_bytes().iter().any(u8::is_ascii_uppercase) {
         return find(&name.to_ascii_lowercase());
     }
 
@@ -199,7 +199,8 @@ pub(super) fn renderers() -> impl Iterator<Item = &'static str> {
 
 /// Whether a text has the name of one of the [`renderers`].
 pub(super) fn mentions_renderer(text: &str) -> bool {
-    renderers().any(|it| text.contains(it))
+    static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| renderers().collect());
+    NAMES.iter().any(|it| text.contains(it))
 }
 
 /// Whether a program is known only to read, copy or check the files among its arguments.

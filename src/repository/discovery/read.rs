@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
-use std::thread;
 
 use memchr::memmem;
 use rustc_hash::FxHashMap;
+use swarm_plan_core::parallel::in_parallel;
 
 use crate::deploy_tools::{DOKPLOY_NETWORK, Tool};
 use crate::repository::discovery::builds::mentions_build;
@@ -21,8 +21,6 @@ use crate::repository::discovery::stack_file::{StackFile, resembles_stack};
 use crate::repository::discovery::tree::Tree;
 use crate::repository::discovery::{debug_log, path};
 use crate::repository::disk::discover;
-
-const THREADS: usize = 4;
 
 /// The number of files that make a thread worth starting.
 const MIN_FILES_PER_THREAD: usize = 200;
@@ -85,16 +83,8 @@ fn classify_all(tree: &Tree, files: &[(&String, ScriptFormat)]) -> Vec<(String, 
             .collect()
     };
 
-    let size = files.len().div_ceil(THREADS).max(MIN_FILES_PER_THREAD);
-    if files.len() <= size {
-        return classify_part(files);
-    }
-
-    thread::scope(|scope| {
-        let threads: Vec<_> =
-            files.chunks(size).map(|part| scope.spawn(move || classify_part(part))).collect();
-        threads.into_iter().filter_map(|it| it.join().ok()).flatten().collect()
-    })
+    let parts = files.chunks(MIN_FILES_PER_THREAD).collect();
+    in_parallel(parts, classify_part).into_iter().flatten().collect()
 }
 
 /// Returns a file of no known kind as skipped, if it is the template of a stack.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use indexmap::IndexSet;
-use rustc_hash::{FxBuildHasher, FxHashMap};
+use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 use swarm_plan_core::shell::deploy::CommandRefusal;
 use swarm_plan_core::stack::Object;
 
@@ -35,6 +35,8 @@ pub(super) struct ScriptFacts {
     pub(super) deploys: Vec<DeployCommand>,
     /// The files that scripts generate, with their sources.
     pub(super) made: Vec<GeneratedFile>,
+    /// The names of the sources in `made`, for the script that is being read.
+    pub(super) source_names: FxHashSet<String>,
     /// The files that each script reads. It is set once all scripts have been followed.
     pub(super) reads: Arc<ScriptReads>,
     /// The run that is being read. See [`crate::repository::discovery::DeployRoute::run`].
@@ -171,7 +173,8 @@ impl RunMoment {
 impl ScriptSource {
     /// Creates the place for a whole file.
     pub(super) fn whole(path: &str, text: &str) -> Self {
-        let lines = (1..=text.split('\n').count()).collect();
+        let line_breaks = memchr::memchr_iter(b'\n', text.as_bytes()).count();
+        let lines = (1..=line_breaks + 1).collect();
         Self { path: path.to_owned(), is_document: false, text: text.to_owned(), lines }
     }
 
@@ -440,6 +443,7 @@ impl ScriptFacts {
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             self.handed_on.push(from);
         } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {
+            self.source_names.extend(from.sources.iter().map(|it| path::name(&it.path).to_owned()));
             self.made.push(GeneratedFile { by: place.path.clone(), file, from, moment: None });
         }
     }

@@ -1,6 +1,7 @@
 //! Matches the paths in scripts, which can contain globs and unknown parts, against the files of a
 //! tree.
 
+use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
@@ -388,14 +389,17 @@ impl<'t> DiscoveryFiles<'t> {
 
         let parts: Vec<&str> =
             joined.split('/').filter(|it| !it.is_empty() && *it != "..").collect();
+        // The working directories have most of their ancestors in common.
+        let ancestors: IndexSet<_> = folders.iter().flat_map(|it| path::ancestors(it)).collect();
+
         for start in 0..parts.len() {
             let tail = parts[start..].join("/");
             if !is_specific(&tail) {
                 break;
             }
 
-            for folder in folders.iter().flat_map(|it| path::ancestors(it)) {
-                let near = self.matching(&path::join(&folder, &tail), among);
+            for folder in &ancestors {
+                let near = self.matching(&path::join(folder, &tail), among);
                 if !near.is_empty() {
                     return near;
                 }

@@ -171,7 +171,7 @@ pub(super) fn record_write(
         // Ansible looks in these directories of the role or the playbook first.
         let preferred = if module == "template" { "templates" } else { "files" };
         let folders = state.folders.iter().flat_map(|it| [path::join(it, preferred), it.clone()]);
-        from.sources.push(ScriptPath { path: source, folders: folders.collect() });
+        from.sources.push(ScriptPath { path: source, folders: folders.collect::<Vec<_>>().into() });
     }
 
     if module == "template" {

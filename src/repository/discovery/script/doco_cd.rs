@@ -74,8 +74,9 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
         state.trail.host = target.map(|it| format!("doco-cd/{it}"));
-        let file =
-            |path: String| WantedFile::File(ScriptPath { path, folders: vec![String::new()] });
+        let file = |path: String| {
+            WantedFile::File(ScriptPath { path, folders: vec![String::new()].into() })
+        };
         let files = files.into_iter().map(file).collect();
         let mut method = DeployMethod::with_tool(Tool::DocoCd);
         method.flags.prune = Some(prunes);

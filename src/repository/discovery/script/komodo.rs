@@ -96,8 +96,10 @@ impl Config {
         if paths.is_empty() {
             paths.push("compose.yaml");
         }
-        let source =
-            |path: &str| ScriptPath { path: path.to_owned(), folders: vec![directory.to_owned()] };
+        let source = |path: &str| ScriptPath {
+            path: path.to_owned(),
+            folders: vec![directory.to_owned()].into(),
+        };
         paths.into_iter().map(source).collect()
     }
 

@@ -109,11 +109,9 @@ pub(super) fn starts(world: &DiscoveryFiles, text: &str) -> bool {
 
 /// Like [`starts`] for a whole file. The comments of a shell script often name other scripts, but call none.
 pub(super) fn may_call(world: &DiscoveryFiles, script: &ScriptFile) -> bool {
-    if script.kind != ScriptFormat::Shell {
-        return starts(world, &script.text);
-    }
     let mut commands = script.text.lines().filter(|it| !it.trim_start().starts_with('#'));
-    commands.any(|line| starts(world, line))
+    starts(world, &script.text)
+        && (script.kind != ScriptFormat::Shell || commands.any(|line| starts(world, line)))
 }
 
 /// Returns whether `text` can have a command that writes a stack file or a file that a stack needs.

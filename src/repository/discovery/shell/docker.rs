@@ -36,37 +36,52 @@ impl ShellInterpreter<'_, '_> {
         state: &ShellState,
         words: &[String],
     ) -> Option<Vec<ShellState>> {
-        if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
-            return Some(vec![self.deploy(state, words, at)]);
+        // Most commands have only options, paths and messages as arguments.
+        let may_be_subcommand = |word: &String| {
+            !word.starts_with('-')
+                && word.as_bytes().iter().all(|it| matches!(it, b'a'..=b'z' | b'-'))
+        };
+        if words.iter().skip(1).any(may_be_subcommand)
+            && let Some(after) = self.run_subcommand(state, words)
+        {
+            return Some(vec![after]);
         }
-        if let Some(at) = subcommand(words, &["docker"], &["deploy"]) {
-            return Some(vec![self.deploy(state, words, at)]);
-        }
-        if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
-            return Some(vec![self.stack_rm(state, words, at)]);
-        }
-        if let Some(at) = subcommand(words, &["context"], &["use"]) {
-            let mut state = state.clone();
-            state.trail.context = words.get(at).cloned();
-            return Some(vec![state]);
-        }
-        if let Some(at) = subcommand(words, &["stack"], &["config"]) {
-            return Some(vec![self.stack_config(state, words, at)]);
-        }
-        if let Some(at) = subcommand(words, &["docker"], &["login"]) {
-            let machine = DockerCall::read(state, &words[..at]).machine();
-            self.facts.logins.push(DockerLogin { machine, ..login(&words[at..], &state.input) });
-            return Some(vec![state.clone()]);
-        }
-
-        self.record_cloud_login(state, words);
-        self.record_network(state, words);
-        self.record_images(state, words);
 
         let is_standalone =
             |word: &str| matches!(path::name(word), "docker-compose" | "docker-compose.exe");
         let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
         Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
+    }
+
+    /// Interprets a subcommand such as `stack deploy`. Returns `None` if there is none, or if it is only recorded.
+    fn run_subcommand(&mut self, state: &ShellState, words: &[String]) -> Option<ShellState> {
+        if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
+            return Some(self.deploy(state, words, at));
+        }
+        if let Some(at) = subcommand(words, &["docker"], &["deploy"]) {
+            return Some(self.deploy(state, words, at));
+        }
+        if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
+            return Some(self.stack_rm(state, words, at));
+        }
+        if let Some(at) = subcommand(words, &["context"], &["use"]) {
+            let mut state = state.clone();
+            state.trail.context = words.get(at).cloned();
+            return Some(state);
+        }
+        if let Some(at) = subcommand(words, &["stack"], &["config"]) {
+            return Some(self.stack_config(state, words, at));
+        }
+        if let Some(at) = subcommand(words, &["docker"], &["login"]) {
+            let machine = DockerCall::read(state, &words[..at]).machine();
+            self.facts.logins.push(DockerLogin { machine, ..login(&words[at..], &state.input) });
+            return Some(state.clone());
+        }
+
+        self.record_cloud_login(state, words);
+        self.record_network(state, words);
+        self.record_images(state, words);
+        None
     }
 
     /// Interprets `docker stack rm`, whose arguments start at the index `at`.

@@ -276,14 +276,8 @@ impl ShellInterpreter<'_, '_> {
 
         // The script may have copied the file here, and a document or a call can assume another directory.
         let name = path::name(path);
-        let is_copy = || {
-            self.facts
-                .made
-                .iter()
-                .flat_map(|it| &it.from.sources)
-                .any(|it| path::name(&it.path) == name)
-        };
-        if self.place.is_document || self.world.is_command(name) || is_copy() {
+        let is_copy = self.facts.source_names.contains(name);
+        if self.place.is_document || self.world.is_command(name) || is_copy {
             return self.world.find(&state.folders, path, SearchAmong::Files);
         }
         self.world.find_without_namesakes(&state.folders, path)

@@ -30,6 +30,16 @@ impl Fields {
         self.is_open = true;
     }
 
+    /// Like [`Self::push`], without a copy if the text starts the field.
+    fn push_owned(&mut self, text: String) {
+        if self.current.is_empty() {
+            self.current = text;
+        } else {
+            self.current.push_str(&text);
+        }
+        self.is_open = true;
+    }
+
     /// Appends an unquoted value, splitting it into fields at whitespace.
     fn split(&mut self, value: &str) {
         // A placeholder cannot be split, so the words of its default take its place.
@@ -188,25 +198,25 @@ impl ShellInterpreter<'_, '_> {
         out: &mut Fields,
     ) -> usize {
         let mut skipped = 0;
-        let value = if let Some(inner) = piece.strip_prefix('`') {
-            self.substituted(state, inner.trim_end_matches('`'))
-        } else if piece.starts_with("$((") {
-            placeholder::unknown()
-        } else if let Some(inner) = piece.strip_prefix("$(") {
-            self.substituted(state, inner.strip_suffix(')').unwrap_or(inner))
-        } else if let Some(inner) = piece.strip_prefix("${") {
-            self.parameter(state, inner.strip_suffix('}').unwrap_or(inner))
-        } else {
-            // Special parameters such as `$1` and `$@` have one character.
-            skipped = match after.chars().next() {
-                Some(it) if it.is_ascii_digit() || "@*#?$!-".contains(it) => 1,
-                _ => name_length(after),
-            };
-            if skipped == 0 {
-                out.push("$");
-                return 0;
+        let value = match piece.as_bytes() {
+            [b'`', ..] => self.substituted(state, piece[1..].trim_end_matches('`')),
+            [b'$', b'(', b'(', ..] => placeholder::unknown(),
+            [b'$', b'(', .., b')'] => self.substituted(state, &piece[2..piece.len() - 1]),
+            [b'$', b'(', ..] => self.substituted(state, &piece[2..]),
+            [b'$', b'{', .., b'}'] => self.parameter(state, &piece[2..piece.len() - 1]),
+            [b'$', b'{', ..] => self.parameter(state, &piece[2..]),
+            _ => {
+                // Special parameters such as `$1` and `$@` have one character.
+                skipped = match after.chars().next() {
+                    Some(it) if it.is_ascii_digit() || "@*#?$!-".contains(it) => 1,
+                    _ => name_length(after),
+                };
+                if skipped == 0 {
+                    out.push("$");
+                    return 0;
+                }
+                self.read(state, &after[..skipped])
             }
-            self.read(state, &after[..skipped])
         };
 
         if value.len() > MAX_VALUE || out.current.len() > MAX_VALUE {
@@ -217,7 +227,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         if is_quoted {
-            out.push(&value);
+            out.push_owned(value);
         } else {
             let count = out.done.len();
             out.split(&value);
@@ -242,11 +252,11 @@ impl ShellInterpreter<'_, '_> {
             return placeholder::unknown();
         }
 
-        let set = state
-            .variables
-            .get(&name)
-            .filter(|it| self.facts.budget.spend(it.len()))
-            .map(str::to_owned);
+        let set = state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len()));
+        if rest.is_empty() {
+            return self.read(state, &name);
+        }
+        let set = set.map(str::to_owned);
 
         if let Some(word) = rest.strip_prefix(":-").or_else(|| rest.strip_prefix('-')) {
             return self.or_default(state, &name, set, word);
@@ -264,7 +274,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let value = self.read(state, &name);
-        if rest.is_empty() || rest.starts_with([':', '?']) {
+        if rest.starts_with([':', '?']) {
             return value;
         }
         if !placeholder::is_known(&value) {
@@ -368,8 +378,8 @@ impl ShellInterpreter<'_, '_> {
 
 /// Returns the length in bytes of the plain text, quote or expansion that `text` starts with.
 fn piece_length(text: &str, first: char) -> usize {
-    let plain = text.bytes().take_while(|it| !quote::is_special(*it) && !matches!(it, b'<' | b'>'));
-    match plain.count() {
+    let ends_plain_text = |it: &u8| quote::is_special(*it) || matches!(it, b'<' | b'>');
+    match text.as_bytes().iter().position(ends_plain_text).unwrap_or(text.len()) {
         0 => quote::step(text).max(first.len_utf8()).min(text.len()),
         length => length,
     }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::repository::discovery::shell::exported::RenderCommand;
 use crate::repository::discovery::shell::processing::OutputProcessing;
+use crate::repository::discovery::shell::state::CopyOnWrite;
 use crate::repository::discovery::shell::table::ENTRY;
 
 /// The output of a program.
@@ -30,7 +31,7 @@ pub(in crate::repository::discovery) struct ProgramOutput {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(in crate::repository::discovery) struct ScriptPath {
     pub(in crate::repository::discovery) path: String,
-    pub(in crate::repository::discovery) folders: Vec<String>,
+    pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
 }
 
 /// Returns the approximate number of bytes of a list.

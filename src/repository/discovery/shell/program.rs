@@ -12,7 +12,7 @@ use crate::repository::discovery::script::budget::COMMAND;
 use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::docker::ssh_destination;
 use crate::repository::discovery::shell::output::ProgramOutput;
-use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
+use crate::repository::discovery::shell::run::{ShellInterpreter, append, distinct};
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::sudo::state_behind_sudo;
 
@@ -138,10 +138,10 @@ impl ShellInterpreter<'_, '_> {
             if let [first, arguments @ ..] = command
                 && first == "eval"
             {
-                after.extend(self.eval(state, arguments));
+                append(&mut after, self.eval(state, arguments));
             } else {
                 let words = self.fields_of_all(&mut state, command);
-                after.extend(self.program(state, &words));
+                append(&mut after, self.program(state, &words));
             }
         }
         after

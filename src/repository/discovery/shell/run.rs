@@ -196,7 +196,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     /// every state once the budget is spent.
     fn run_in_each(&mut self, states: Vec<ShellState>, command: &ShellCommand) -> Vec<ShellState> {
         let other_states = states.len().saturating_sub(1);
-        let mut next = Vec::with_capacity(states.len());
+        let mut next = Vec::new();
         for state in states {
             // Charge for `distinct`, which compares each state with the others.
             let entries = state.variables.len() + state.given.len() + state.literals.len();
@@ -209,10 +209,11 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             self.move_to(command);
             // States share their tables, so a command is charged only for those that it had to copy.
             let tables_before = state.addresses();
-            for after in self.command(state, command) {
+            let outcomes = self.command(state, command);
+            for after in &outcomes {
                 self.facts.budget.spend(COMMAND + after.copied_size(tables_before) / 4);
-                next.push(after);
             }
+            append(&mut next, outcomes);
         }
         next
     }
@@ -587,6 +588,15 @@ fn argument_variables(arguments: &[String]) -> VariableTable {
     }
     variables.insert("@", &arguments.join(" "));
     variables
+}
+
+/// Adds `more` to `states`. Most commands run in only one state, and then nothing has to be copied.
+pub(super) fn append(states: &mut Vec<ShellState>, mut more: Vec<ShellState>) {
+    if states.is_empty() {
+        *states = more;
+    } else {
+        states.append(&mut more);
+    }
 }
 
 /// Merges equivalent states, and drops those beyond the limit.

@@ -58,14 +58,8 @@ pub(in crate::repository::discovery) struct ShellState {
 }
 
 /// A value that states share until one of them changes it.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(in crate::repository::discovery) struct CopyOnWrite<T>(Rc<T>);
-
-impl<T: PartialEq> PartialEq for CopyOnWrite<T> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0) || self.0 == other.0
-    }
-}
 
 impl<T> From<T> for CopyOnWrite<T> {
     fn from(value: T) -> Self {
@@ -359,7 +353,7 @@ impl ShellState {
 
     /// Pairs a path with the current working directories.
     pub(in crate::repository::discovery) fn source(&self, path: &str) -> ScriptPath {
-        ScriptPath { path: path.to_owned(), folders: self.folders.to_vec() }
+        ScriptPath { path: path.to_owned(), folders: self.folders.clone() }
     }
 
     /// Returns the same state with values for some unknown variables.

@@ -30,12 +30,12 @@ const ARGUMENTS: usize = 0;
 
 /// Returns the index of the shard in which a variable belongs.
 fn shard_of(name: &str) -> usize {
-    let is_position = !matches!(name, "" | "0") && name.bytes().all(|it| it.is_ascii_digit());
-    if is_position || name == "@" {
-        return ARGUMENTS;
+    match name.as_bytes() {
+        b"" | b"0" => 1,
+        b"@" => ARGUMENTS,
+        bytes if bytes.iter().all(u8::is_ascii_digit) => ARGUMENTS,
+        [.., last] => 1 + (name.len() + usize::from(*last)) % (SHARDS - 1),
     }
-    let last_byte = name.bytes().next_back().map_or(0, usize::from);
-    1 + (name.len() + last_byte) % (SHARDS - 1)
 }
 
 /// Returns the names and values in a shard, in no order.
