@@ -39,7 +39,7 @@ pub(crate) fn join(folder: &str, path: &str) -> String {
         match part {
             "" | "." => {}
             ".." if !matches!(name(&joined), "" | "..") => {
-                joined.truncate(last_slash(&joined).unwrap_or(0))
+                joined.truncate(last_slash(&joined).unwrap_or(0));
             }
             _ if joined.is_empty() => joined.push_str(part),
             _ => joined.extend(["/", part]),
@@ -98,6 +98,7 @@ mod tests {
             ("/srv", "x/../a.yml", "/srv/a.yml"),
             ("bin", "//./apps/a.yml", "apps/a.yml"),
             ("bin", "//./bin/..", ""),
+            ("..", "../a/b/../c.yml", "../../a/c.yml"),
         ] {
             assert_eq!(join(folder, path), want, "{folder} {path}");
         }

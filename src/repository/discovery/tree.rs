@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::{self, Files};
 
 use crate::repository::discovery::{debug_log, path};
-use crate::repository::disk::walk::link_target;
 
 /// The files of a directory on disk, in an editor or at a git revision.
 pub struct Tree<'a> {
@@ -48,12 +47,6 @@ impl<'a> Tree<'a> {
     /// Returns whether a file is in one of the directories to search.
     pub(super) fn is_asked(&self, path: &str) -> bool {
         self.asked.is_empty() || self.asked.contains(path::folder(path))
-    }
-
-    /// Returns whether a path leads through a link to a file that the tree lists.
-    pub(super) fn has_link(&self, path: &str) -> bool {
-        link_target(&self.root, path).is_some_and(|it| self.has(&it))
-            && self.texts.size(&self.path(path)).is_ok()
     }
 
     /// Returns whether the tree lists a file.

@@ -17,6 +17,7 @@ use crate::repository::discovery::script::command_name;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::disk;
+use crate::repository::disk::walk::link_target;
 
 pub(super) struct DiscoveryFiles<'t> {
     /// Scripts must not use its list of files directly, because [`DiscoveryFiles::lookups`] would miss that.
@@ -38,6 +39,8 @@ pub(super) struct DiscoveryFiles<'t> {
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
     /// The results of earlier searches. Scripts often name the same files repeatedly.
     cache: Mutex<HashMap<Query, Vec<PathMatch>>>,
+    /// The paths that lead to no file on the disk. Each branch of a script looks for the same ones.
+    absent: Mutex<FxHashSet<String>>,
     /// All that was asked, if the caller wants to know.
     pub(super) lookups: Option<Mutex<FxHashSet<FileLookup>>>,
 }
@@ -98,6 +101,7 @@ impl<'t> DiscoveryFiles<'t> {
             folders: OnceLock::new(),
             by_name: OnceLock::new(),
             cache: Mutex::default(),
+            absent: Mutex::default(),
             lookups: None,
         }
     }
@@ -371,12 +375,25 @@ impl<'t> DiscoveryFiles<'t> {
         self.note(|| FileLookup::Has(path.to_owned(), among));
         match among {
             SearchAmong::StackFiles => self.stack_files.contains_key(path),
-            SearchAmong::Files => self.tree.has(path) || self.tree.has_link(path),
+            SearchAmong::Files => self.tree.has(path) || self.has_link(path),
             SearchAmong::Folders => {
                 path.is_empty()
                     || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()
             }
         }
+    }
+
+    /// Returns whether a path leads through a link to a file that the tree lists.
+    fn has_link(&self, path: &str) -> bool {
+        let mut absent = self.absent.lock().unwrap_or_else(PoisonError::into_inner);
+        if absent.contains(path) {
+            return false;
+        }
+        let Some(target) = link_target(&self.tree.root, path) else {
+            absent.insert(path.to_owned());
+            return false;
+        };
+        self.tree.has(&target) && self.tree.texts.size(&self.tree.path(path)).is_ok()
     }
 
     /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
