@@ -53,7 +53,8 @@ impl ShellInterpreter<'_, '_> {
         Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
     }
 
-    /// Interprets a subcommand such as `stack deploy`. Returns `None` if there is none, or if it is only recorded.
+    /// Interprets a subcommand such as `stack deploy`, and returns the state after it. For any other command, such as
+    /// `docker build`, it records the logins, objects and images, and returns `None` so that the caller continues.
     fn run_subcommand(&mut self, state: &ShellState, words: &[String]) -> Option<ShellState> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
             return Some(self.deploy(state, words, at));
