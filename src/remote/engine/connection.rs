@@ -76,10 +76,11 @@ impl Connection {
                 it.set_write_timeout(limit)?;
                 it.write_all(bytes)
             }
-            Self::Client(it) => {
-                it.input.write_all(bytes)?;
-                it.input.flush()
-            }
+            // A client that fails can exit before or after this write. Either way, its output decides the result.
+            Self::Client(it) => match it.input.write_all(bytes) {
+                Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
+                written => written,
+            },
         }
     }
 
@@ -109,7 +110,7 @@ impl Connection {
     /// Returns the error that the Docker CLI printed, if the connection uses it.
     pub(super) fn cli_error(&mut self) -> Option<EngineErrorKind> {
         let Self::Client(it) = self else { return None };
-        let words = it.cli_error.recv_timeout(Duration::from_secs(1)).ok()?;
+        let words = it.cli_error.recv_timeout(IO_TIMEOUT).ok()?;
         if words.trim().is_empty() { None } else { Some(EngineErrorKind::Client(quoted(&words))) }
     }
 }

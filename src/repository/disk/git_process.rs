@@ -1,8 +1,8 @@
 //! Starts the processes of Git, and writes each command and its errors to the debug log.
 
-use std::io::{self, BufRead, BufReader};
-use std::process::{Child, Command, Output, Stdio};
-use std::thread;
+use std::io::{self, BufRead, BufReader, ErrorKind, Write};
+use std::process::{Child, ChildStdin, ChildStdout, Command, Output, Stdio};
+use std::thread::{self, JoinHandle};
 
 use log::{Level, debug, log_enabled};
 
@@ -24,22 +24,58 @@ pub(super) fn output(git: &mut Command) -> io::Result<Output> {
     output
 }
 
-/// Like [`Command::spawn`].
-pub(super) fn spawn(git: &mut Command) -> io::Result<Child> {
-    if !log_enabled!(Level::Debug) {
-        return git.spawn();
+/// A Git process that answers one request after another, such as `git cat-file --batch`.
+pub(super) struct BatchProcess {
+    child: Child,
+    requests: ChildStdin,
+    responses: BufReader<ChildStdout>,
+    /// Reads standard error, and returns Git's last message once the process has ended.
+    error_reader: Option<JoinHandle<Option<String>>>,
+    failure: Option<String>,
+}
+
+impl BatchProcess {
+    pub(super) fn start(git: &mut Command) -> io::Result<Self> {
+        let command = command_line(git);
+        let child = git.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+        let mut child = child.inspect_err(|error| debug!("{command}: {error}"))?;
+        debug!("{command}: started");
+
+        let requests = child.stdin.take().ok_or(ErrorKind::BrokenPipe)?;
+        let responses = BufReader::new(child.stdout.take().ok_or(ErrorKind::BrokenPipe)?);
+        // Git would block on a full pipe while we wait for its answer.
+        let errors = BufReader::new(child.stderr.take().ok_or(ErrorKind::BrokenPipe)?);
+        let error_reader = Some(thread::Builder::new().spawn(|| log_errors(errors))?);
+        Ok(Self { child, requests, responses, error_reader, failure: None })
     }
 
-    let command = command_line(git);
-    let child = git.stderr(Stdio::piped()).spawn();
-    let mut child = child.inspect_err(|error| debug!("{command}: {error}"))?;
-    debug!("{command}: started");
-
-    // Git would block on a full pipe while we wait for its answer.
-    if let Some(errors) = child.stderr.take() {
-        thread::Builder::new().spawn(|| log_errors(BufReader::new(errors)))?;
+    /// Sends a request, and passes the response to `read`, which must fail if the response is incomplete.
+    ///
+    /// If Git dies, as it does for a corrupt index, either the write or the read fails, depending on which process is
+    /// faster. Both give Git's own error, and so do all later requests.
+    pub(super) fn ask<T>(
+        &mut self,
+        request: &str,
+        read: impl FnOnce(&mut BufReader<ChildStdout>) -> io::Result<T>,
+    ) -> io::Result<T> {
+        let sent = self.requests.write_all(request.as_bytes());
+        sent.and_then(|()| read(&mut self.responses)).map_err(|_| {
+            self.stop();
+            let message = self.error_reader.take().and_then(|it| it.join().ok()?);
+            let message = message.unwrap_or_else(|| "it ended without an answer".to_owned());
+            io::Error::other(self.failure.get_or_insert(message).clone())
+        })
     }
-    Ok(child)
+
+    /// Returns Git's error, if a request has found that the process has died.
+    pub(super) fn failure(&self) -> Option<String> {
+        self.failure.clone()
+    }
+
+    /// Ends the process. Killing it is safe, because it only reads.
+    pub(super) fn stop(&mut self) {
+        let _ = self.child.kill().and_then(|()| self.child.wait());
+    }
 }
 
 fn command_line(git: &Command) -> String {
@@ -47,10 +83,17 @@ fn command_line(git: &Command) -> String {
     format!("git {}", without_urls(&arguments.join(" ")))
 }
 
-fn log_errors(errors: impl BufRead) {
+/// Logs each line of standard error, and returns the last fatal message, or else the last line.
+fn log_errors(errors: impl BufRead) -> Option<String> {
+    let mut fatal = None;
+    let mut last = None;
     for line in errors.split(b'\n').map_while(Result::ok) {
-        debug!("git says: {}", without_urls(&String::from_utf8_lossy(&line)));
+        let line = without_urls(&String::from_utf8_lossy(&line));
+        debug!("git says: {line}");
+        fatal = line.strip_prefix("fatal: ").map(str::to_owned).or(fatal);
+        last = Some(line);
     }
+    fatal.or(last)
 }
 
 /// The URL of a remote can have a token in any of its parts.

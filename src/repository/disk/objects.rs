@@ -1,15 +1,15 @@
 //! Reads objects and attributes through two Git processes, which all trees of a repository can share.
 
-use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{self, BufRead, ErrorKind, Read};
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, ChildStdout, Stdio};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use ring::digest::{Context, SHA256};
 use rustc_hash::FxHashMap;
 use sha1::{Digest, Sha1};
 
-use crate::repository::disk::{LARGEST, git, git_process, too_large};
+use crate::repository::disk::git_process::BatchProcess;
+use crate::repository::disk::{LARGEST, git, too_large};
 
 /// The attributes that decide a [`CheckoutConversion`].
 const ATTRIBUTES: [&str; 5] = ["text", "filter", "eol", "ident", "working-tree-encoding"];
@@ -19,9 +19,9 @@ const ATTRIBUTES: [&str; 5] = ["text", "filter", "eol", "ident", "working-tree-e
 pub(super) struct GitObjects {
     root: PathBuf,
     /// `git cat-file --batch`.
-    contents: Mutex<Option<Process>>,
+    contents: Mutex<Option<BatchProcess>>,
     /// `git check-attr --stdin`.
-    attributes: Mutex<Option<Process>>,
+    attributes: Mutex<Option<BatchProcess>>,
     /// The sizes in bytes of the objects that were too large to read, by their hashes.
     oversized: Mutex<FxHashMap<String, u64>>,
     converts_line_ends: OnceLock<bool>,
@@ -48,22 +48,60 @@ pub(super) struct CheckoutConversion {
     pub is_unknown: bool,
 }
 
-/// A Git process that answers requests on its standard input.
-struct Process {
-    child: Child,
-    requests: ChildStdin,
-    responses: BufReader<ChildStdout>,
+/// A response of `git cat-file --batch`.
+enum ObjectResponse {
+    Found(Object),
+    Missing,
+    TooLarge { hash: String, size: u64 },
 }
 
-/// Reads one response of `git check-attr -z`, and returns the value with its closing NUL.
-fn read_attribute_value(responses: &mut impl BufRead) -> io::Result<Vec<u8>> {
-    // The path and the name of the attribute come first.
-    responses.skip_until(0)?;
-    responses.skip_until(0)?;
+/// Reads up to the byte `end`, and returns what precedes it. Fails if the response stops before that byte.
+fn read_field(responses: &mut impl BufRead, end: u8) -> io::Result<String> {
+    let mut field = Vec::new();
+    responses.read_until(end, &mut field)?;
+    let field = field.strip_suffix(&[end]).ok_or(ErrorKind::UnexpectedEof)?;
+    Ok(String::from_utf8_lossy(field).into_owned())
+}
 
-    let mut value = Vec::new();
-    responses.read_until(0, &mut value)?;
-    Ok(value)
+fn read_object(responses: &mut impl BufRead) -> io::Result<ObjectResponse> {
+    // The response is `<hash> <type> <size>`, or the request followed by `missing`.
+    let header = read_field(responses, b'\n')?;
+    let words: Vec<&str> = header.trim_end().split(' ').collect();
+    let [hash, kind, size] = words[..] else { return Ok(ObjectResponse::Missing) };
+    let Ok(size) = size.parse::<u64>() else { return Ok(ObjectResponse::Missing) };
+    let hash = hash.to_owned();
+
+    // A line break follows the content.
+    if size > LARGEST {
+        // Skip the content, so that the next response can be read.
+        io::copy(&mut responses.by_ref().take(size + 1), &mut io::sink())?;
+        return Ok(ObjectResponse::TooLarge { hash, size });
+    }
+    let mut content = vec![0; size as usize + 1];
+    responses.read_exact(&mut content)?;
+    content.pop();
+    Ok(ObjectResponse::Found(Object { hash, is_blob: kind == "blob", content }))
+}
+
+/// Reads the response of `git check-attr -z` for the [`ATTRIBUTES`] of one path.
+fn read_conversion(responses: &mut impl BufRead) -> io::Result<CheckoutConversion> {
+    let mut conversion = CheckoutConversion::default();
+    for attribute in ATTRIBUTES {
+        // The path and the name of the attribute come first.
+        responses.skip_until(0)?;
+        responses.skip_until(0)?;
+        let value = read_field(responses, 0)?;
+
+        let is_set = !matches!(value.as_str(), "unspecified" | "unset" | "lf");
+        match attribute {
+            "filter" => conversion.is_filtered = is_set,
+            "text" => conversion.normalizes = (value != "unspecified").then_some(is_set),
+            // This implies `text`, unless that attribute says otherwise.
+            "eol" if value == "lf" => conversion.normalizes = conversion.normalizes.or(Some(true)),
+            _ => conversion.is_converted |= is_set,
+        }
+    }
+    Ok(conversion)
 }
 
 impl GitObjects {
@@ -74,29 +112,28 @@ impl GitObjects {
     /// Returns the process in a `slot`, and starts it the first time.
     fn started<'a>(
         &self,
-        slot: &'a mut Option<Process>,
+        slot: &'a mut Option<BatchProcess>,
         args: &[&str],
-    ) -> io::Result<&'a mut Process> {
+    ) -> io::Result<&'a mut BatchProcess> {
         if let Some(process) = slot {
             return Ok(process);
         }
 
-        let mut command = git::command(&self.root);
-        command.args(args).stdin(Stdio::piped()).stdout(Stdio::piped());
-        let mut child = git_process::spawn(&mut command)?;
-
-        let requests = child.stdin.take().ok_or(ErrorKind::BrokenPipe)?;
-        let responses = BufReader::new(child.stdout.take().ok_or(ErrorKind::BrokenPipe)?);
-        Ok(slot.insert(Process { child, requests, responses }))
+        Ok(slot.insert(BatchProcess::start(git::command(&self.root).args(args))?))
     }
 
-    /// Ends the processes. Killing them is safe, because they only read.
+    /// Ends the processes.
     pub(super) fn stop(&mut self) {
         for slot in [&self.contents, &self.attributes] {
             if let Some(mut process) = locked(slot).take() {
-                let _ = process.child.kill().and_then(|()| process.child.wait());
+                process.stop();
             }
         }
+    }
+
+    /// Returns Git's own error, if one of the processes has died.
+    pub(super) fn failure(&self) -> Option<String> {
+        [&self.contents, &self.attributes].iter().find_map(|it| locked(it).as_ref()?.failure())
     }
 
     /// Returns the hash of the commit that a revision names, if there is one. Fails if Git cannot be run.
@@ -121,26 +158,14 @@ impl GitObjects {
         if name.contains('\n') {
             return Err(ErrorKind::NotFound.into());
         }
-        git.requests.write_all(format!("{name}\n").as_bytes())?;
-
-        // The response is `<hash> <type> <size>`, or the request followed by `missing`.
-        let mut line = String::new();
-        git.responses.read_line(&mut line)?;
-        let words: Vec<&str> = line.trim_end().split(' ').collect();
-        let [hash, kind, size] = words[..] else { return Err(ErrorKind::NotFound.into()) };
-        let size: u64 = size.parse().map_err(|_| ErrorKind::NotFound)?;
-
-        // A line break follows the content.
-        if size > LARGEST {
-            // Skip the content, so that the next response can be read.
-            io::copy(&mut git.responses.by_ref().take(size + 1), &mut io::sink())?;
-            locked(&self.oversized).insert(hash.to_owned(), size);
-            return Err(too_large());
+        match git.ask(&format!("{name}\n"), read_object)? {
+            ObjectResponse::Found(object) => Ok(object),
+            ObjectResponse::Missing => Err(ErrorKind::NotFound.into()),
+            ObjectResponse::TooLarge { hash, size } => {
+                locked(&self.oversized).insert(hash, size);
+                Err(too_large())
+            }
         }
-        let mut content = vec![0; size as usize + 1];
-        git.responses.read_exact(&mut content)?;
-        content.pop();
-        Ok(Object { hash: hash.to_owned(), is_blob: kind == "blob", content })
     }
 
     /// Returns the size in bytes of an object that [`Self::read`] has refused for it.
@@ -173,23 +198,7 @@ impl GitObjects {
         let mut slot = locked(&self.attributes);
         let args = [&["check-attr", "--stdin", "-z"][..], &ATTRIBUTES].concat();
         let git = self.started(&mut slot, &args)?;
-        git.requests.write_all(format!("{path}\0").as_bytes())?;
-
-        let mut conversion = CheckoutConversion::default();
-        for attribute in ATTRIBUTES {
-            let value = read_attribute_value(&mut git.responses)?;
-            let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");
-            match attribute {
-                "filter" => conversion.is_filtered = is_set,
-                "text" => conversion.normalizes = (value != b"unspecified\0").then_some(is_set),
-                // This implies `text`, unless that attribute says otherwise.
-                "eol" if value == b"lf\0" => {
-                    conversion.normalizes = conversion.normalizes.or(Some(true));
-                }
-                _ => conversion.is_converted |= is_set,
-            }
-        }
-        Ok(conversion)
+        git.ask(&format!("{path}\0"), read_conversion)
     }
 }
 

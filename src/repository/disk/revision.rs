@@ -437,12 +437,19 @@ impl Revision {
 
     /// Returns the error for something that the tree has, and that Git cannot give.
     pub(crate) fn lacks(&self, what: &str) -> io::Error {
-        io::Error::other(match self.commit() {
-            Some(hash) => format!(
-                "git cannot read {what} of {hash:.8}; in a partial clone, the remote must be reachable"
-            ),
-            None => format!("git cannot read {what} of the index"),
-        })
+        let tree = self.commit().map_or("the index".to_owned(), |hash| format!("{hash:.8}"));
+        let failure = self.objects.failure();
+        let reason = failure.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
+
+        // Git calls the remote of a partial clone its "promisor remote".
+        let may_be_partial_clone =
+            self.commit().is_some() && failure.is_none_or(|it| it.contains("promisor"));
+        let hint = if may_be_partial_clone {
+            "; in a partial clone, the remote must be reachable"
+        } else {
+            ""
+        };
+        io::Error::other(format!("git cannot read {what} of {tree}{reason}{hint}"))
     }
 
     /// Asks Git for the differences between a commit and the later tree, and remembers the index that they lead to.

@@ -18,4 +18,4 @@ says 'the command took [0-9]+ ms'
 lacks turquoise
 
 echo broken > .git/index
-run diff HEAD; says 'git says: [^:]*: .*index'
+attempt diff HEAD; exits 2; says 'git says: [^:]*: .*index'
