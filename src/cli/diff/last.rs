@@ -17,6 +17,7 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
+use crate::masking::mask::Mask;
 use crate::output::{CommitVerdict, LastCommits, PlanFormat, ReportOptions};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::root_of;
@@ -109,7 +110,8 @@ fn compare(
         .change;
     let verdict = Verdict::of_command(&change.entries(), options.policy);
     change.has_effect().then(|| {
-        let subject = history::subject_of(root, &step.commit);
+        let mask = Mask::of((!args.stack.show_secrets).then_some(&[]));
+        let subject = mask.prose(&history::subject_of(root, &step.commit));
         CommitVerdict::new(step.commit.clone(), subject, &change, &verdict, options)
     })
 }

@@ -65,9 +65,8 @@ fn by_option(
 
     // `-password` is a name, but `-pw` may be a group of letters.
     let is_name = is_long || name.len() > 3;
-    // NATS takes a token after `--auth`, and other programs the name of a method, so the value must look random.
     let (level, is_credential) = match name {
-        "auth" => (NameSensitivity::Evidence, true),
+        "auth" => (level_of_auth(next.map_or("", |it| &it.text)), true),
         _ => (level(name), level(name) >= NameSensitivity::Secret),
     };
     if !is_name || !is_credential {
@@ -83,6 +82,17 @@ fn by_option(
     true
 }
 
+/// Returns how sensitive the `value` of `--auth` is for an unknown program. NATS takes a token there, and other
+/// programs the name of a method, such as `none`, `OAuth2` or `scram-sha-256`.
+fn level_of_auth(value: &str) -> NameSensitivity {
+    let is_word = |part: &str| {
+        let letters = part.trim_end_matches(|it: char| it.is_ascii_digit());
+        part.len() <= 14 && letters.chars().all(|it| it.is_ascii_alphabetic())
+    };
+    let may_be_method = value.split(['-', '_', ',', '.', '=', ':', '/', '@', '*']).all(is_word);
+    if may_be_method { NameSensitivity::Evidence } else { NameSensitivity::Secret }
+}
+
 /// Whether the value of an option names a secret, as in `--secret db` of Docker or `--secret id=npm`.
 fn names_secret(program: &str, option: &str, value: &str) -> bool {
     let has_fields = value.trim_end_matches('=').contains('=');
@@ -96,6 +106,8 @@ fn with_value(name: &str, word: &UnquotedWord, from: usize, hits: &mut Vec<LeakI
     let end = word.text.len();
     if let Some(password) = after_user(name, value) {
         report(name, word, end - password.len()..end, NameSensitivity::Password, hits);
+    } else if name == "auth" {
+        report(name, word, from..end, level_of_auth(value), hits);
     } else {
         let known = OPTIONS.iter().find(|(option, _)| *option == name).map(|(_, level)| *level);
         report(name, word, from..end, known.unwrap_or_else(|| level(name)), hits);

@@ -61,6 +61,11 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     let least_level = if is_list { NameSensitivity::Password } else { NameSensitivity::Secret };
 
     let is_variable = text[..start].ends_with("${");
+    let is_error_message = is_variable && text[end..].trim_start_matches(':').starts_with('?');
+    if is_error_message || value.start == end + ":".len() && is_in_image(&text[..start]) {
+        return None;
+    }
+
     let value = if is_variable {
         suspicious_word(text, value.start, value.end)
     } else {
@@ -78,6 +83,13 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
 
     // Classifying the name is the slowest check, so it comes last.
     (level(name.trim_start_matches('-')) >= least_level).then_some(value)
+}
+
+/// Whether the text `before` a name makes it a part of an image, as in `image: example/reset-password:1.4`.
+fn is_in_image(before: &str) -> bool {
+    let key = before
+        .trim_end_matches(|it: char| it.is_ascii_alphanumeric() || "_-./:${}\"'".contains(it));
+    key.trim_end_matches(' ').ends_with("image:")
 }
 
 /// Returns the byte ranges of credentials that are recognizable by format alone, such as tokens and
@@ -246,7 +258,10 @@ fn value_length(text: &str) -> usize {
 fn written_out(text: &str, value: Range<usize>) -> Range<usize> {
     let Some(rest) = text[value.clone()].strip_prefix("${") else { return value };
     let rest = rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
-    let rest = rest.trim_start_matches([':', '-', '?', '+']);
+    if rest.trim_start_matches(':').starts_with('?') {
+        return value.end..value.end;
+    }
+    let rest = rest.trim_start_matches([':', '-', '+']);
     suspicious_word(text, value.end - rest.len(), value.end)
 }
 

@@ -53,11 +53,14 @@ pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
 pub use leak::{Confidence, Gravity, Leak, LeakKind};
 pub(crate) use named::may_replace_path;
+pub(crate) use programs::entrypoint_of;
 #[doc(hidden)]
 pub use purpose::takes_value;
 pub(crate) use purpose::{is_plain_setting, looks_like_name};
 #[doc(hidden)]
 pub use repeated::is_distinctive;
+#[doc(hidden)]
+pub use shell::with_joined_lines;
 pub use text::{Context, Text};
 
 use std::collections::BTreeMap;

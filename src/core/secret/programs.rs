@@ -57,7 +57,7 @@ const PROGRAMS: &[(&[&str], &[Position])] = &[
     (&["influx", "clickhouse-client", "rabbitmqadmin"], &[After(&["-p"])]),
     (&["crane", "skopeo", "oras"], &[After(&["-p"])]),
     (&["docker", "podman", "nerdctl", "helm"], &[AtLogin(&["-p"])]),
-    (&["nats-server"], &[After(&["--auth", "-auth"])]),
+    (&["nats-server"], &[After(&["--auth", "-auth"]), Prefix("--auth="), Prefix("-auth=")]),
     (&["sshpass"], &[Prefix("-p"), After(&["-p"])]),
     (&["sqlcmd", "bcp", "zip", "unzip"], &[After(&["-P"])]),
     (&["mosquitto_pub", "mosquitto_sub", "mosquitto_rr"], &[After(&["-P"])]),
@@ -121,6 +121,12 @@ fn places(program: &str) -> Option<&'static [Position]> {
         PROGRAMS.iter().rev().flat_map(names).collect()
     });
     BY_NAME.get(program).copied()
+}
+
+/// Returns the program that gets the `command` of an image, if its password option means something else to others.
+pub(crate) fn entrypoint_of(image: &str) -> Option<&'static str> {
+    let name = image.rsplit('/').next()?.split([':', '@']).next()?;
+    matches!(name, "nats" | "nats-server" | "nats-streaming").then_some("nats-server")
 }
 
 /// Infers the program from an option that only it has.

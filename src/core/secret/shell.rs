@@ -60,6 +60,34 @@ pub(super) fn commands(script: &UnquotedWord) -> Vec<Vec<UnquotedWord>> {
     commands
 }
 
+/// Returns the `command` or `entrypoint` of a service with a space for each byte of its comments and of its line
+/// breaks outside quotes.
+///
+/// No shell reads such a string. Docker splits it at line breaks as at spaces, so `-pSECRET` on a line of its own is
+/// still an argument of the `mysqldump` above it. In the quoted script of `sh -c`, a line break does end a command.
+#[doc(hidden)]
+pub fn with_joined_lines(command: &str) -> String {
+    let mut joined = command.as_bytes().to_vec();
+    let mut is_between_words = true;
+
+    let mut pieces = ShellPieces::of_command(command);
+    while let Some(piece) = pieces.next() {
+        match piece.kind {
+            PieceKind::Bare('#') if is_between_words => {
+                pieces.skip_comment();
+                let length = command[piece.at..].find('\n').unwrap_or_default();
+                joined[piece.at..piece.at + length].fill(b' ');
+            }
+            PieceKind::Bare('\n' | '\r' | '\t' | ' ') => {
+                joined[piece.at] = b' ';
+                is_between_words = true;
+            }
+            _ => is_between_words = false,
+        }
+    }
+    String::from_utf8_lossy(&joined).into_owned()
+}
+
 #[cfg(test)]
 mod tests {
     use super::{UnquotedWord, commands};

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use serde_json::Value;
 use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
 use crate::masking::mask::Mask;
 
@@ -15,6 +16,25 @@ impl Mask {
             Value::Array(items) if is_command(path) => self.masked(&words(items)),
             other => self.masked(&starred(path, name, other, 0)),
         }
+    }
+
+    /// Masks a sentence that a person wrote, such as the subject of a commit.
+    pub(crate) fn prose(&self, text: &str) -> String {
+        if !self.is_on {
+            return text.to_owned();
+        }
+
+        // In "secrets: rotate the password", an ordinary word follows the name of a secret.
+        let is_credential = |range: &Range<usize>| {
+            let is_assigned = text[..range.start].trim_end_matches(['"', '\'']).ends_with('=');
+            let word = text[range.clone()].trim_end_matches(['.', ')']);
+            is_assigned || word.chars().skip(1).any(|it| !it.is_lowercase() && it != '-')
+        };
+        let mut ranges = secret::suspects(text);
+        ranges.retain(is_credential);
+        ranges.extend(secret::in_commands(text));
+        ranges.extend(secret::shapes(text));
+        self.message(&stars(text, &ranges))
     }
 
     fn masked(&self, value: &Value) -> Value {
@@ -77,7 +97,10 @@ fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
         let text = Text { name: Some(name), value: text, context };
         ranges.extend(secret::in_deployed(&text));
     }
-    ranges.extend(secret::suspects(text));
+    // In `example/reset-password:1.4`, the tag only looks like the value of a password.
+    if !path.ends_with(".Image") && name != IMAGE_LABEL {
+        ranges.extend(secret::suspects(text));
+    }
     ranges
 }
 

@@ -147,7 +147,7 @@ fn search_configs(
 
 /// Returns the exposed secrets of one stack file, whose text is `source`.
 pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
-    let mut walk = Walk { source, service: None, found: Vec::new() };
+    let mut walk = Walk { source, service: None, entrypoint: None, found: Vec::new() };
     for entry in entries(&document.root) {
         match entry.key.text.as_str() {
             "services" => walk.services(&entry.node),
@@ -214,6 +214,8 @@ impl Origin {
 struct Walk<'a> {
     source: &'a str,
     service: Option<String>,
+    /// The program that the image of the current service starts, which its `command` can omit.
+    entrypoint: Option<&'static str>,
     /// Each with whether it was reached through an alias.
     found: Vec<(Exposure, bool)>,
 }
@@ -222,9 +224,12 @@ impl<'a> Walk<'a> {
     fn services(&mut self, services: &Node) {
         for service in entries(services) {
             self.service = Some(service.key.text.clone());
+            self.entrypoint =
+                service.node.get("image").and_then(Node::as_text).and_then(secret::entrypoint_of);
             self.children(&service.node, Section::Other, &service.key.text, 0);
         }
         self.service = None;
+        self.entrypoint = None;
     }
 
     /// Searches the value of `entry`. `parent` is the key of the enclosing mapping.
@@ -289,6 +294,9 @@ impl<'a> Walk<'a> {
 
     /// Searches a command, given as a string or a list of arguments.
     fn words(&mut self, node: &Node, section: Section) {
+        if let (Section::Command, Value::Text(command)) = (section, &node.value) {
+            return self.command_line(command, Origin::whole(node.place));
+        }
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
         let kind = items.first().and_then(Node::as_text).unwrap_or_default();
         let is_unread = section == Section::Healthcheck && !kind.starts_with("CMD");
@@ -299,7 +307,9 @@ impl<'a> Walk<'a> {
         items.iter().filter(|it| is_line(it)).for_each(|it| self.scalar(None, it, section));
 
         let read = items.iter().map(|item| if is_line(item) { None } else { item.as_text() });
-        let words: Vec<&str> = read.map(Option::unwrap_or_default).collect();
+        let words: Vec<&str> =
+            self.entrypoint.into_iter().chain(read.map(Option::unwrap_or_default)).collect();
+        let first_item = words.len() - items.len();
         let mut search = Search::default();
         let mut item = 0;
         for (at, leak) in find_in_words(&words) {
@@ -307,7 +317,34 @@ impl<'a> Walk<'a> {
                 item = at;
                 search = Search::default();
             }
-            self.add(words[at], Origin::whole(items[at].place), section, leak, &mut search);
+            let origin = Origin::whole(items[at - first_item].place);
+            self.add(words[at], origin, section, leak, &mut search);
+        }
+    }
+
+    /// Searches a `command` or `entrypoint` that is one string.
+    fn command_line(&mut self, command: &str, origin: Origin) {
+        let program = self.entrypoint.map(|it| format!("{it} ")).unwrap_or_default();
+        let line = program.clone() + &secret::with_joined_lines(command);
+        let mut leaks = secret::find(&Text { name: None, value: &line, context: Context::Command });
+        for Leak { range, .. } in &mut leaks {
+            *range = range.start.saturating_sub(program.len())..range.end - program.len();
+        }
+
+        // The file also exposes what only its own lines show, such as a token in a comment.
+        if command.contains('\n') {
+            let mut by_line =
+                secret::find(&Text { name: None, value: command, context: Context::Command });
+            let overlap =
+                |a: &Leak, b: &Leak| a.range.start < b.range.end && b.range.start < a.range.end;
+            by_line.retain(|leak| !leaks.iter().any(|it| overlap(it, leak)));
+            leaks.extend(by_line);
+            leaks.sort_by_key(|it| it.range.start);
+        }
+
+        let mut search = Search::default();
+        for leak in leaks {
+            self.add(command, origin, Section::Command, leak, &mut search);
         }
     }
 

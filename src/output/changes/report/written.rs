@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use swarm_plan_core::plural::count;
+use swarm_plan_core::secret::with_joined_lines;
 
 use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
 use crate::masking::mask::Mask;
@@ -9,7 +10,8 @@ use crate::output::changes::report::line::{EditLine, Mark, Slot};
 use crate::rules::framework::change::{WrittenEdit, WrittenLine};
 
 /// The keys that a mask knows how to search, each with a path of the Engine API that has such values.
-const MASKED_KEYS: [(&str, &str); 13] = [
+const MASKED_KEYS: [(&str, &str); 14] = [
+    ("image", "ContainerSpec.Image"),
     ("environment", "Env["),
     ("labels", "Labels["),
     ("deploy.labels", "Labels["),
@@ -136,8 +138,10 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
     match &setting.value {
         SettingValue::Empty => Value::Null,
         SettingValue::Text(text) if settings::is_command(key) => {
-            let words: Vec<_> = text.split(' ').collect();
-            let starred = masked_words(&words, path, mask).join(" ");
+            // A shell runs the test of a health check, so each of its lines is a command.
+            let line =
+                if key.starts_with("healthcheck") { text.clone() } else { with_joined_lines(text) };
+            let starred = with_line_breaks(text, &line, &masked_line(&line, path, mask));
             with_shell_variables(text, &with_variables(text, &starred, name, mask)).into()
         }
         SettingValue::Text(text) => {
@@ -166,6 +170,22 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
 
 fn last_key(key: &str) -> &str {
     key.rsplit('.').next().unwrap_or(key)
+}
+
+/// Masks a command that is one string, and keeps its spaces.
+fn masked_line(line: &str, path: &str, mask: &Mask) -> String {
+    let words: Vec<_> = line.split(' ').filter(|it| !it.is_empty()).collect();
+    let mut masked = masked_words(&words, path, mask).into_iter();
+    let pieces = line.split(' ').map(|it| if it.is_empty() { None } else { masked.next() });
+    pieces.map(Option::unwrap_or_default).collect::<Vec<_>>().join(" ")
+}
+
+/// Puts the line breaks of a `command` back into the `starred` form of its `joined` lines.
+fn with_line_breaks(command: &str, joined: &str, starred: &str) -> String {
+    let characters = joined.char_indices().zip(starred.chars());
+    characters
+        .map(|((at, _), it)| if command.as_bytes()[at] == b'\n' { '\n' } else { it })
+        .collect()
 }
 
 /// Masks the words of a command. A secret can be one word, or span several.
@@ -209,7 +229,13 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         let operator = &rest[..rest.len() - default.len()];
 
         let hide = |text: Value, name| mask.value("Env[", name, &text);
-        let default = hide(hide(default.into(), variable), name);
+        // The message in `${TOKEN:?set the token}` never becomes the value.
+        let is_message = operator.contains('?');
+        let default = if is_message {
+            mask.prose(default).into()
+        } else {
+            hide(hide(default.into(), variable), name)
+        };
         let default = default.as_str().unwrap_or_default();
 
         let (bytes, characters) = counted;
@@ -219,7 +245,7 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         let default_at = at + opening.len();
         shown.iter_mut().skip(at).zip(opening.chars()).for_each(|(old, new)| *old = new);
         for (old, new) in shown.iter_mut().skip(default_at).zip(default.chars().chain(['}'])) {
-            if matches!(new, '*' | '}') {
+            if is_message || matches!(new, '*' | '}') {
                 *old = new;
             }
         }
