@@ -56,18 +56,23 @@ fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedComman
     let text = tree.text(path)?;
     let lines: Vec<&str> = text.lines().skip(line.saturating_sub(1)).collect();
     let length = lines.iter().position(|it| !it.trim_end().ends_with('\\'))? + 1;
-    let mut command_lines = lines[..length].iter();
-    let is_confirmed = match &refusal {
-        // A variable or a template can supply the word in a way that was not followed.
-        CommandRefusal::NoName | CommandRefusal::MissingValue(_) => {
-            !command_lines.any(|it| it.contains(['$', '{', '%', '`']))
-        }
-        CommandRefusal::SecondName(word) => command_lines.any(|it| it.contains(word)),
-        _ => true,
-    };
+    let written = lines[..length].join(" ");
+    let is_confirmed = matches!(refusal, CommandRefusal::UnknownOption(_))
+        || has_literal_arguments(&written)
+            && refusal.word().is_none_or(|it| it.starts_with('-') || written.contains(it));
 
     // Programs put punctuation around the words of a command.
     let is_plain = |word: &str| word.chars().all(|it| it.is_alphanumeric() || "-_./".contains(it));
     (is_confirmed && refusal.word().is_none_or(is_plain))
         .then(|| RefusedCommand::new(tree.path(path), &text, *line, refusal))
+}
+
+/// Whether Docker gets the arguments of a deploy command as they are `written`.
+///
+/// Only then can we count its names and judge its values. `$FLAGS`, Ansible's `{% if prune %}` and the
+/// `<< parameters.name >>` of a pipeline can each become any number of words.
+fn has_literal_arguments(written: &str) -> bool {
+    written.split_once("stack ").is_some_and(|(_, arguments)| {
+        !arguments.contains(['$', '{', '%', '`']) && !arguments.contains("<<")
+    })
 }

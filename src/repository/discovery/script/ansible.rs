@@ -234,3 +234,17 @@ pub(super) fn group_of_role(
     groups.dedup();
     if groups.len() == 1 { groups.pop()? } else { None }
 }
+
+/// Whether `key` has the text of the module `command`, in which a line break only separates words. `parent` is the key
+/// above it. Some CI systems have a `command` too, but under `run` or `steps`, and pass it to a shell.
+pub(super) fn runs_without_shell(parent: &str, key: &str) -> bool {
+    let is_full_name = |it: &str| it.starts_with("ansible.") && it.ends_with(".command");
+    match key {
+        "cmd" => parent == "command" || is_full_name(parent),
+        "command" => {
+            matches!(parent, "" | "block" | "rescue" | "always" | "handlers")
+                || parent.ends_with("tasks")
+        }
+        _ => is_full_name(key),
+    }
+}

@@ -341,7 +341,16 @@ impl<'r, 't> Reader<'r, 't> {
                 self.facts.begin_run(format!("{} {key}", self.path));
                 self.trail = RunState::default();
             }
-            self.child(index, &entry.node, scope, key);
+            match entry.node.as_text() {
+                Some(command)
+                    if command.contains('\n') && ansible::runs_without_shell(name, key) =>
+                {
+                    let mut joined = entry.node.clone();
+                    joined.value = Value::Text(command.replace("\\\n", " ").replace('\n', " "));
+                    self.child(index, &joined, scope, key);
+                }
+                _ => self.child(index, &entry.node, scope, key),
+            }
         }
     }
 

@@ -133,10 +133,13 @@ impl ShellInterpreter<'_, '_> {
                 '\'' => out.push(piece[1..].trim_end_matches('\'')),
                 '"' => {
                     let inner = piece[1..].strip_suffix('"').unwrap_or(&piece[1..]);
-                    out.is_open = true;
-                    // These give one field for each element, even in quotes.
+                    // These give one field for each element, even in quotes, and none for an empty list.
                     let is_list = matches!(inner, "$@" | "${@}") || inner.ends_with("[@]}");
-                    self.inside(state, inner, !is_list, out);
+                    if is_list && inner.starts_with('$') {
+                        self.expand(state, inner, false, out);
+                    } else {
+                        self.inside(state, inner, !is_list, out);
+                    }
                 }
                 '`' | '$' => {
                     let skipped = self.dollar(state, piece, rest, is_quoted, out);
@@ -314,6 +317,9 @@ impl ShellInterpreter<'_, '_> {
                 let to = self.string(state, to);
                 if from.is_empty() {
                     value
+                } else if from == "#" && !is_doubled {
+                    // `${files[@]/#/-c }` puts `-c ` before each element.
+                    value.split_whitespace().map(|it| to.clone() + it).collect::<Vec<_>>().join(" ")
                 } else if is_doubled {
                     self.facts.budget.replace(&value, &from, &to)
                 } else {
