@@ -36,18 +36,35 @@ inputs:
 runs:
   using: composite
   steps:
+    - name: Identify the revision
+      id: revision
+      shell: bash
+      working-directory: ${{ github.action_path }}
+      run: |
+        python=$(command -v python3 || command -v python) || { echo "::error::the swarm-plan action needs Python 3"; exit 2; }
+        hash=$("$python" .github/revision.py)
+        echo "hash=$hash" >> "$GITHUB_OUTPUT"
+    - name: Restore the compiled program
+      if: inputs.install == 'source'
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ runner.temp }}/swarm-plan
+        key: swarm-plan-${{ runner.os }}-${{ runner.arch }}-${{ steps.revision.outputs.hash }}
     - name: Install swarm-plan
+      id: install
       shell: bash
       # Outside the checkout, where a pull request could configure Cargo or Python.
       working-directory: ${{ github.action_path }}
       env:
         INSTALL: ${{ inputs.install }}
+        REVISION: ${{ steps.revision.outputs.hash }}
         TARGET: ${{ runner.temp }}/swarm-plan
       run: |
-        python=$(command -v python3 || command -v python) || { echo "::error::the swarm-plan action needs Python 3"; exit 2; }
+        python=$(command -v python3 || command -v python)
         version=$(sed -n 's/^version = "\(.*\)"\r\{0,1\}$/\1/p' Cargo.toml)
         is_current() { [ "$("$1" --version 2> /dev/null | cut -d " " -f 1,2)" = "swarm-plan $version" ] && "$1" ci-base --gate=. --help > /dev/null 2>&1; }
-        if is_current "$TARGET/bin/swarm-plan"; then
+        # A workflow's own cache can restore the program of another revision with the same version number.
+        if [ "$(cat "$TARGET/revision" 2> /dev/null)" = "$REVISION" ] && is_current "$TARGET/bin/swarm-plan"; then
           exit 0
         elif is_current swarm-plan; then
           mkdir -p "$TARGET/bin"
@@ -57,10 +74,19 @@ runs:
         elif [ "$INSTALL" = source ]; then
           command -v cargo > /dev/null || { echo "::error::compiling swarm-plan needs Rust; install Rust or swarm-plan in an earlier step"; exit 2; }
           cargo install --quiet --locked --force --path . --root "$TARGET"
+          echo "compiled=true" >> "$GITHUB_OUTPUT"
         else
           echo "::error::the input 'install' must be 'source' or 'pypi'"
           exit 2
         fi
+        echo "$REVISION" > "$TARGET/revision"
+    - name: Save the compiled program
+      # Before the check, so that a job with findings saves it too.
+      if: steps.install.outputs.compiled == 'true'
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ runner.temp }}/swarm-plan
+        key: swarm-plan-${{ runner.os }}-${{ runner.arch }}-${{ steps.revision.outputs.hash }}
     - name: Fetch the base
       # A step of its own, so that no process above swarm-plan has the token.
       shell: bash

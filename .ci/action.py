@@ -25,9 +25,18 @@ def filled(text):
     return re.sub(r"\$\{\{ (\S+) \}\}", lambda it: values[it[1]], text)
 
 
+outputs = pathlib.Path(temporary, "outputs")
+os.environ["GITHUB_OUTPUT"] = str(outputs)
 for step in action["runs"]["steps"]:
+    # Only GitHub has a cache.
+    if "uses" in step:
+        continue
+    outputs.write_text("")
     folder = pathlib.Path(workspace, filled(step.get("working-directory", ".")))
     env = os.environ | {name: filled(value) for name, value in step.get("env", {}).items()}
     shell = ["bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", filled(step["run"])]
     if code := subprocess.run(shell, cwd=folder, env=env).returncode:
         sys.exit(code)
+    for line in outputs.read_text().splitlines():
+        name, value = line.split("=", 1)
+        values[f"steps.{step['id']}.outputs.{name}"] = value

@@ -1,6 +1,7 @@
 # A machine for `.ci/run all`, with the tools that the steps don't install themselves.
 # It has to be Debian, because the lab takes its Docker Engines from Debian's suites.
-FROM rust:1-bookworm
+# Rust is pinned, because each version of Clippy adds warnings, and the gate denies them.
+FROM rust:1.95-bookworm
 
 COPY --from=node:20-bookworm /usr/local/ /usr/local/
 # The version whose results the conformance tests have recorded.

@@ -122,6 +122,10 @@ done < "$work/commands"
 cd "$work"
 mkdir -p workspace/deploy temporary && cp stacks/wrong.yml workspace/deploy/stack.yml
 action() { attempt env PIP_NO_INDEX=1 "$work/tools/bin/python" "$work/clone/.ci/action.py" "$work/workspace" "$work/temporary" "$@"; }
+# A cache has restored another revision with the same version number, which finds nothing.
+mkdir -p temporary/swarm-plan/bin
+printf '#!/bin/sh\necho "%s"\n' "$("$work/cargo/bin/swarm-plan" --version)" > temporary/swarm-plan/bin/swarm-plan
+chmod +x temporary/swarm-plan/bin/swarm-plan
 action working-directory=deploy sarif-file=out.sarif args=stack.yml
 [ "$code" = 1 ] && grep -q '^::error file=.*unknown key `imaeg`' log || fail "the action: no annotation"
 grep -q unknown-key workspace/deploy/out.sarif || fail "the action: no SARIF report"

@@ -15,8 +15,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-# A trial merge, its base, and the 20 commits in which swarm-plan looks for a refused change.
-DEPTH = 22
+# A trial merge, its base, and the `MAX_LOOK_BACK` commits in which swarm-plan looks for a refused change.
+DEPTH = 122
 
 
 def settings_of_job() -> list[tuple[str, str]]:

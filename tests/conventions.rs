@@ -322,6 +322,29 @@ fn addresses_and_versions_agree() {
     }
 }
 
+#[test]
+fn all_builds_in_ci_use_one_version_of_rust() {
+    let image = read(&root().join("Dockerfile"));
+    let (version, _) = image.split_once("FROM rust:").unwrap().1.split_once('-').unwrap();
+    for (file, expected) in [
+        (".ci/gate.Dockerfile", format!("FROM rust:{version}-")),
+        (".github/workflows/release.yml", format!("RUSTUP_TOOLCHAIN: \"{version}\"")),
+        (".github/workflows/test.yml", format!("RUSTUP_TOOLCHAIN: \"{version}\"")),
+    ] {
+        assert!(read(&root().join(file)).contains(&expected), "{file} lacks:\n{expected}");
+    }
+}
+
+#[test]
+fn the_action_fetches_all_commits_that_are_searched() {
+    let number_after = |file: &str, start: &str| -> usize {
+        let text = read(&root().join(file));
+        text.split_once(start).unwrap().1.split([';', '\n']).next().unwrap().parse().unwrap()
+    };
+    let searched = number_after("src/repository/disk/history.rs", "MAX_LOOK_BACK: usize = ");
+    assert_eq!(number_after(".github/checkout.py", "DEPTH = "), searched + 2);
+}
+
 /// Contributors choose the folder for a new case from the README, so it must describe all of them.
 #[test]
 fn every_folder_of_cases_is_described() {

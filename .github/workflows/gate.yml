@@ -19,26 +19,33 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0}
-      - uses: actions/cache@v5
+      # Both kinds of runs use the same image, so that a pull request can start with what main has compiled.
+      - uses: actions/cache/restore@v5
+        id: cache
         with:
           path: |
             ~/.cargo/registry
             target
-          # The two kinds of runs use different systems, so they can't share what they compile.
-          key: gate-${{ github.event_name == 'pull_request' && 'quick' || 'all' }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
-      - name: Run the quick steps
-        if: github.event_name == 'pull_request'
-        run: .ci/run quick
-      - name: Install the tools for all steps
-        if: github.event_name != 'pull_request'
+          key: gate-${{ hashFiles('.ci/gate.Dockerfile') }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
+          restore-keys: gate-${{ hashFiles('.ci/gate.Dockerfile') }}-
+      - name: Install Rust and the other tools
         run: docker build --tag gate - < .ci/gate.Dockerfile
-      - name: Run all steps
-        if: github.event_name != 'pull_request'
+      - name: Run the steps
+        id: gate
+        env:
+          STEPS: ${{ github.event_name == 'pull_request' && 'quick' || 'all' }}
         # The lab needs a privileged container. The step `image` uses the runner's Engine, and mounts files from /tmp.
         run: |
           mkdir -p ~/.cargo/registry target
+          trap 'sudo chown -R "$USER" target ~/.cargo' EXIT
           docker run --rm --init --privileged --cgroupns host --env CI \
             --volume "$PWD:/swarm-plan" --volume ~/.cargo/registry:/usr/local/cargo/registry \
             --volume /var/run/docker.sock:/var/run/docker.sock --volume /tmp:/tmp \
-            gate .ci/run all
-          sudo chown -R "$USER" target ~/.cargo
+            gate .ci/run "$STEPS"
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() && steps.gate.outcome != 'skipped' && steps.cache.outputs.cache-hit != 'true' }}
+        with:
+          path: |
+            ~/.cargo/registry
+            target
+          key: ${{ steps.cache.outputs.cache-primary-key }}

@@ -9,6 +9,8 @@ on:
   workflow_dispatch:
 permissions: {}
 defaults: {run: {shell: bash}}
+env:
+  RUSTUP_TOOLCHAIN: "1.95"
 jobs:
   gate:
     uses: ./.github/workflows/gate.yml
@@ -43,6 +45,7 @@ jobs:
         run: |
           sudo apt-get update -qq && sudo apt-get install -y -qq musl-tools
           echo TARGET_CC=musl-gcc >> "$GITHUB_ENV"
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - run: rustup target add "$TARGET"
       - run: cargo build --profile dist --locked --target "$TARGET"
       - name: Packages
@@ -68,6 +71,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
       - run: pipx run --spec 'twine>=6.1,<7' twine check --strict dist/*.whl
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - run: cargo package --workspace --locked --no-verify
       - name: One extension for each platform, with its program, and one without
         working-directory: editors/vscode
@@ -175,6 +179,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - uses: rust-lang/crates-io-auth-action@c6f97d42243bad5fab37ca0427f495c86d5b1a18 # v1.0.5
         id: registry
       - run: |

@@ -7,6 +7,8 @@ on:
   workflow_call:
 permissions: {}
 defaults: {run: {shell: bash}}
+env:
+  RUSTUP_TOOLCHAIN: "1.95"
 concurrency:
   group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
@@ -27,7 +29,8 @@ jobs:
           path: |
             ~/.cargo/registry
             target
-          key: test-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
+          key: test-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - name: Run the tests
         run: cargo test --locked --workspace --no-fail-fast
       - name: Resolve paths on the real file system
