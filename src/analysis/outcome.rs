@@ -14,7 +14,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::Unlisted;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{Group, Impact, Stops};
 use crate::rules::framework::suppression::Silenced;
 
 /// Everything that is known about a deploy. Each command shows a part of it.
@@ -393,11 +393,13 @@ impl TrackedFinding {
         self.stops == Stops::Deploy && (self.is_certain || is_certain_as_written)
     }
 
-    /// Whether the finding can make an update stall or lose data, although the old tasks have it too. A finding that
-    /// only doubts that the program starts does not count, because the old tasks have started.
+    /// Whether the finding can make new tasks fail, stall or lose data, even if the old tasks have it too.
+    ///
+    /// That the old tasks run proves little: a new image can lack the `curl` of the health check, and a second
+    /// PostgreSQL task on one volume only exists during an update.
     pub(crate) fn affects_new_tasks(&self) -> bool {
-        let traits = rules::definition(self.rule);
-        self.keeps_tasks_pending() || traits.is_of_restart || traits.depends_on_capacity
+        let rule = rules::definition(self.rule);
+        self.impact >= Impact::Failure || rule.is_of_restart || rule.depends_on_capacity
     }
 
     /// Whether it says that tasks will get no node.

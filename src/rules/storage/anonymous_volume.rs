@@ -68,6 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.id],
     can_be_info: true,
     needs_registry: true,
+    is_of_restart: true,
     ..Rule::DEFAULT
 };
 

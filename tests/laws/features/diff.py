@@ -10,7 +10,7 @@ from support.scenes import bare, fault_added, site_edited, stage_scene, start_si
 from support.traefik_site import GATE, HARMS, ROUTINES, site
 from support.trial import Broken, Redraw, Trial, diffs, rules_in, verdict_line
 from support.variations import EMPTY_OVERLAY, SAME_CONTENT, SELECTIONS, Selection
-from support.world import ENV_FILES, commands
+from support.world import ENV_FILES, NODES, commands
 
 
 def no_edit_no_change(trial: Trial) -> None:
@@ -182,12 +182,40 @@ def added_rules(trial: Trial) -> set[str]:
     return {it["rule"] for it in report["findings"] if it["severity"] in ("error", "warning")}
 
 
+def old_risk_takes_the_tick(trial: Trial) -> None:
+    """A service has a risk that each restart runs into. The report of a new image must not hide it below a ✓."""
+    data = {"image": "postgres:17.2", "environment": {"POSTGRES_PASSWORD": "${DB_PASSWORD}"},
+            "volumes": ["rows:/var/lib/postgresql/data"]}
+    pinned = {"placement": {"constraints": ["node.hostname == w1"]}}
+    risks: dict[str, dict[str, Any]] = {
+        "unpinned": data,
+        "two-writers": data | {"deploy": pinned | {"update_config": {"order": "start-first"}}},
+        "no-curl": {"image": "node:22.2-alpine", "healthcheck": {"test": ["CMD", "curl", "-f", "http://127.0.0.1:3000"]}},
+    }
+    world, risk = bare(trial, "separate"), trial.rng.choice(sorted(risks))
+    world.traits.append(risk)
+    world.others["nodes.yml"] = NODES
+    document = world.documents[trial.rng.choice(world.stacks).files[0]]
+    service = document["services"]["extra"] = risks[risk]
+    document.setdefault("volumes", {})["rows"] = {}
+    trial.commit(world)
+
+    service["image"] = service["image"].replace(".2", ".4")
+    trial.show(world)
+    verbose = trial.expect(0, "diff HEAD -v")
+    if "warning:" not in verbose or not verdict_line(verbose).startswith("!"):
+        raise Broken(f"`diff -v` has no warning, or has it above this verdict: {verdict_line(verbose)}")
+    if "(not new)" not in " ".join(trial.expect(0, "diff HEAD --fail-on warning").split()):
+        raise Broken("only `diff -v` shows the warning")
+
+
 LAWS = [
     no_edit_no_change,
     edit_is_seen,
     changed_input_is_seen,
     harm_is_a_finding,
     verdict_follows_harm,
+    old_risk_takes_the_tick,
     company_hides_nothing,
     unknown_is_no_harm,
     sides_are_alike,

@@ -75,6 +75,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::shared::data::data_mounts;
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-left-behind",
@@ -97,8 +98,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let previous =
-            predecessor(change, diff).or_else(|| in_other_stack(key, new, diff, deployment.stack));
+        let previous = predecessor(change, diff)
+            .or_else(|| in_other_stack(key, new, diff, deployment.stack))
+            .or_else(|| replaced_service(new, diff));
         if let Some(old) = previous {
             replaced::check(change, old, new, service, diff, found);
         }
@@ -140,6 +142,32 @@ fn predecessor<'a>(change: &Change, diff: &Diff<'a>) -> Option<&'a ServiceSpec> 
         _ => None,
     });
     diff.running.services.get(renamed.unwrap_or(&change.name)).map(|it| &it.spec)
+}
+
+/// Returns the service that has left this stack, and whose place the `new` one probably takes.
+///
+/// If `db` becomes `till_db` together with its volume and its network, too much differs for `diff` to call it a rename.
+/// But it is the same program with data at the same path, and no service gets the old data.
+fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a ServiceSpec> {
+    data_mounts(new).next()?;
+
+    let specs = || diff.specs.services.values();
+    let is_still_mounted = |source: &str| {
+        specs().flat_map(|it| &it.task_template.container_spec.mounts).any(|it| it.source == source)
+    };
+    let is_replaced = |old: &&ServiceSpec| {
+        let [old_program, new_program] =
+            [*old, new].map(|it| repository(&it.task_template.container_spec.image));
+        old_program == new_program
+            && old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL)
+            && specs().all(|it| it.name != old.name)
+            && data_mounts(old).any(|data| {
+                data_mounts(new).any(|it| it.target == data.target)
+                    && !is_still_mounted(&data.source)
+            })
+    };
+    let candidates = diff.running.services.values().map(|it| &it.spec).filter(is_replaced);
+    candidates.min_by_key(|old| strsim::levenshtein(&old.name, &new.name))
 }
 
 /// Returns the service with the same key and program that has left another stack.
