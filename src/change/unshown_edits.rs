@@ -64,12 +64,6 @@ impl DeployInputs {
         unshown
     }
 
-    /// Returns the lines that have changed since `old`, for files that cannot be parsed.
-    pub(crate) fn text_edits(&self, old: &Self) -> Vec<WrittenEdit> {
-        let versions = self.versions_of_files(old).into_iter();
-        versions.flat_map(|(before, after)| written::edits(before, after)).collect()
-    }
-
     /// Pairs each stack file with the one of `old` that has its name, or else its position.
     fn versions_of_files<'a>(&'a self, old: &'a Self) -> Vec<(YamlText<'a>, YamlText<'a>)> {
         let text = |inputs: &'a Self, id: SourceId| YamlText {

@@ -9,9 +9,73 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::deploy::{DeployInputs, Workspace, full_path, variables};
+use crate::deploy_tools::fresh_value::FreshValue;
 use crate::repository::disk::is_in_index;
 
+/// A variable from outside Git that restarts a service in a typical release: it is in the image, or is new each time.
+///
+/// Both sides of a comparison get the same value for it, so their specs don't show that restart.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ReleaseVariable {
+    pub name: String,
+    /// The key of the service.
+    pub service: String,
+    /// `None` if the value might be the same as in the last deploy.
+    pub fresh: Option<FreshValue>,
+}
+
 impl DeployInputs {
+    /// Returns the release variables of a stack, once for each service. Placeholders such as `__TAG__` count too.
+    pub(crate) fn release_variables(
+        &self,
+        stack: &Stack,
+        sources: &Sources,
+    ) -> BTreeSet<ReleaseVariable> {
+        let outside = self.outside_values(stack);
+        let mut found = BTreeSet::new();
+        let mut add = |name: &String, service: &str, is_in_image: bool| {
+            let exported = self.deploy.source.method.fresh_values.get(name).copied();
+            let fresh = exported.or_else(|| FreshValue::of_variable(name));
+            if outside.contains(name) && (is_in_image || fresh.is_some()) {
+                found.insert(ReleaseVariable {
+                    name: name.clone(),
+                    service: service.to_owned(),
+                    fresh,
+                });
+            }
+        };
+
+        for used in stack.variables.iter().filter(|it| outside.contains(&it.name)) {
+            let [section, key, setting, ..] = &used.path[..] else { continue };
+            // Swarm applies most of `deploy` without replacing tasks. Of another object, a task only has the name.
+            let is_in_task = match section.as_str() {
+                "services" => {
+                    !matches!(setting.as_str(), "deploy" | "build" | "container_name")
+                        && !setting.starts_with("x-")
+                }
+                _ => setting == "name",
+            };
+            if is_in_task {
+                for service in users(section, key, stack) {
+                    add(&used.name, service, setting == "image");
+                }
+            }
+        }
+        for service in &stack.services {
+            for entry in service.environment.iter().filter(|it| it.from_shell || it.value.is_none())
+            {
+                add(&entry.name.value, &service.name.value, false);
+            }
+            let image = service.image.as_ref().and_then(|it| text_at(sources, it.span()));
+            for mark in
+                stack.unknown.marks.iter().filter(|mark| image.is_some_and(|it| it.contains(*mark)))
+            {
+                add(mark, &service.name.value, true);
+            }
+        }
+        found
+    }
+
     /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
     pub(crate) fn committed_variables(&self) -> Environment {
         let mut deploy = self.deploy.clone();

@@ -9,6 +9,7 @@ pub(crate) mod command;
 pub(crate) mod compose;
 mod dokploy;
 pub(crate) mod env_file;
+pub(crate) mod fresh_value;
 pub(crate) mod jinja;
 pub(crate) mod loaded_env_files;
 mod login;
@@ -134,6 +135,8 @@ pub(crate) struct DeployMethod {
     /// The variables that the deploy exports with a value from the repository. They take precedence over
     /// its env files.
     pub(crate) variables: BTreeMap<String, String>,
+    /// The variables that the deploy exports with a new value each time.
+    pub(crate) fresh_values: BTreeMap<String, fresh_value::FreshValue>,
     /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine
     /// or in CI.
     pub(crate) swarm: Option<Arc<SwarmSelection>>,
@@ -220,6 +223,7 @@ impl DeployMethod {
         self.swarm = swarm;
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
         if rank(other.tool) == rank(self.tool) {
+            self.fresh_values.retain(|name, _| other.fresh_values.contains_key(name));
             self.merge_settings(other);
         }
     }

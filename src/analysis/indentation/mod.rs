@@ -145,6 +145,7 @@ impl<'a> Mistake<'a> {
             .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
             .collect();
         let Some(&(_, _, at)) = symptoms.iter().min() else { return };
+        findings[at].cause.is_indentation = true;
         if symptoms.len() == 1 && self.is_explained_by(&findings[at]) {
             return;
         }

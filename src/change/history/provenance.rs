@@ -6,13 +6,17 @@ use std::sync::Mutex;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
-use swarm_plan_core::source::clean;
+use swarm_plan_core::source::{Sources, Span, clean};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::value::sha256::hashed;
 
 use crate::analysis::manual_changes::RevisionHistory;
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 use crate::change::history::recent::{CommitLabel, RecentVersions};
 use crate::deploy::footprint::LoadedStack;
+use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, StackDeploy, drift};
 use crate::models::manual_change::{
     IMAGE_PATH, ServiceHistories, ServiceHistory, is_same_image, is_setting,
@@ -85,6 +89,8 @@ struct CommitComparison {
     may_be_last_deploy: bool,
     /// Whether it also differs in values that Git does not store.
     differs_outside_git: bool,
+    /// See [`ServiceHistory::committed_values`].
+    committed_values: BTreeMap<String, String>,
 }
 
 /// The commits so far that are most like a running service or config.
@@ -98,13 +104,21 @@ struct BestMatch {
     has_unknown_image: bool,
     has_reached_deployed_image: bool,
     differs_outside_git: bool,
+    /// See [`ServiceHistory::committed_values`].
+    committed_values: BTreeMap<String, String>,
 }
 
 impl BestMatch {
     /// Adds the comparison with the next older commit.
     fn add(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
-        let CommitComparison { other_fields, has_image, may_be_last_deploy, differs_outside_git } =
-            comparison;
+        let CommitComparison {
+            other_fields,
+            has_image,
+            may_be_last_deploy,
+            differs_outside_git,
+            committed_values,
+        } = comparison;
+        self.committed_values.extend(committed_values);
         self.has_unknown_image |= has_image.is_none();
         if has_image == Some(true) {
             self.with_image.get_or_insert_with(|| commit.clone());
@@ -152,6 +166,7 @@ impl BestMatch {
         let history = ServiceHistory {
             uncommitted_fields: if is_complete || are_fields_committed { fields } else { None },
             has_image: is_image_decided.then_some(has_image),
+            committed_values: self.committed_values,
         };
         let origin = if self.differs_outside_git { Origin::Unknown } else { origin };
         Provenance { origin, history }
@@ -174,7 +189,39 @@ fn compare(version: LoadedStack, swarm: &Cluster) -> Vec<(String, CommitComparis
         matches!(it.object, Object::Service | Object::Config)
             && !matches!(it.outcome, Outcome::Create | Outcome::Delete)
     });
-    existing.map(|it| (it.name.clone(), compare_object(it, &diff, &prepared, &inputs))).collect()
+    existing
+        .map(|it| (it.name.clone(), compare_object(it, &diff, &prepared, &inputs, &sources)))
+        .collect()
+}
+
+/// Returns the [`ServiceHistory::committed_values`] of one version of a service.
+fn committed_values(
+    service: &Service,
+    stack: &Stack,
+    inputs: &DeployInputs,
+    sources: &Sources,
+) -> BTreeMap<String, String> {
+    let is_committed = |span: Span| {
+        stack.files.iter().any(|it| it.source == span.source)
+            || inputs
+                .tree()
+                .is_tracked(&clean(&inputs.working_dir.join(&sources.get(span.source).name)))
+    };
+    let is_public = |value: &&Text| {
+        let span = value.span();
+        // The value of `${DB_PASSWORD}` comes from elsewhere.
+        let is_literal =
+            text_at(sources, span).is_some_and(|it| !it.contains('$') && it.contains(&value.value));
+        let is_secret = stack.exposures.iter().any(|it| {
+            span.contains(it.span)
+                || text_at(sources, it.span).is_some_and(|it| value.value.contains(it))
+        });
+        is_literal && !is_secret && is_committed(span)
+    };
+
+    let values =
+        service.environment.iter().filter(|it| !it.from_shell).filter_map(|it| it.value.as_ref());
+    values.filter(is_public).map(|it| (hashed(it.value.as_bytes()), it.value.clone())).collect()
 }
 
 /// Compares one running service or config with a commit. `change` is what deploying that commit would do to it.
@@ -183,6 +230,7 @@ fn compare_object(
     diff: &Diff,
     prepared: &PreparedDeploy,
     inputs: &DeployInputs,
+    sources: &Sources,
 ) -> CommitComparison {
     let differing_settings = drift::certain_fields(change).filter(|it| is_setting(it));
     let mut differing_fields: BTreeSet<_> = differing_settings.map(|it| it.path.clone()).collect();
@@ -192,7 +240,11 @@ fn compare_object(
         .partition(|it| is_from_outside_git(it, change, prepared, inputs));
 
     let image = compare_image(change, diff, prepared);
+    let service = change.key.as_ref().and_then(|it| prepared.stack.service(it));
     CommitComparison {
+        committed_values: service
+            .map(|it| committed_values(it, &prepared.stack, inputs, sources))
+            .unwrap_or_default(),
         other_fields: fields_in_git,
         has_image: if would_change_image { Some(false) } else { image.map(|it| it.is_running) },
         may_be_last_deploy: image.is_none_or(|it| it.was_last_deployed),

@@ -24,7 +24,6 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
-use crate::output::views::outside_inputs::image_variables;
 use crate::output::{ComparedStack, PlanFormat, ReportOptions, ReviewedComparison, StackState};
 use crate::repository::disk::shown;
 
@@ -71,7 +70,7 @@ impl<'a> Comparer<'a> {
         }
     }
 
-    /// Compares a stack. If it `has_caveat`, "no changes" will name the variables in its images. Fails if a side cannot
+    /// Compares a stack. If it `has_caveat`, "no changes" will name its release variables. Fails if a side cannot
     /// be read.
     pub(super) fn compare(
         &mut self,
@@ -97,8 +96,9 @@ impl<'a> Comparer<'a> {
         stack.all_gaps.extend(&assumed);
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
             let (sources, loaded) = workspace.memory.load(&inputs);
-            stack.image_variables = image_variables(&loaded, &sources);
-            stack.image_variables.retain(|it| assumed.has(GapKind::EarlierValues, &it.into()));
+            stack.assumed_variables =
+                inputs.release_variables(&loaded, &sources).into_iter().map(|it| it.name).collect();
+            stack.assumed_variables.retain(|it| assumed.has(GapKind::EarlierValues, &it.into()));
         }
         Ok(stack)
     }

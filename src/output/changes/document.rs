@@ -441,12 +441,17 @@ impl<'a> StepBuilder<'_, 'a> {
                 _ => self.mask.value(&field.path, key, value),
             })
         };
-        let old = shown(&field.old);
+        let committed = field
+            .old
+            .as_ref()
+            .and_then(|it| self.comparison.review.committed_values.get(it.as_str()?));
+        let known_old = committed.map(|it| it.as_str().into()).or_else(|| field.old.clone());
+        let old = shown(&known_old);
         let new = shown(&field.new);
 
         let hidden = match field.unit {
             Unit::Content => change.object == Object::Secret,
-            _ => old != field.old || new != field.new,
+            _ => old != known_old || new != field.new,
         };
 
         let note = words::field(field, change.outcome);

@@ -10,6 +10,7 @@ use swarm_plan_core::source::Sources;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::Weight;
 use crate::deploy::ChangedVariable;
+use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::RouteChange;
@@ -18,7 +19,7 @@ use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
 use crate::output::{Connections, ReportedFinding};
-use crate::rules::framework::change::{UnshownEdit, WrittenEdit};
+use crate::rules::framework::change::UnshownEdit;
 use crate::rules::framework::rule::Stops;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
@@ -28,6 +29,10 @@ pub(crate) struct DiffReview {
     pub label: Option<String>,
     /// The values that the change gives to variables in env files.
     pub variables: Vec<ChangedVariable>,
+    /// The running values of variables that a commit contains, by their hashes.
+    pub committed_values: BTreeMap<String, String>,
+    /// The variables that can restart services besides the edits. Empty if the old side is a swarm, which has their values.
+    pub release_variables: BTreeSet<ReleaseVariable>,
     /// The findings of the deploy, each with its weight in the verdict.
     pub status_findings: Vec<ReportedFinding>,
     /// The failure of the deploy, if no finding explains it.
@@ -57,8 +62,6 @@ pub(crate) struct DiffReview {
     /// The variables that the old files don't use.
     pub new_variables: BTreeSet<String>,
     pub written: WrittenVersions,
-    /// The changed lines, if a version cannot be parsed.
-    pub text_edits: Vec<WrittenEdit>,
     /// Their secrets are not fully masked yet.
     pub unshown_edits: Vec<UnshownEdit>,
 
@@ -88,8 +91,6 @@ pub(crate) struct RejectedComparison {
     /// Docker's error, if no finding explains it.
     pub unexplained: Option<(Weight, String)>,
     pub written: WrittenVersions,
-    /// The changed lines, if a version cannot be parsed.
-    pub text_edits: Vec<WrittenEdit>,
     /// The files of the new version.
     pub sources: Sources,
     pub mask: Mask,

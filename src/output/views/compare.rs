@@ -23,7 +23,6 @@ use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
     Checked, Comparison, DiffReview, RejectedComparison, ReviewedComparison, WrittenVersions,
 };
-use crate::rules::framework::change::WrittenEdit;
 use crate::rules::framework::diagnostic::Severity;
 
 /// How a comparison is made.
@@ -123,10 +122,10 @@ fn review(
     // The editor shows no edits.
     let has_edits =
         !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection.is_some();
-    let (written, text_edits) = if has_edits && !inputs.in_editor {
-        written_versions(inputs, &prepared.stack, sources, old)
+    let written = if has_edits && !inputs.in_editor {
+        written_versions(&prepared.stack, sources, old)
     } else {
-        Default::default()
+        WrittenVersions::default()
     };
 
     DiffReview {
@@ -137,6 +136,11 @@ fn review(
         variables: old_variables
             .map(|it| inputs.changed_variables(&prepared.stack, it))
             .unwrap_or_default(),
+        release_variables: if has_edits && old.stack.is_some() {
+            inputs.release_variables(&prepared.stack, sources)
+        } else {
+            BTreeSet::new()
+        },
         status_findings: status_findings::weighed(
             &weighed.findings,
             sources,
@@ -160,7 +164,11 @@ fn review(
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
         new_variables: new_variables(&prepared.stack, sources, old),
         written,
-        text_edits,
+        committed_values: change
+            .histories
+            .values()
+            .flat_map(|it| it.committed_values.clone())
+            .collect(),
         unshown_edits: change.unshown_edits.clone(),
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
@@ -170,26 +178,17 @@ fn review(
     }
 }
 
-/// Returns both versions of a stack as they are written, and their changed lines if one cannot be parsed.
-fn written_versions(
-    inputs: &DeployInputs,
-    stack: &Stack,
-    sources: &Sources,
-    old: &OldState,
-) -> (WrittenVersions, Vec<WrittenEdit>) {
+/// Returns both versions of a stack as they are written.
+fn written_versions(stack: &Stack, sources: &Sources, old: &OldState) -> WrittenVersions {
     let old_inputs = old.stack.as_ref().and_then(OldStack::written_inputs);
     let earlier = old_inputs.cloned().map(|mut inputs| {
         let stack = inputs.load_uninterpolated();
         WrittenStack::of(&stack, &inputs.sources)
     });
-    let versions = WrittenVersions {
+    WrittenVersions {
         old: old.stack.as_ref().map(|_| earlier.unwrap_or_default()),
         new: Some(WrittenStack::of(stack, sources)),
-    };
-
-    let is_partial = [&versions.old, &versions.new].into_iter().flatten().any(|it| it.is_partial);
-    let text_edits = old_inputs.filter(|_| is_partial).map(|it| inputs.text_edits(it));
-    (versions, text_edits.unwrap_or_default())
+    }
 }
 
 /// Returns the variables that a stack uses without a default, and that its old files don't mention. A swarm has no files
@@ -223,10 +222,12 @@ pub(crate) fn rejection(
     );
 
     let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
-    let (written, text_edits) = if is_untouched {
-        Default::default()
+    // One misindented line can turn `ports` into a service, and take all later keys from the real one.
+    let is_misindented = outcome.report.findings.iter().any(|it| it.cause.is_indentation);
+    let written = if is_untouched || is_misindented {
+        WrittenVersions::default()
     } else {
-        written_versions(inputs, &refused.stack, &refused.sources, old)
+        written_versions(&refused.stack, &refused.sources, old)
     };
     let mut sources = refused.sources.clone();
     make_names_relative(&mut sources);
@@ -235,7 +236,6 @@ pub(crate) fn rejection(
         findings: status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true),
         mask: Mask::of(to_mask.map(|_| &versions[..])),
         written,
-        text_edits,
         sources,
         old_name: old.running.name.clone(),
         unexplained: weighed.unexplained.map(|it| (it, dockers_error(refused))),

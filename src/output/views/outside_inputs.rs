@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -51,19 +50,4 @@ fn used_names(service: &ServiceSpec) -> impl Iterator<Item = &String> {
     let secrets = task.container_spec.secrets.iter().map(|it| &it.name);
     let configs = task.container_spec.configs.iter().map(|it| &it.name);
     task.networks.iter().map(|it| &it.target).chain(secrets).chain(configs)
-}
-
-/// Returns the variables and placeholders in the names of a stack's images.
-pub(crate) fn image_variables(stack: &Stack, sources: &Sources) -> BTreeSet<String> {
-    let images: BTreeSet<Span> =
-        stack.services.iter().filter_map(|it| Some(it.image.as_ref()?.span())).collect();
-    let written: String =
-        images.iter().filter_map(|it| sources.get(it.source).text.get(it.range())).collect();
-
-    let variables =
-        stack.variables.iter().filter(|it| images.contains(&it.place.span)).map(|it| &it.name);
-    variables
-        .chain(stack.unknown.marks.iter().filter(|mark| written.contains(*mark)))
-        .cloned()
-        .collect()
 }

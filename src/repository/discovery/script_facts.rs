@@ -465,6 +465,9 @@ impl ScriptFacts {
         let ExportedEnvironment { values, loaded, given, others, env_files, absent_env_files } =
             ExportedEnvironment::of(state, place.is_document);
         method.variables = values;
+        if !place.is_document {
+            method.fresh_values = state.fresh_values();
+        }
         method.loaded = loaded;
         method.absent_env_files = absent_env_files;
         method.logins.clone_from(&self.logins);

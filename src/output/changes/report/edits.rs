@@ -7,6 +7,7 @@ use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::change::settings::{self, Setting, SettingEdit, WrittenStack};
 use crate::masking::mask::Mask;
@@ -133,7 +134,8 @@ impl<'a> EditWriter<'a> {
         (object(&self.versions.old), object(&self.versions.new))
     }
 
-    fn is_fully_read(self) -> bool {
+    /// Whether neither version has a syntax error.
+    pub(super) fn is_fully_read(self) -> bool {
         [&self.versions.old, &self.versions.new].into_iter().flatten().all(|it| !it.is_partial)
     }
 
@@ -198,6 +200,23 @@ pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
     let explained = fields.filter(|(field, _)| field.note.is_some_and(|it| !is_in_effect(it)));
     let notes: indexmap::IndexSet<_> = explained.filter_map(|(_, it)| it.note.clone()).collect();
     notes.into_iter().collect()
+}
+
+/// Replaces the `lines` of a new service that have variables with the values of its `spec`. A comparison with a swarm
+/// is about one deploy, whose variables are set, so `web:${TAG}` would hide what it releases.
+pub(super) fn fill_in_variables(lines: &mut [EditLine], spec: &ServiceSpec, mask: &Mask) {
+    for line in lines.iter_mut().filter(|it| it.value.as_ref().is_some_and(|it| it.contains('$'))) {
+        let value = match (line.key.as_str(), &spec.mode) {
+            ("image", _) => {
+                Some(resolved::without_digest(&spec.task_template.container_spec.image).to_owned())
+            }
+            ("deploy.replicas", Mode::Replicated(mode)) => mode.replicas.map(|it| it.to_string()),
+            _ => None,
+        };
+        if let Some(value) = value {
+            line.value = Some(mask.values(&value));
+        }
+    }
 }
 
 fn with_remark(mut lines: Vec<EditLine>, remark: Option<String>) -> Vec<EditLine> {

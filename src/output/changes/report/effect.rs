@@ -29,6 +29,9 @@ pub(crate) enum EffectKind {
     Stops,
     MightRestart,
     RunsAgain,
+    /// It has no running task, and gets some.
+    Starts,
+    Scales,
     Updated,
     Created,
     /// Docker rejected the previous version, so it is not known whether an older one runs.
@@ -62,7 +65,12 @@ impl EffectKind {
             | Self::RunsAgain => Sign::Restart,
             Self::Removed | Self::Dropped => Sign::Remove,
             Self::MightRestart => Sign::Unknown,
-            Self::Stops | Self::Updated | Self::Deployed | Self::Changed => Sign::Update,
+            Self::Stops
+            | Self::Starts
+            | Self::Scales
+            | Self::Updated
+            | Self::Deployed
+            | Self::Changed => Sign::Update,
             Self::Created | Self::New => Sign::Create,
             Self::Noted => Sign::Risk,
         }
@@ -105,7 +113,12 @@ impl Effect {
         text.replace("{is}", is).replace("{it}", it)
     }
 
-    fn followed_by(self, text: &str) -> Self {
+    /// Joins two effects on one service. The verdict counts the `main` one.
+    pub(super) fn both(first: &Self, main: &Self) -> Self {
+        Self::new(main.kind, format!("{}, and {}", first.template, main.template))
+    }
+
+    pub(super) fn followed_by(self, text: &str) -> Self {
         Self { template: self.template + text, ..self }
     }
 }
@@ -138,17 +151,26 @@ impl ReviewedComparison<'_> {
                 let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
                 Effect::new(EffectKind::Updated, text)
             }
-            Outcome::Restart => self.restart_effect(change),
-            Outcome::Unknown if words::may_restart(change) => possible_restart(change),
-            Outcome::InPlace | Outcome::Scale | Outcome::Unknown => {
-                let updated =
-                    Effect::new(EffectKind::Updated, "{will} be updated without a restart");
-                if change.outcome == Outcome::Scale {
-                    self.with_failure(change, updated)
-                } else {
-                    updated
-                }
+            _ if matches!(words::scaling(change), Some((0, 1..))) => {
+                self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
             }
+            Outcome::Restart => with_scaling(change, self.restart_effect(change)),
+            Outcome::Unknown if words::may_restart(change) => {
+                with_scaling(change, possible_restart(change))
+            }
+            Outcome::InPlace | Outcome::Scale | Outcome::Unknown => match scaling(change) {
+                Some(effect) => self.with_failure(change, effect),
+                None => Effect::new(EffectKind::Updated, "{will} be updated without a restart"),
+            },
+        }
+    }
+
+    /// Returns the effect of new tasks for the service with this key, without a forecast of its downtime.
+    pub(super) fn plain_restart(&self, key: &str) -> Effect {
+        if self.diff.specs.services.get(key).is_some_and(|it| it.mode.is_job()) {
+            Effect::new(EffectKind::RunsAgain, "{will} run again")
+        } else {
+            Effect::new(EffectKind::Restarts, "{will} restart")
         }
     }
 
@@ -275,6 +297,16 @@ impl ReviewedComparison<'_> {
             _ => " without downtime if the image has a health check",
         }
     }
+}
+
+fn scaling(change: &Change) -> Option<Effect> {
+    let (old, new) = words::scaling(change)?;
+    Some(Effect::new(EffectKind::Scales, format!("{{will}} scale from {old} to {new}")))
+}
+
+/// Adds the new number of replicas to another effect, if the change has one.
+fn with_scaling(change: &Change, effect: Effect) -> Effect {
+    scaling(change).map(|it| Effect::both(&it, &effect)).unwrap_or(effect)
 }
 
 fn stalled_update(is_certain: bool) -> Effect {

@@ -9,6 +9,7 @@ mod resolved;
 mod rows;
 mod sections;
 mod stack;
+mod unedited;
 mod verdict;
 mod written;
 

@@ -41,6 +41,13 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         return vec![bare.line(Mark::Changed, &text)];
     }
 
+    // Swarm adds a digest to each image. It is only news if the tag stays the same.
+    if let ("image", Some(old), Some(new)) = (key, &old, &new)
+        && without_digest(old) != without_digest(new)
+    {
+        return bare.edit(Some(without_digest(old)), Some(without_digest(new)));
+    }
+
     let is_assignment = has_named_entries(key) && key != "networks" || key.ends_with(".options");
     let prefix = match item {
         Some(item) if is_assignment => format!("{item}="),
@@ -75,6 +82,12 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         }
         _ => slot.edit(old.as_deref(), new.as_deref()),
     }
+}
+
+/// Removes the digest from an image that also has a tag.
+pub(super) fn without_digest(image: &str) -> &str {
+    let name = image.split_once('@').map_or(image, |(name, _)| name);
+    if name.rsplit('/').next().is_some_and(|it| it.contains(':')) { name } else { image }
 }
 
 /// Describes an item of a list, such as a mount or a port, whose value is written as `text`.

@@ -15,7 +15,7 @@ use crate::output::changes::report::ReportOptions;
 use crate::output::changes::report::edits::{self, EditWriter};
 use crate::output::changes::report::effect::{Effect, EffectKind};
 use crate::output::changes::report::line::{EditLine, Mark};
-use crate::output::changes::report::written;
+use crate::output::changes::report::{unedited, written};
 use crate::output::changes::{ReviewedComparison, words};
 use crate::output::text::few;
 use crate::rules::advice::dependents::Dependents;
@@ -94,8 +94,8 @@ pub(super) fn of_comparison(
     let shows_locations = options.view.shows_all();
     let writer =
         EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
-    if review.is_old_refused || review.is_old_guessed && !review.text_edits.is_empty() {
-        let rows = as_written(writer, &review.text_edits);
+    if review.is_old_refused || review.is_old_guessed && !writer.is_fully_read() {
+        let rows = as_written(writer);
         return if review.fixes_rejection { of_repair(rows) } else { rows };
     }
 
@@ -113,13 +113,13 @@ pub(super) fn of_comparison(
     }
 
     if review.is_old_guessed {
-        let declarations = as_written(writer, &[]).into_iter().filter(|it| it.noun != SERVICE);
+        let declarations = as_written(writer).into_iter().filter(|it| it.noun != SERVICE);
         rows.retain(|it| it.noun == SERVICE);
         rows.extend(declarations);
     }
     if !reviewed.diff.succeeds() {
         // The specs of a deploy that stops can lack an edit, for example one with an unknown variable.
-        let mut edited = as_written(writer, &[]);
+        let mut edited = as_written(writer);
         edited.retain(|it| {
             it.noun == SERVICE
                 && it.effect.kind == EffectKind::Changed
@@ -130,23 +130,21 @@ pub(super) fn of_comparison(
     rows.extend(builder.orphaned_services());
     builder.add_unshown_edits(&mut rows);
     builder.add_routes(&mut rows, &document.route_changes);
+    unedited::add_fresh_restarts(&mut rows, reviewed, mask);
     rows
 }
 
-/// Returns the rows of a stack that Docker rejects on one side, so that only the edits are known. `text_edits` replace
-/// those of a file that cannot be parsed.
-pub(super) fn as_written(writer: EditWriter, text_edits: &[WrittenEdit]) -> Vec<Row> {
+/// Returns the rows of a stack that Docker rejects on one side, so that only the edits are known.
+pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
     let Some(new) = &writer.versions.new else { return Vec::new() };
     let Some(old) = &writer.versions.old else { return Vec::new() };
 
-    let mut rows = Vec::new();
-    if !text_edits.is_empty() {
-        for edit in text_edits {
-            add_text_edit(&mut rows, edit, Effect::without_claim(true, true), writer.mask);
-        }
-        return rows;
+    // After a syntax error, we can only guess which key belongs to which service.
+    if !writer.is_fully_read() {
+        return Vec::new();
     }
 
+    let mut rows = Vec::new();
     let objects: IndexSet<_> = new.keys().chain(old.keys()).collect();
     for (section, key) in objects {
         let [before, after] = [old, new].map(|it| it.get(section, key));
@@ -243,6 +241,9 @@ impl RowBuilder<'_> {
             let image = &spec.task_template.container_spec.image;
             if change.outcome == Outcome::Create && row.edits.is_empty() && !image.is_empty() {
                 row.edits.push(EditLine::new(Mark::Added, "image", &self.writer.mask.text(image)));
+            }
+            if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
+                edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
             }
             if row.effect.kind.is_noticed() {
                 row.affected = self.affected_by(change, image);

@@ -17,7 +17,7 @@ use crate::output::changes::report::edits::EditWriter;
 use crate::output::changes::report::effect::{Effect, EffectKind};
 use crate::output::changes::report::problems::{self, Problem};
 use crate::output::changes::report::rows::{self, Row, SERVICE};
-use crate::output::changes::report::{ReportOptions, verdict};
+use crate::output::changes::report::{ReportOptions, unedited, verdict};
 use crate::output::changes::{
     RejectedComparison, ReviewedComparison, View, leftover_objects, words,
 };
@@ -60,8 +60,8 @@ pub(crate) struct ComparedStack {
     /// The gaps that could hide an effect of the deploy.
     pub hiding_gaps: NotChecked,
     pub all_gaps: NotChecked,
-    /// The variables in image names that are taken to have the same values as before.
-    pub image_variables: BTreeSet<String>,
+    /// The variables that are taken to have the same values as before.
+    pub assumed_variables: BTreeSet<String>,
     /// The services that still run, if the stack was removed from the repository.
     pub left: Vec<String>,
     pub details: Details,
@@ -155,7 +155,7 @@ impl ComparedStack {
         rejected: &RejectedComparison,
         options: ReportOptions,
     ) -> io::Result<Self> {
-        let RejectedComparison { written, sources, mask, text_edits, .. } = rejected;
+        let RejectedComparison { written, sources, mask, .. } = rejected;
         let shows_locations = options.view.shows_all();
         let writer = EditWriter { versions: written, sources, mask, shows_locations };
 
@@ -166,7 +166,7 @@ impl ComparedStack {
             Problem::without_finding(*weight, message, problems::SEE_CHECK)
         }));
 
-        let rows = rows::as_written(writer, text_edits);
+        let rows = rows::as_written(writer);
         let mut stack = Self { rows, problems, ..Self::new(about, label, StackState::Refused) };
         if options.format == PlanFormat::Json {
             let mut document =
@@ -229,7 +229,7 @@ impl ComparedStack {
                 .as_ref()
                 .is_some_and(|it| matches!(it.cause.doubt, ChangeDoubt::ShownInRows))
         });
-        self.image_variables.extend(variables.iter().cloned());
+        self.assumed_variables.extend(variables.iter().cloned());
     }
 
     /// Adds a sentence to the row of the service with this key.
@@ -296,6 +296,8 @@ impl ComparedStack {
             .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
         self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
         self.notes.extend(reviewed.review.asides.iter().map(|it| mask.text(it)));
+        self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.text(&it)));
+        self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
 
         // The reviewer of a commit would read this each time.
         if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {

@@ -220,7 +220,7 @@ pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
 }
 
 fn no_changes(stacks: &[&ComparedStack]) -> String {
-    let names: IndexSet<_> = stacks.iter().flat_map(|it| &it.image_variables).collect();
+    let names: IndexSet<_> = stacks.iter().flat_map(|it| &it.assumed_variables).collect();
     let names = Vec::from_iter(names);
     match names.len() {
         0 => "no changes".to_owned(),
@@ -265,6 +265,8 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
         future(Kind::Stops, "stop"),
         counted(Kind::MightRestart, "might restart", "might restart"),
         future(Kind::RunsAgain, "run again"),
+        future(Kind::Starts, "start"),
+        future(Kind::Scales, "scale"),
         future(Kind::Updated, "be updated"),
         future(Kind::Created, "be created"),
         future(Kind::Deployed, "be deployed"),

@@ -78,6 +78,8 @@ impl ShellInterpreter<'_, '_> {
             state.give(name);
         }
 
+        let fresh = if literal.is_none() { state.fresh_value_in(right) } else { None };
+        let fresh = fresh.map(|it| placeholder::variable(it.variable(), None));
         if self.env_file.is_none() {
             // `NAME=${NAME:-value}` leaves the value of an env file as it is.
             let is_unchanged = literal.is_some() && state.literal(name) == literal;
@@ -86,6 +88,11 @@ impl ShellInterpreter<'_, '_> {
             }
             // A variable that affects no command only needs its exact value, for the stack file.
             if !self.relevant.contains(name) {
+                if let Some(fresh) = &fresh {
+                    state.variables.insert(name, fresh);
+                } else if !uses_itself && state.fresh_value_of(name).is_some() {
+                    state.variables.remove(name);
+                }
                 state.set_literal(name, literal);
                 return;
             }
@@ -98,7 +105,10 @@ impl ShellInterpreter<'_, '_> {
             return;
         }
 
-        let value = self.assigned_value(state, assignment, literal);
+        let mut value = self.assigned_value(state, assignment, literal);
+        if let Some(fresh) = &fresh {
+            value = value.replacen(&placeholder::unknown(), fresh, 1);
+        }
         if self.facts.budget.allocate(value.len()) {
             state.set(name, &value);
             match &self.env_file {

@@ -11,6 +11,7 @@ mod exported;
 mod files;
 mod filter;
 mod find;
+mod fresh;
 mod images;
 mod load;
 mod loops;

@@ -63,6 +63,8 @@ pub(crate) struct FindingCause {
     pub route_faults: Vec<RouteFault>,
     /// Whether it is a misspelled word.
     pub is_typo: bool,
+    /// Whether it is wrong indentation, so that the structure of the file is not what its author meant.
+    pub is_indentation: bool,
     /// Why the effect of a change is unknown, if that is what it reports.
     pub doubt: ChangeDoubt,
 }
