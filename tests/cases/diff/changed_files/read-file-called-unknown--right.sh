@@ -6,4 +6,4 @@ site wiki outer
 commit
 sed -i 's/^    staff:/{{ if env "LOGIN" }}\n&/; s/^    zip:/{{ end }}\n&/' routes/main.yml
 run diff HEAD
-lacks '^✓'; says 'main\.yml'
+verdict not ✓; says 'main\.yml'

@@ -5,4 +5,4 @@ echo 1.4 > VERSION
 printf 'export TAG=$(cat VERSION)\ndocker stack deploy -c stack.yml shop\n' > deploy.sh
 commit
 rm VERSION
-run diff HEAD; lacks '^✓'; says VERSION
+run diff HEAD; verdict not ✓; says VERSION

@@ -16,4 +16,4 @@ engine.deploy(STACK, running=False)
 for ago in (260, 200, 140, 80):
     past_task(engine, "shop_till", "failed", ago, ago - 60)
 past_task(engine, "shop_till", "running", 20, 10)
-run("diff --live shop --images=false --fail-on warning").exits(1).lacks("^✓")
+run("diff --live shop --images=false --fail-on warning").exits(1).verdict("?!✗")

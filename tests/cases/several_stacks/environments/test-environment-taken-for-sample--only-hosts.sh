@@ -10,4 +10,4 @@ END
 echo 'web_tag: "1.4"' | put inventories/test/group_vars/all.yml
 commit
 sed -i s/1.4/1.5/ inventories/test/group_vars/all.yml
-run diff HEAD; says all.yml; lacks '^✓'
+run diff HEAD; says all.yml; verdict not ✓

@@ -13,6 +13,6 @@ for file in deploy.sh live.env limits.txt web.env; do
     git add -A
     run check; exits 1; says "$file:2|line 2 of .$file"; lacks Harbor1
     hook $file; exits 1
-    run diff HEAD; lacks '^✓'
+    run diff HEAD; verdict not ✓
     git reset -q --hard
 done

@@ -13,4 +13,4 @@ jobs:
 END
 commit
 sed -i '$d' .github/workflows/deploy.yml
-run diff HEAD; lacks '^✓'; says 'deploy.yml. has a syntax error in line 6'
+run diff HEAD; verdict not ✓; says 'deploy.yml. has a syntax error in line 6'

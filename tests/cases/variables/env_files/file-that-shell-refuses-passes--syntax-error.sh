@@ -6,7 +6,7 @@ echo 'greet() { echo hello; }' | tee lib.sh > unrelated.sh
 commit
 for edit in 'deploy.sh:if [ -f ready ]; then' 'deploy.sh:echo "starting' 'lib.sh:wait_for() {'; do
     sed -i "1a ${edit#*:}" "${edit%%:*}"
-    run diff HEAD; lacks '^✓'; says "${edit%%:*}. has a syntax error in line 2"
+    run diff HEAD; verdict not ✓; says "${edit%%:*}. has a syntax error in line 2"
     git checkout -q .
 done
 echo 'fi' >> unrelated.sh

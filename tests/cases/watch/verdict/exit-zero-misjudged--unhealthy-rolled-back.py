@@ -21,4 +21,4 @@ past_task(engine, "shop_till", "shutdown", 102, 100)["Status"]["ContainerStatus"
 service = engine.service("shop_till")
 service["Spec"] = service.pop("PreviousSpec")
 put("stack.yml", STACK.replace("1.0", "1.1"))
-run("diff --live shop --images=false --fail-on warning").lacks("^✓").exits(1)
+run("diff --live shop --images=false --fail-on warning").verdict("?!✗").exits(1)

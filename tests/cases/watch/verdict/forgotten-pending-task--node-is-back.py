@@ -16,4 +16,4 @@ service |= {"UpdatedAt": timestamp(600), "Version": {"Index": 40}, "PreviousSpec
 engine.node("birch")["UpdatedAt"] = timestamp(300)
 run("watch shop --timeout 20s").exits(1).says("service update.{0,30}--force").lacks("--availability active")
 for command in ("diff --live -c stack.yml shop", "plan --live -c stack.yml shop", "diff --live"):
-    run(f"{command} --images=false").lacks("^✓").says("forgotten").says("service update --force shop_store")
+    run(f"{command} --images=false").verdict("?!✗").says("forgotten").says("service update --force shop_store")
