@@ -76,7 +76,14 @@ impl MessagePattern {
             rest = after;
         }
 
-        regex.push_str(&regex::escape(rest));
+        // People often copy a message without its closing punctuation.
+        let (words, punctuation) = match (rest.strip_suffix('.'), rest.strip_suffix(':')) {
+            (Some(words), _) => (words, r"\.?"),
+            (_, Some(words)) => (words, "(?::|$)"),
+            _ => (rest, ""),
+        };
+        regex.push_str(&regex::escape(words));
+        regex.push_str(punctuation);
         Self { regex: Regex::new(&regex).ok(), names }
     }
 

@@ -86,12 +86,12 @@ pub(super) const FAULTS: &[EngineFault] = &[
         source: "moby/moby#50129",
     },
     EngineFault {
-        // The report is about 29.6.2. 29.8.0 has the repair.
+        // The report is about 29.6.2. 29.8.0 has the repair, and 29.9.0 and 29.10.0 repair similar faults.
         versions: &[Version(29, 6, 2)..=Version(29, 7, 2)],
         feature: AffectedFeature::Overlay,
         severity: Severity::Info,
         effect: "might forget service names after a short outage of a node",
-        remedy: EngineRemedy::UpdateDocker("update Docker to 29.8 or newer"),
+        remedy: EngineRemedy::UpdateDocker("update Docker to 29.10 or newer"),
         source: "moby/moby#53141",
     },
     EngineFault {
