@@ -180,7 +180,7 @@ fn init_writes_valid_files_and_never_overwrites() {
     // The commented-out settings must be valid too.
     let text = fs::read_to_string(path.join("swarm-plan.toml")).unwrap();
     let bare = |line: &str| match line.strip_prefix("# ") {
-        Some(rest) if rest.starts_with(']') || rest.contains(" = ") => rest.to_owned(),
+        Some(rest) if rest.starts_with('[') || rest.contains(" = ") => rest.to_owned(),
         _ => line.to_owned(),
     };
     let all: Vec<_> = text.lines().map(bare).collect();

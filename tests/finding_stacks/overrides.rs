@@ -45,13 +45,12 @@ fn init_writes_guessed_stacks_as_comments() {
     assert_eq!(code(&run(dir.path(), &["init"])), 0);
     let text = fs::read_to_string(dir.path().join("swarm-plan.toml")).unwrap();
     assert!(
-        text.contains(
-            r#"files = ["docker-compose.yml", "docker-compose.prod.yml"] },  # inferred"#
-        ),
+        text.contains(r#"files = ["docker-compose.yml", "docker-compose.prod.yml"]"#)
+            && text.contains("[[stacks]]  # inferred"),
         "{text}"
     );
     assert!(
-        text.contains(r#"#   { name = "db", files = ["db.stack.yml"] },  # inferred"#),
+        text.contains("# inferred from its files\n# name = \"db\"\n# files = [\"db.stack.yml\"]"),
         "{text}"
     );
     let output = run(dir.path(), &["check"]);

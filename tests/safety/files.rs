@@ -63,7 +63,7 @@ fn a_failed_write_leaves_nothing_behind() {
         assert_eq!(repository.read("stack.yml"), before);
     }
     assert_eq!(repository.run("init").code, 0);
-    assert!(repository.read("swarm-plan.toml").contains("stacks = ["));
+    assert!(repository.read("swarm-plan.toml").contains("[[stacks]]"));
 }
 
 #[test]

@@ -21,6 +21,28 @@ use crate::rules::framework::rule::Preset;
 
 type Value<'a> = Toml<DeValue<'a>>;
 
+const TOP_LEVEL_KEYS: &[&str] = &[
+    "fail-on",
+    "preset",
+    "nodes",
+    "docker",
+    "deployed-with",
+    "object-names",
+    "strict",
+    "images",
+    "baseline",
+    "discover",
+    "placeholders",
+    "include",
+    "exclude",
+    "given",
+    "rules",
+    "stacks",
+    "plan",
+    "overrides",
+    "policies",
+];
+
 /// Reads a settings file. Never fails: invalid entries are skipped and returned as mistakes.
 pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
     let (settings, _, mistakes) = parse_all(source, text);
@@ -60,7 +82,8 @@ fn read(source: SourceId, text: &str) -> (Settings, Reader) {
     if let Some(error) = errors.first() {
         let at = error.span().unwrap_or(0..0);
         let message = error.message().lines().next().unwrap_or_default().to_owned();
-        reader.mistake(at, message, None);
+        let repeated_key = text.get(at.clone()).filter(|_| message.starts_with("duplicate key"));
+        reader.mistake(at, message, repeated_key.map(help_for_duplicate));
         return (Settings::default(), reader);
     }
 
@@ -76,6 +99,17 @@ fn read(source: SourceId, text: &str) -> (Settings, Reader) {
     (settings, reader)
 }
 
+/// Returns the advice for a key that is defined twice, which TOML also says if two ways to write a table are mixed.
+fn help_for_duplicate(key: &str) -> String {
+    match key {
+        "stacks" | "overrides" | "policies" => {
+            format!("write each entry as a `[[{key}]]` table, and remove `{key} = [...]`")
+        }
+        "rules" | "plan" => format!("move all of its settings into one `[{key}]` table"),
+        _ => "keep only one of the two definitions".to_owned(),
+    }
+}
+
 struct Reader {
     source: SourceId,
     deploys: DeploySettings,
@@ -87,28 +121,7 @@ struct Reader {
 impl Reader {
     /// Reads the top-level keys. Those that [`Settings`] has no field for go into `self.deploys`.
     fn settings(&mut self, table: &DeTable) -> Settings {
-        let known = [
-            "fail-on",
-            "preset",
-            "nodes",
-            "docker",
-            "deployed-with",
-            "object-names",
-            "strict",
-            "images",
-            "baseline",
-            "discover",
-            "placeholders",
-            "include",
-            "exclude",
-            "given",
-            "rules",
-            "stacks",
-            "plan",
-            "overrides",
-            "policies",
-        ];
-        self.known_keys(table, &known);
+        self.known_keys(table, TOP_LEVEL_KEYS);
 
         self.deploys.tool = table.get("deployed-with").and_then(|it| self.tool(it));
         self.deploys.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
@@ -205,6 +218,11 @@ impl Reader {
             }
             if let Some(&id) = self.policy_ids.iter().find(|it| **it == name) {
                 found.push(self.rule(id, value));
+                continue;
+            }
+
+            if TOP_LEVEL_KEYS.contains(&name) {
+                self.misplaced_setting(key.span(), name);
                 continue;
             }
 
@@ -465,11 +483,26 @@ impl Reader {
             if known.contains(&name) {
                 continue;
             }
+            if TOP_LEVEL_KEYS.contains(&name) {
+                self.misplaced_setting(key.span(), name);
+                continue;
+            }
+
             let help =
                 rules::near(name, known.iter().copied()).map(|it| self.suggest(key.span(), it));
             let help = help.or_else(|| Some(format!("use one of {}", known.join(", "))));
             self.mistake(key.span(), format!("unknown key `{name}`"), help);
         }
+    }
+
+    /// Reports a top-level key inside a table. In TOML, a line that is appended to a file belongs to its last table.
+    fn misplaced_setting(&mut self, at: Range<usize>, name: &str) {
+        let help = "move it to the top of the file, above the first line that starts with `[`";
+        self.mistake(
+            at,
+            format!("`{name}` is a top-level setting, but is inside a table"),
+            Some(help.to_owned()),
+        );
     }
 
     /// Records that the text at a range is probably a misspelling of `word`, and returns the help.

@@ -58,8 +58,17 @@ pub(super) fn run(
     let list = proposal::propose(project, &folder, global)?;
     let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
     // With discovery on, the variables of a listed stack that no command deploys are unset unless `given` has them.
-    let stacks = list.comment() + &given(project, has_guesses && !list.is_complete);
-    let settings = format!("{stacks}{SETTINGS}");
+    let stacks = match given(project) {
+        Some(given) if has_guesses && !list.is_complete => {
+            list.comment(&format!("# {given}  # variables that are set at deploy time\n"))
+        }
+        Some(given) => {
+            format!("# Variables that are set at deploy time.\n# {given}\n\n{}", list.comment(""))
+        }
+        None => list.comment(""),
+    };
+    // The stacks come last, because a setting below `[[stacks]]` would belong to that stack.
+    let settings = format!("{SETTINGS}{stacks}");
     let nodes = assumed_nodes(&deploys, &workspace).inventory();
     let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
 
@@ -68,7 +77,7 @@ pub(super) fn run(
     if has_guesses && !has_new_settings {
         writeln!(
             out,
-            "to correct the inferred stacks, add these lines at the top of that file:\n\n{stacks}"
+            "to correct the inferred stacks, add these lines below the top-level settings of that file:\n\n{stacks}"
         )?;
     }
     let has_assumed_nodes = create_or_keep(&args.folder.join("nodes.yml"), &nodes, out)?;
@@ -164,8 +173,8 @@ fn unique_file_name(title: &str, taken: &mut BTreeSet<String>) -> String {
     name
 }
 
-/// Returns the variables that the stacks need and that no env file sets, as a comment.
-fn given(project: &Project, is_part_of_list: bool) -> String {
+/// Returns the `given` setting for the variables that the stacks need and that no env file sets, if there are any.
+fn given(project: &Project) -> Option<String> {
     let mut names = BTreeSet::new();
     for stack in &project.stacks {
         let texts = stack.env_files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
@@ -184,15 +193,7 @@ fn given(project: &Project, is_part_of_list: bool) -> String {
         }
     }
 
-    if names.is_empty() {
-        return String::new();
-    }
-    let setting = format!("# given = {}", stack_list::array(&names));
-    if is_part_of_list {
-        format!("{setting}  # variables that are set at deploy time\n")
-    } else {
-        format!("\n# Variables that are set at deploy time.\n{setting}\n")
-    }
+    (!names.is_empty()).then(|| format!("given = {}", stack_list::array(&names)))
 }
 
 /// Returns the trimmed lines of those `files` that can be read.

@@ -16,7 +16,7 @@ const HEAD: &str =
 const DISCOVERY_STAYS_ON: &str = "\
 # Stacks that are not listed will still be discovered. Use `exclude` to skip a file.\n";
 
-const EXAMPLE: &str = r#"# { name = "shop", files = ["stack.yml", "stack.prod.yml"] },"#;
+const EXAMPLE: [&str; 2] = [r#"name = "shop""#, r#"files = ["stack.yml", "stack.prod.yml"]"#];
 
 /// The stacks for the settings in the absolute `folder`.
 pub(super) struct StackList<'a> {
@@ -29,13 +29,13 @@ pub(super) struct StackList<'a> {
 }
 
 impl StackList<'_> {
-    /// Returns the list as a comment, with instructions.
-    pub(super) fn comment(&self) -> String {
+    /// Returns the list as a comment, with instructions. `first_lines` are commented-out settings that the list needs.
+    pub(super) fn comment(&self, first_lines: &str) -> String {
         let note = if self.is_complete { "" } else { DISCOVERY_STAYS_ON };
-        format!("{HEAD}{note}# {}\n", self.settings().replace('\n', "\n# "))
+        format!("{note}{HEAD}{first_lines}{}\n", commented_out(&self.settings()))
     }
 
-    /// Returns the list as TOML, with one line for each stack.
+    /// Returns the list as TOML, with a `[[stacks]]` table for each stack.
     pub(super) fn settings(&self) -> String {
         let mut entries = Vec::new();
         let mut placeholders = BTreeSet::new();
@@ -47,12 +47,14 @@ impl StackList<'_> {
                 continue;
             }
 
-            let entry = self.entry(stack, &deploy);
+            let keys = self.keys(stack, &deploy);
+            let source = source(stack, &deploy);
             if self.disabled.contains(&stack.files) {
-                entries.push(format!("# {entry}; listing it might change the result of `check`"));
+                let remark = format!("{source}; listing it might change the result of `check`");
+                entries.push(commented_out(&entry(&keys, &remark)));
                 continue;
             }
-            entries.push(entry);
+            entries.push(entry(&keys, &source));
             if !self.keeps_command(stack) {
                 // Other marks are real values that a script replaces, and can be secrets.
                 placeholders.extend(
@@ -63,16 +65,14 @@ impl StackList<'_> {
 
         entries.extend(self.skipped_entries());
         if entries.is_empty() {
-            entries.push(EXAMPLE.to_owned());
+            entries.push(commented_out(&entry(&EXAMPLE.map(str::to_owned), "an example")));
         }
 
         let mut lines = Vec::from_iter(self.is_complete.then(|| "discover = false".to_owned()));
-        lines.push("stacks = [".to_owned());
-        lines.extend(entries.iter().map(|it| format!("  {it}")));
-        lines.push("]".to_owned());
         if !placeholders.is_empty() {
             lines.push(format!("placeholders = {}", array(&placeholders)));
         }
+        lines.extend(entries);
         lines.join("\n")
     }
 
@@ -81,7 +81,7 @@ impl StackList<'_> {
         let files = self.project.skipped().filter(|it| it.may_be_deployed || it.has_swarm_keys);
         files.filter(|it| self.project.path(&it.path).starts_with(self.folder)).map(|file| {
             let stack = Deployment { files: vec![file.path], ..Deployment::default() };
-            format!("# {{ {} }},  # skipped", self.name_and_files(&stack))
+            commented_out(&entry(&self.name_and_files(&stack), "skipped"))
         })
     }
 
@@ -91,9 +91,10 @@ impl StackList<'_> {
         !self.is_complete && matches!(stack.from, Origin::Deployed { .. })
     }
 
-    fn entry(&self, stack: &Deployment, deploy: &StackDeploy) -> String {
+    /// Returns the lines of the entry for a stack.
+    fn keys(&self, stack: &Deployment, deploy: &StackDeploy) -> Vec<String> {
         let keeps_command = self.keeps_command(stack);
-        let mut keys = vec![self.name_and_files(stack)];
+        let mut keys = self.name_and_files(stack);
         // Env files also match each of several entries for one stack with its command.
         if !stack.env_files.is_empty() && (!keeps_command || deploy.source.qualifier.is_some()) {
             keys.push(format!("env-files = {}", self.paths(&stack.env_files)));
@@ -107,20 +108,12 @@ impl StackList<'_> {
                 .first());
             keys.extend(rewriter.map(|it| format!("rewritten-by = {}", string(it))));
         }
-
-        let source = match &stack.from {
-            Origin::Look => "inferred from its files".to_owned(),
-            Origin::Deployed { path, line } | Origin::Settings { path, line } => {
-                let guess = if deploy.source.unknown.name { "; the name was inferred" } else { "" };
-                format!("{}:{line}{guess}", escaped(path))
-            }
-        };
-        format!("{{ {} }},  # {source}", keys.join(", "))
+        keys
     }
 
-    fn name_and_files(&self, stack: &Deployment) -> String {
+    fn name_and_files(&self, stack: &Deployment) -> Vec<String> {
         let name = name_of(&self.project.root, stack).unwrap_or_default();
-        format!("name = {}, files = {}", string(&name), self.paths(&stack.files))
+        vec![format!("name = {}", string(&name)), format!("files = {}", self.paths(&stack.files))]
     }
 
     fn paths(&self, files: &[String]) -> String {
@@ -137,6 +130,26 @@ impl StackList<'_> {
             }
         }
         file.to_owned()
+    }
+}
+
+/// Returns a `[[stacks]]` table with a comment in its first line.
+fn entry(keys: &[String], remark: &str) -> String {
+    format!("[[stacks]]  # {remark}\n{}", keys.join("\n"))
+}
+
+fn commented_out(lines: &str) -> String {
+    format!("# {}", lines.replace('\n', "\n# "))
+}
+
+/// Says where a stack was found, such as `deploy.sh:3`.
+fn source(stack: &Deployment, deploy: &StackDeploy) -> String {
+    match &stack.from {
+        Origin::Look => "inferred from its files".to_owned(),
+        Origin::Deployed { path, line } | Origin::Settings { path, line } => {
+            let guess = if deploy.source.unknown.name { "; the name was inferred" } else { "" };
+            format!("{}:{line}{guess}", escaped(path))
+        }
     }
 }
 

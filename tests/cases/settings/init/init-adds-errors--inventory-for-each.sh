@@ -6,10 +6,10 @@ echo TAG=1.4 > production.env
 put Makefile <<< $'staging production:\n\tset -a; . ./$@.env; docker --context $@ stack deploy -c stack.yml shop'
 commit
 run init; exits 0; says 'production-nodes.yml'; says 'staging-nodes.yml'
-sed -n '/^# stacks = /,/^$/s/^# //p' swarm-plan.toml > "$HOME/entries"
+sed -n '/^# \[\[stacks/,/^$/s/^# //p' swarm-plan.toml > "$HOME/entries"
 cp "$HOME/entries" swarm-plan.toml
 run check; exits 0
-sed -i -E 's/"([a-z]+)\.env"\]/&, nodes = "\1-nodes.yml"/' swarm-plan.toml
+sed -i -E 's/"([a-z]+)\.env"\]/&\nnodes = "\1-nodes.yml"/' swarm-plan.toml
 echo 'nodes: {p1: {role: manager}}' > production-nodes.yml
 echo 'nodes: {s1: {role: manager}}' > staging-nodes.yml
 run nodes check; exits 0; says p1; says s1

@@ -3,7 +3,7 @@
 uncomment() {
     rm -f swarm-plan.toml
     run init "$@"; exits 0
-    sed -i -E '/^# (discover|stacks) =/,/^$/s/^# //' "${1:-.}/swarm-plan.toml"
+    sed -i -E '/^# (discover =|(# )?\[\[stacks)/,/^$/s/^# //' "${1:-.}/swarm-plan.toml"
 }
 git init -q
 uncomment; attempt check; lacks 'there is no file'
@@ -13,5 +13,5 @@ printf 'services:\n  web: {image: "example/web:1.4", networks: [edge], deploy: {
 printf 'services:\n  gate: {image: "example/gate:1", deploy: {mode: global}}\nnetworks: {edge: {}}\n' | put ops/gate-stack.yml
 run check; exits 0
 uncomment; run check; exits 0
-grep -q '^  { name = "gate"' swarm-plan.toml || fail "the complete stack is not listed"
+grep -q '^name = "gate"' swarm-plan.toml || fail "the complete stack is not listed"
 uncomment ops; run check; exits 0

@@ -11,5 +11,5 @@ for step in 'export TAG=1.5' 'docker network create -d overlay edge' 'export DOC
     rm -f swarm-plan.toml
     run init; exits 0
     ! grep -E 'discover =|prune' swarm-plan.toml || fail "the list replaces a script with: $step"
-    grep -q '^#   { name = "shop"' swarm-plan.toml || fail "the stack is not listed with: $step"
+    grep -q '^# name = "shop"' swarm-plan.toml || fail "the stack is not listed with: $step"
 done

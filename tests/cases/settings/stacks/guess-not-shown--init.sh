@@ -10,10 +10,10 @@ says 'placeholders.*rewritten-by'; lacks 'rewritten-by.*rewritten-by'; says '\.g
 
 run init; exits 0
 [ "$(wc -l < swarm-plan.toml)" -le 20 ] || fail "the settings do not fit on a screen"
-grep -q 'name = "edge", files = \["gate.yml"\], prune = true' swarm-plan.toml || fail "the flag is missing"
+grep -zq 'name = "edge".# files = \["gate.yml"\].# prune = true' swarm-plan.toml || fail "the flag is missing"
 grep -q 'live.yml.in' swarm-plan.toml || fail "the skipped file is missing"
 run init; says 'kept .*discover = false'
 
-sed -i -e '/^# discover/,/^# ]/s/^# //' -e '1i placeholders = ["COPIES"]' swarm-plan.toml
+sed -i -e '/^# discover/,/^$/s/^# //' -e '1i placeholders = ["COPIES"]' swarm-plan.toml
 echo live.env > .gitignore
 run check -v; exits 0; says '3 stacks'; lacks 'inferred from|rewritten-by|gitignore'
