@@ -158,8 +158,8 @@ impl Server {
         self.add_hidden(&mut found, path, &stacks);
 
         match document {
-            Some(it) if it.is_edited && self.is_stack(path) => {
-                unfinished::hold_back(&mut found, it);
+            Some(it) if it.is_edited => {
+                unfinished::hold_back(&mut found, it, self.role(path));
             }
             Some(_) => {}
             // Like the terminal, the list for a whole workspace has no info.

@@ -3,8 +3,10 @@
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 
-use crate::lsp::cursor::{self, ExpectedElement};
+use crate::lsp::cursor::{self, CursorContext, ExpectedElement};
 use crate::lsp::files::OpenDocument;
+use crate::lsp::project::DocumentRole;
+use crate::lsp::schema;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -45,34 +47,69 @@ impl TypedEdit {
     }
 
     /// Whether more typing can turn the line into a valid key or value.
-    fn is_valid_start(self, text: &str) -> bool {
+    fn is_valid_start(self, text: &str, role: DocumentRole) -> bool {
         let before = &text[..self.offset];
         // Without its space, a colon or a dash is still a part of a word.
         let space = if before.ends_with(':') || before.ends_with(" -") { " " } else { "" };
         let before = format!("{before}{space}");
         let Some(place) = cursor::place(&before, before.len()) else { return self.goes_on };
-        let word = before.get(place.typed).unwrap_or_default();
-        let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
-
-        let is_block_item = place.slot == ExpectedElement::Item && !place.flow;
-        let is_key = place.slot == ExpectedElement::Key || is_block_item;
+        let word = before.get(place.typed.clone()).unwrap_or_default();
         let is_nothing_typed = word.is_empty() && !before.ends_with(CLOSERS);
+
+        match role {
+            DocumentRole::Stack | DocumentRole::Draft => {
+                self.fits_stack(&place, word, is_nothing_typed)
+            }
+            DocumentRole::Inventory => self.fits_inventory(&place, word, is_nothing_typed),
+            DocumentRole::Settings | DocumentRole::Nothing => false,
+        }
+    }
+
+    /// Whether `word` can become something that an inventory allows at `place`.
+    fn fits_inventory(self, place: &CursorContext, word: &str, is_nothing_typed: bool) -> bool {
+        schema::at(schema::nodes(), &place.path).into_iter().any(|shape| {
+            let choices = schema::enum_values(shape);
+            if is_nothing_typed {
+                true
+            } else if may_be_key(place) && schema::accepts(shape, "object") {
+                let mut keys = shape["properties"].as_object().into_iter().flat_map(|it| it.keys());
+                // The names of nodes and labels are the user's choice.
+                keys.any(|it| it.starts_with(word)) || shape["additionalProperties"].is_object()
+            } else if choices.is_empty() {
+                self.goes_on
+            } else {
+                starts_choice(word, &choices, place)
+            }
+        })
+    }
+
+    /// Whether `word` can become something that a stack file allows at `place`.
+    fn fits_stack(self, place: &CursorContext, word: &str, is_nothing_typed: bool) -> bool {
+        let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
         let is_variable_or_alias = word.starts_with(['$', '*']);
 
         shapes(&path, NEWEST).into_iter().any(|shape| match shape {
             _ if is_nothing_typed => true,
-            Shape::Record(record) if is_key => {
+            Shape::Record(record) if may_be_key(place) => {
                 let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
                     || ["x-", "<<"].iter().any(is_special)
             }
             Shape::Map(_) if place.slot == ExpectedElement::Key => true,
-            Shape::Enum(words) if !is_variable_or_alias => {
-                words.iter().any(|it| it.starts_with(word) && (place.flow || *it != word))
-            }
+            Shape::Enum(words) if !is_variable_or_alias => starts_choice(word, words, place),
             _ => self.goes_on,
         })
     }
+}
+
+/// Whether a key can start at the cursor, as it also can after the dash of a list item.
+fn may_be_key(place: &CursorContext) -> bool {
+    place.slot == ExpectedElement::Key || place.slot == ExpectedElement::Item && !place.flow
+}
+
+/// Whether `word` is the start of one of the `choices`, and more has to follow: its rest, or a closing bracket.
+fn starts_choice(word: &str, choices: &[&str], place: &CursorContext) -> bool {
+    choices.iter().any(|it| it.starts_with(word) && (place.flow || *it != word))
 }
 
 /// Returns the size in bytes of the characters with which both start.
@@ -81,8 +118,10 @@ fn common_length(one: impl Iterator<Item = char>, other: impl Iterator<Item = ch
 }
 
 /// Removes the errors and warnings on an unfinished line, and the errors that it causes around it.
-pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &OpenDocument) {
-    let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text)) else { return };
+pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &OpenDocument, role: DocumentRole) {
+    let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text, role)) else {
+        return;
+    };
     let lines: Vec<&str> = document.text[..typed.offset].split('\n').collect();
     found.retain(|diagnostic| !is_caused_by_last_line(diagnostic, &lines));
 }
@@ -96,11 +135,13 @@ fn is_caused_by_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
     match diagnostic.severity {
         Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == last => true,
         Some(DiagnosticSeverity::Error) if line < last => {
-            rules::is_refusal(rule, Severity::Error)
+            (rules::is_refusal(rule, Severity::Error) || rule == rules::id::INVALID_INVENTORY)
                 && is_parent_of(lines[line], &lines[line + 1..])
         }
         _ => {
-            let is_syntax_error_below = line == last + 1 && rule == rules::id::YAML_SYNTAX;
+            let reports_syntax =
+                [rules::id::YAML_SYNTAX, rules::id::INVALID_INVENTORY].contains(&rule.as_str());
+            let is_syntax_error_below = line == last + 1 && reports_syntax;
             is_syntax_error_below && !lines[last].trim().is_empty()
         }
     }
