@@ -209,6 +209,12 @@ impl SuggestedCommand {
         self.push(words)
     }
 
+    /// Puts a wrapper such as `sudo` in front of the command.
+    pub(crate) fn behind(self, wrapper: &[String]) -> Self {
+        let text = Self::local("").words(wrapper).push(&self.text).text;
+        Self { text, ..self }
+    }
+
     /// Continues the last word.
     pub(crate) fn suffix(mut self, text: &str) -> Self {
         self.text.push_str(&shell::word(text));

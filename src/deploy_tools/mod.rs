@@ -140,6 +140,8 @@ pub(crate) struct DeployMethod {
     /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine
     /// or in CI.
     pub(crate) swarm: Option<Arc<SwarmSelection>>,
+    /// The words that give the deploy command its rights, such as `sudo -u deploy`. Empty without `sudo`.
+    pub(crate) sudo: Vec<String>,
     /// The logins that precede the deploy in the same file.
     pub(crate) logins: Vec<DockerLogin>,
     /// The Compose command that prints the stack.

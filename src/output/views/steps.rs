@@ -218,7 +218,7 @@ fn remove_part(
 ) -> SuggestedCommand {
     let swarm = deploy.swarm_selection().cloned().unwrap_or_default();
 
-    let mut command = SuggestedCommand::docker(&swarm, "service rm");
+    let mut command = SuggestedCommand::docker(&swarm, "service rm").behind(sudo(deploy));
     for name in names {
         command = command.service(name, guessed_stack);
     }
@@ -285,7 +285,17 @@ fn deploy_part(deploy: &StackDeploy, name: Option<&str>) -> String {
         Some(name) => docker.argument(name),
         None => docker.text(SOME_STACK),
     };
-    format!("{} -- {docker}", SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch"))
+    // `watch` reads the Docker socket too, so it needs the same rights as the deploy that it starts.
+    let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch").behind(sudo(deploy));
+    format!("{watch} -- {docker}")
+}
+
+/// Returns the `sudo` of the deploy script, unless this run reaches the swarm through the user's own host or context.
+fn sudo(deploy: &StackDeploy) -> &[String] {
+    let has_own_access = deploy
+        .swarm_selection()
+        .is_some_and(|it| it.is_read && (it.host.is_some() || it.context.is_some()));
+    if has_own_access { &[] } else { &deploy.source.method.sudo }
 }
 
 /// Returns a sentence about the members of a cluster whose steps can end too early.

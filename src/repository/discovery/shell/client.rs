@@ -16,6 +16,10 @@ pub(super) struct DockerCall<'a> {
     remote: Option<String>,
     host: Option<String>,
     context: Option<String>,
+    /// Whether `DOCKER_TLS_VERIFY` is set.
+    verifies_tls: bool,
+    /// The value of `DOCKER_CERT_PATH`.
+    certificate_directory: Option<String>,
 }
 
 impl<'a> DockerCall<'a> {
@@ -41,7 +45,9 @@ impl<'a> DockerCall<'a> {
             (None, None) => (variable("DOCKER_CONTEXT"), variable("DOCKER_HOST")),
             named => named,
         };
-        Self { state, words, remote, host, context }
+        let verifies_tls = variable("DOCKER_TLS_VERIFY").is_some();
+        let certificate_directory = variable("DOCKER_CERT_PATH");
+        Self { state, words, remote, host, context, verifies_tls, certificate_directory }
     }
 
     /// Returns the machine on which the client runs, or `None` for the local one. `DOCKER_HOST` doesn't change it.
@@ -70,21 +76,43 @@ impl<'a> DockerCall<'a> {
             return None;
         }
 
-        let known =
-            |name: &str| options(self.words, &[name]).pop().filter(|it| placeholder::is_known(it));
-        let flags = self.words.iter().filter(|it| matches!(it.as_str(), "--tls" | "--tlsverify"));
-        let files = ["--tlscacert", "--tlscert", "--tlskey"].into_iter();
-        let files = files.filter_map(|name| Some(format!("{name}={}", known(name)?)));
-
         // The client refuses both options together, and prefers `DOCKER_HOST` to any other context.
         let context = self.context.as_ref().or(self.state.trail.context.as_ref());
         Some(SwarmSelection {
             host: self.host.clone(),
             context: if self.host.is_none() { context.cloned() } else { None },
-            config: known("--config"),
-            tls: flags.cloned().chain(files).collect(),
+            config: self.known_option("--config"),
+            tls: self.tls_options(),
             is_read: false,
         })
+    }
+
+    fn known_option(&self, name: &str) -> Option<String> {
+        options(self.words, &[name]).pop().filter(|it| placeholder::is_known(it))
+    }
+
+    /// Returns the TLS settings as options, including those that the script gives as variables.
+    fn tls_options(&self) -> Vec<String> {
+        let flags = self.words.iter().filter(|it| matches!(it.as_str(), "--tls" | "--tlsverify"));
+        let mut tls: Vec<_> = flags.cloned().collect();
+        // A context has its own TLS settings.
+        if self.verifies_tls && self.host.is_some() && !tls.iter().any(|it| it == "--tlsverify") {
+            tls.push("--tlsverify".to_owned());
+        }
+
+        // The name of the variable stands for a directory that only the script's shell can work out.
+        let directory =
+            self.certificate_directory.as_deref().filter(|_| !tls.is_empty()).map(|it| {
+                let is_literal = placeholder::is_known(it) && !it.starts_with('~');
+                if is_literal { it.trim_end_matches('/') } else { "DOCKER_CERT_PATH" }
+            });
+        for (option, file) in
+            [("--tlscacert", "ca.pem"), ("--tlscert", "cert.pem"), ("--tlskey", "key.pem")]
+        {
+            let path = self.known_option(option).or_else(|| Some(format!("{}/{file}", directory?)));
+            tls.extend(path.map(|it| format!("{option}={it}")));
+        }
+        tls
     }
 }
 

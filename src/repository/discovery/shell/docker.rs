@@ -20,7 +20,9 @@ use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::output::{ProgramOutput, ScriptPath};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::shell::sudo::{kept_only_by_option, may_pass_variables};
+use crate::repository::discovery::shell::sudo::{
+    kept_only_by_option, may_pass_variables, sudo_prefix,
+};
 
 /// The commands of Compose that end its global options.
 const COMPOSE_COMMANDS: [&str; 12] = [
@@ -200,6 +202,7 @@ impl ShellInterpreter<'_, '_> {
         if !self.place.is_document {
             method.tool = Some(Tool::Docker);
             method.swarm = client.selection().map(Arc::new);
+            method.sudo = sudo_prefix(before);
         }
 
         let machine = client.machine();

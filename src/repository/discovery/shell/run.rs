@@ -80,7 +80,10 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             env_file: None,
             substitutions: BTreeMap::new(),
             captures: 0,
-            relevant: ["DOCKER_HOST", "DOCKER_CONTEXT"].map(str::to_owned).into_iter().collect(),
+            relevant: ["DOCKER_HOST", "DOCKER_CONTEXT", "DOCKER_TLS_VERIFY", "DOCKER_CERT_PATH"]
+                .map(str::to_owned)
+                .into_iter()
+                .collect(),
             inputs: FxHashSet::default(),
             has_more: false,
         }

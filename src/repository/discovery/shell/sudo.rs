@@ -5,6 +5,7 @@ use swarm_plan_core::shell::{
 };
 
 use crate::repository::discovery::placeholder;
+use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::state::ShellState;
 
 /// The variables that `sudo` sets itself.
@@ -71,4 +72,17 @@ pub(super) fn kept_only_by_option<'s>(state: &'s ShellState, words: &[String]) -
 /// Whether a word before a program might expand to assignments of unknown variables.
 pub(super) fn may_pass_variables(word: &str) -> bool {
     !placeholder::is_known(word) && !is_assignment(word)
+}
+
+/// Returns `sudo` or `sudo -u USER` if a command that starts with `words` runs behind it, and otherwise nothing.
+pub(super) fn sudo_prefix(words: &[String]) -> Vec<String> {
+    let wrappers = without_wrappers(words).wrappers;
+    let Some(sudo) = wrappers.iter().rfind(|it| it.name == "sudo") else { return Vec::new() };
+
+    let mut prefix = vec!["sudo".to_owned()];
+    if let Some(user) = options(&words[sudo.words.clone()], &["-u", "--user"]).pop() {
+        let user = if placeholder::is_known(&user) { user } else { "USER".to_owned() };
+        prefix.extend(["-u".to_owned(), user]);
+    }
+    prefix
 }
