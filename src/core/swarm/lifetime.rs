@@ -147,7 +147,20 @@ pub fn ending_word(service: &Named<Service>, is_called: impl FnOnce() -> bool) -
 
 /// Returns the index of the word that names a migration in the container's last command, as in `npm run migrate`.
 fn migration_word(words: &[&str]) -> Option<usize> {
-    const SERVING: [&str; 7] = ["runserver", "serve", "server", "start", "wait", "watch", "worker"];
+    const SERVING: [&str; 12] = [
+        "consume",
+        "consumer",
+        "daemon",
+        "listen",
+        "runserver",
+        "serve",
+        "server",
+        "start",
+        "subscribe",
+        "wait",
+        "watch",
+        "worker",
+    ];
 
     let line = CommandLine::of(words);
     let command = &last_command(&line)?.words;
@@ -168,7 +181,7 @@ fn migration_word(words: &[&str]) -> Option<usize> {
     if operands.iter().any(|(name, _)| serves(name)) {
         return None;
     }
-    operands.into_iter().find(|(name, _)| names_migration(name)).map(|(_, item)| item)
+    operands.into_iter().find(|(name, _)| runs_migration(name)).map(|(_, item)| item)
 }
 
 /// The characters between the words of a name such as `db:migrate` or `run-migrations.sh`.
@@ -183,6 +196,18 @@ fn names_migration(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let last = name.rsplit(NAME_SEPARATORS).find(|word| ENDINGS.split(' ').all(|it| it != *word));
     matches!(last, Some("migrate" | "migration" | "migrations" | "migrator"))
+}
+
+/// Whether a word of a command says to run a migration, as `db:migrate` and `run-migrations.sh` do.
+///
+/// After another noun, "migration" can be what a daemon or a queue is about, as in `account-migration.js`.
+fn runs_migration(word: &str) -> bool {
+    const SIGNS: &str = "alembic apply database db deploy do doctrine exec execute flyway job knex latest migrate \
+                         migrator prisma run schema sequelize sql typeorm up";
+
+    let word = word.to_ascii_lowercase();
+    let has_sign = word.split(NAME_SEPARATORS).any(|part| SIGNS.split(' ').any(|it| it == part));
+    names_migration(&word) && (has_sign || word.starts_with("migration"))
 }
 
 /// The programs and subcommands that start the server of an image, unless they are named after it.
