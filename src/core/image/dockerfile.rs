@@ -1,6 +1,6 @@
-//! Reads `HEALTHCHECK`, `USER`, `VOLUME` and `EXPOSE` from a Dockerfile, and which programs it lacks.
+//! Reads the settings of an image from its Dockerfile, such as `HEALTHCHECK` and `ENV`, and which programs it lacks.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::image::absent_programs;
 use crate::image::facts::{HealthCheck, ImageConfig};
@@ -21,8 +21,6 @@ struct Stage {
     name: String,
     config: ImageConfig,
     variables: DockerfileVariables,
-    /// The names that `ENV` has set. A later `ARG` does not change them.
-    environment: BTreeSet<String>,
 }
 
 /// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build
@@ -48,7 +46,10 @@ pub fn read(
             ("ARG", Some(stage)) => {
                 // `ARG` does not replace a variable that `ENV` has set.
                 let is_free = |word: &String| {
-                    !stage.environment.contains(word.split('=').next().unwrap_or_default())
+                    !stage
+                        .config
+                        .environment
+                        .contains_key(word.split('=').next().unwrap_or_default())
                 };
                 let free: Vec<_> = words(rest).into_iter().filter(is_free).collect();
                 declare(free, arguments, &globals, &mut stage.variables);
@@ -89,10 +90,14 @@ impl Stage {
     }
 
     fn apply(&mut self, keyword: &str, arguments: &str) {
+        if matches!(keyword, "ADD" | "CMD" | "COPY" | "ENTRYPOINT" | "RUN") {
+            self.config.absent_programs.retain(|it| !may_install(keyword, arguments, it));
+        }
+
         match keyword {
-            "ADD" | "CMD" | "COPY" | "ENTRYPOINT" | "RUN" => {
-                self.config.absent_programs.retain(|it| !may_install(keyword, arguments, it));
-            }
+            "ADD" | "COPY" => self.config.has_next_server |= arguments.contains(".next/standalone"),
+            "CMD" => self.config.command = command_text(arguments),
+            "ENTRYPOINT" => self.config.entrypoint = command_text(arguments),
             "ENV" => self.set_variables(arguments),
             "HEALTHCHECK" => self.config.healthcheck = health_check(arguments),
             "USER" => self.config.user = self.values(arguments).pop().unwrap_or_default(),
@@ -113,8 +118,9 @@ impl Stage {
         let pairs =
             if first.contains('=') { words(arguments) } else { vec![format!("{first}={rest}")] };
         for (name, value) in pairs.iter().filter_map(|it| it.split_once('=')) {
-            self.variables.insert(name.to_owned(), expand(value, &self.variables));
-            self.environment.insert(name.to_owned());
+            let value = expand(value, &self.variables);
+            self.variables.insert(name.to_owned(), value.clone());
+            self.config.environment.insert(name.to_owned(), value);
         }
     }
 
@@ -127,6 +133,12 @@ impl Stage {
         }
         known
     }
+}
+
+/// Returns `node server.js` for both `["node", "server.js"]` and the shell form.
+fn command_text(arguments: &str) -> String {
+    serde_json::from_str::<Vec<String>>(arguments)
+        .map_or_else(|_| arguments.to_owned(), |it| it.join(" "))
 }
 
 /// Whether an instruction may add a program to the image or to its containers.

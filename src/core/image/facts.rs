@@ -138,6 +138,18 @@ pub struct ImageConfig {
     /// The programs that the base image lacks, and that the Dockerfile does not add.
     #[serde(skip)]
     pub absent_programs: Vec<&'static str>,
+    /// The variables of a Dockerfile's `ENV`. `None` is an unknown value.
+    #[serde(skip)]
+    pub environment: BTreeMap<String, Option<String>>,
+    /// The arguments of a Dockerfile's `ENTRYPOINT`, joined by spaces.
+    #[serde(skip)]
+    pub entrypoint: String,
+    /// The arguments of a Dockerfile's `CMD`, joined by spaces.
+    #[serde(skip)]
+    pub command: String,
+    /// Whether a Dockerfile copies the standalone server of Next.js into the image.
+    #[serde(skip)]
+    pub has_next_server: bool,
 }
 
 impl ImageConfig {

@@ -169,6 +169,8 @@ pub enum Role {
     Haproxy,
     /// A runtime whose servers accept only IPv4 when they listen on `0.0.0.0`.
     Ipv4Runtime,
+    /// Runs Kafka Connect, with a health check in the image that calls the worker's advertised host name.
+    KafkaConnect,
     /// An agent whose tasks pass requests on to each other, so that each answers for all nodes.
     Relay,
     /// Refuses an address whose host contains `_`.
@@ -345,6 +347,11 @@ impl Program {
     /// Returns what it speaks on one of its default ports.
     pub fn protocol(&self, port: u32) -> Option<Protocol> {
         self.ports.iter().find(|it| it.number == port).map(|it| it.speaks)
+    }
+
+    /// Whether it is a data store that serves its data on a port, in any protocol. A web interface doesn't count.
+    pub fn serves_data_on(&self, port: u32) -> bool {
+        !self.speaks.is_empty() && self.protocol(port).is_some_and(|it| it != Protocol::Http)
     }
 
     /// Returns the fixed version of Docker's API that the release with this tag requests.

@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
         let product = match known(service) {
-            Some(known) if known.product.ports.contains(&target.value) => Some(known.product),
+            Some(known) if known.program().serves_data_on(target.value) => Some(known.product),
             Some(_) => None,
             // For an unknown image, the port suggests the product.
             None => image::serving(target.value),

@@ -48,6 +48,7 @@ use crate::models::services::published_at;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::shared::listening::kafka_setting;
 
 pub(crate) const RULE: Rule = Rule {
     id: "kafka-listener-unreachable",
@@ -60,8 +61,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(advertised) = setting(service, "ADVERTISED_LISTENERS") else { return };
-    let listeners = setting(service, "LISTENERS").unwrap_or(advertised);
+    let Some(advertised) = kafka_setting(service, "ADVERTISED_LISTENERS") else { return };
+    let listeners = kafka_setting(service, "LISTENERS").unwrap_or(advertised);
     let FieldValue::Known(listeners) = FieldValue::of(&listeners.value) else {
         return;
     };
@@ -81,15 +82,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if let Some((port, address)) = service.ports.iter().find_map(|it| Some((it, address_of(it)?))) {
         report(port, address, found);
     }
-}
-
-/// Returns the variable of a setting, with either of the prefixes that images of Kafka use.
-fn setting<'a>(service: &'a Service, ending: &str) -> Option<&'a Variable> {
-    let is_named = |name: &str| {
-        let rest = name.strip_prefix("KAFKA_CFG_").or_else(|| name.strip_prefix("KAFKA_"));
-        rest == Some(ending)
-    };
-    service.environment.iter().find(|it| is_named(&it.name.value))
 }
 
 /// Returns the advertised address of the listener behind a port.

@@ -1,4 +1,4 @@
-//! Detects a health check that connects over IPv6 to a server that only listens on IPv4.
+//! Detects a health check that connects to a loopback address on which the server doesn't listen.
 //!
 //! ## Why
 //!
@@ -32,14 +32,23 @@
 //!       test: [CMD, wget, -q, --spider, "http://127.0.0.1:3000/"]
 //! ```
 //!
+//! ## Details
+//!
+//! The rule also reports a standalone Next.js server without a `HOSTNAME` variable. That server listens on the address
+//! in `HOSTNAME`, which Docker sets to the container's name, so neither `localhost` nor `127.0.0.1` reaches it. Set
+//! `HOSTNAME` to `0.0.0.0` under `environment`, or with `ENV` in the Dockerfile.
+//!
 //! ## Source
 //!
 //! Reported in wallabag/docker#407 and dsgnr/portchecker.io#362. Programs in Go and Java also accept
-//! IPv6 when they listen on `0.0.0.0`.
+//! IPv6 when they listen on `0.0.0.0`. For Next.js, see supabase/supabase#19906.
 
 use swarm_plan_core::image;
+use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::image::program::Role;
+use swarm_plan_core::shell::program_name;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services;
@@ -50,7 +59,7 @@ use crate::rules::shared::health::{HealthCommand, health_calls};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-localhost",
-    summary: "health check uses IPv6, but the server listens on IPv4",
+    summary: "server does not listen on the address of its health check",
     group: Group::Rollout,
     severity: Severity::Warning,
     impact: RuleImpact::StopsTasks,
@@ -62,6 +71,74 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
+    if is_next_server_on_hostname(service, stack) {
+        check_next_server(&command, found);
+    } else {
+        check_ipv6(service, &command, stack, found);
+    }
+}
+
+/// Whether a service runs the standalone server of Next.js, and nothing replaces the `HOSTNAME` that Docker sets.
+fn is_next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> bool {
+    let Some(dockerfile) = stack.images.dockerfile(service) else { return false };
+    let line = start_command(service, dockerfile);
+    let programs: Vec<_> = line.split_whitespace().map(program_name).collect();
+    let runs_server = programs.contains(&"server.js")
+        && (dockerfile.has_next_server || line.contains(".next/standalone"));
+
+    // A start script or a private base image can set the variable too.
+    let has_script = programs.iter().any(|it| it.contains(".sh") || it.contains("entrypoint"));
+    let base = dockerfile.base.as_deref().map(image::repository).unwrap_or_default();
+    let has_plain_base = base.contains("distroless")
+        || matches!(program_name(base), "alpine" | "bun" | "debian" | "node" | "ubuntu");
+    let may_set_variable = line.contains("HOSTNAME")
+        || dockerfile.environment.contains_key("HOSTNAME")
+        || service.environment.iter().any(|it| it.name.value == "HOSTNAME")
+        || services::has_unknown_variable(service)
+        || FieldValue::of(&service.hostname).may_be(|it| it == "0.0.0.0" || it == "localhost");
+
+    runs_server && has_plain_base && !has_script && !may_set_variable
+}
+
+/// Returns the entrypoint and the command of a container, joined by spaces.
+fn start_command(service: &Service, dockerfile: &ImageConfig) -> String {
+    let own: Vec<_> = services::command_line(service).map(|it| it.value.as_str()).collect();
+    match (&service.entrypoint, &service.command) {
+        // An entrypoint in the stack file also discards the image's `CMD`.
+        (Some(_), _) => own.join(" "),
+        (None, Some(_)) => format!("{} {}", dockerfile.entrypoint, own.join(" ")),
+        (None, None) => format!("{} {}", dockerfile.entrypoint, dockerfile.command),
+    }
+}
+
+/// Reports a check that looks for Next.js on a loopback address.
+fn check_next_server(command: &HealthCommand, found: &mut Findings) {
+    // The address is often inside JavaScript, as in `node -e "fetch('http://localhost:3000')"`.
+    let loopback = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"]
+        .into_iter()
+        .find(|it| command.line.contains(it));
+    let Some(host) = loopback else { return };
+    if command.has_alternative() || command.line.contains("HOSTNAME") {
+        return;
+    }
+
+    let may_use_ipv6 = matches!(host, "localhost" | "[::1]");
+    let second_step = if may_use_ipv6 { "\nuse `127.0.0.1` in the health check" } else { "" };
+    found
+        .draft()
+        .assuming(Assumption::Likely)
+        .report(command.place_of(host), format!("the health check connects to `{host}`, but Next.js does not listen there"))
+        .note("Its standalone server listens on `HOSTNAME`, which Docker sets to the name of the container.")
+        .help(format!("add `HOSTNAME: 0.0.0.0` under `environment`{second_step}"));
+}
+
+/// Reports a check with BusyBox's `wget` that uses `localhost` for a server on `0.0.0.0`.
+fn check_ipv6(
+    service: &Named<Service>,
+    command: &HealthCommand,
+    stack: &Stack,
+    found: &mut Findings,
+) {
     let asks = |host: &str| health_calls(service, found).any(|it| it.host == host);
     let has_alternative = command.runs("curl") || asks("127.0.0.1");
     if !command.runs("wget") || has_alternative || !asks("localhost") {
@@ -79,7 +156,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     let mut texts = values.chain(service.command.iter().chain(&service.entrypoint).flatten());
-    let Some(address) = texts.find(|it| has_any_address(&it.value)) else { return };
+    let address = texts.find(|it| has_any_address(&it.value));
+    if address.is_none() && !inherits_any_address(service, stack) {
+        return;
+    }
 
     // A custom image can contain GNU wget, or a server that also accepts IPv6.
     let may_connect = base.is_some() || !image::has_role(name, Role::Ipv4Runtime);
@@ -87,8 +167,22 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         command.place_of("localhost"),
         "`wget` connects to `localhost` over IPv6, but the server listens only on IPv4",
     );
-    finding.related(address.span(), "the address of the server");
+    match address {
+        Some(address) => finding.related(address.span(), "the address of the server"),
+        None => finding.note("The Dockerfile sets the address of the server to `0.0.0.0`."),
+    };
     finding.help("use `127.0.0.1` instead of `localhost` in the health check");
+}
+
+/// Whether the Dockerfile has `0.0.0.0` in a variable or a command that the stack file doesn't replace.
+fn inherits_any_address(service: &Named<Service>, stack: &Stack) -> bool {
+    let Some(dockerfile) = stack.images.dockerfile(service) else { return false };
+    let is_replaced = |name: &str| service.environment.iter().any(|it| it.name.value == name);
+    let mut variables = dockerfile.environment.iter();
+
+    variables
+        .any(|(name, value)| value.as_deref().is_some_and(has_any_address) && !is_replaced(name))
+        || has_any_address(&start_command(service, dockerfile))
 }
 
 /// Whether a text has the address `0.0.0.0`, which means all IPv4 addresses.

@@ -33,12 +33,20 @@
 //!   inner: {}
 //! ```
 //!
+//! The Redis image has no variable for a password. Add a secret to the service, and pass it to `--requirepass` in
+//! `command`. The start script in front of `redis-server` keeps the server from running as root:
+//!
+//! ```sh
+//! sh -c 'exec docker-entrypoint.sh redis-server \
+//!   --requirepass "$$(cat /run/secrets/redis_password)"'
+//! ```
+//!
 //! ## Source
 //!
 //! The images' pages on Docker Hub. Redis: "if you expose the port outside of your host, it will be
 //! open without a password to anyone".
 
-use swarm_plan_core::image::is_open;
+use swarm_plan_core::image::{Known, is_open, version};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -75,16 +83,20 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         || known.program().open.iter().flat_map(|it| &it.files).any(|it| may_exist(service, it))
         || has_unknown_option(service)
         || has_unknown_variable(service);
-    if may_have_password || !is_open(&image.value, command, variables) {
+    if may_have_password
+        || is_in_protected_mode(service, &known)
+        || !is_open(&image.value, command, variables)
+    {
         return;
     }
 
-    let serves = |it: u32| known.product.ports.contains(&it);
+    let serves = |it: u32| known.program().serves_data_on(it);
     for port in
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
         let help = SuggestedAction::ClosePort(port, found)
-            .in_help("remove the port, or set a password from a Docker secret");
+            .in_help("remove the port")
+            .or(&password_advice(&known));
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks
@@ -98,5 +110,35 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 known.product.speaks
             ))
             .help(help);
+    }
+}
+
+/// Whether Redis has `--protected-mode yes`, with which it accepts only local clients until it has a password.
+fn is_in_protected_mode(service: &Service, known: &Known) -> bool {
+    let line = commands(service);
+    let words: Vec<_> = line.words().flat_map(|it| it.text.split_whitespace()).collect();
+    let setting = words.windows(2).rfind(|it| it[0] == "--protected-mode");
+
+    // Before Redis 7, any `bind` turns the protection off.
+    let is_before_7 = known.tag.is_some_and(|tag| version(tag).first().is_some_and(|it| *it < 7));
+    setting.is_some_and(|it| it[1].eq_ignore_ascii_case("yes"))
+        && !(is_before_7 && words.contains(&"--bind"))
+}
+
+/// Says how to give a database a password. Redis ignores variables such as `REDIS_PASSWORD`, which people try first.
+fn password_advice(known: &Known) -> String {
+    let with_option = |server: &str| {
+        format!(
+            "read a password from a Docker secret with `command: sh -c 'exec docker-entrypoint.sh {server} \
+             --requirepass \"$$(cat /run/secrets/NAME)\"'`"
+        )
+    };
+    match (known.name(), known.program().origin()) {
+        ("redis", _) => with_option("redis-server"),
+        ("valkey/valkey", _) => with_option("valkey-server"),
+        (_, "redis") => {
+            "set `requirepass` in a configuration file that you mount as a Docker secret".to_owned()
+        }
+        _ => "set a password from a Docker secret".to_owned(),
     }
 }

@@ -3,7 +3,7 @@
 use swarm_plan_core::image::program::{Program, Settings};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown};
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::model::{Variable, text};
 
 use crate::models::mounts::holds;
 use crate::models::services::{command_line, has_unknown_variable};
@@ -66,4 +66,13 @@ fn has_files(service: &Service, program: &Program) -> bool {
     !service.configs.is_empty()
         || service.secrets.iter().any(|it| text(it.target.as_ref()).contains(['/', '.']))
         || service.volumes.iter().any(|it| !is_data(text(it.target.as_ref())))
+}
+
+/// Returns the variable of a setting, with either of the prefixes that images of Kafka use.
+pub(crate) fn kafka_setting<'a>(service: &'a Service, ending: &str) -> Option<&'a Variable> {
+    let is_named = |name: &str| {
+        let rest = name.strip_prefix("KAFKA_CFG_").or_else(|| name.strip_prefix("KAFKA_"));
+        rest == Some(ending)
+    };
+    service.environment.iter().find(|it| is_named(&it.name.value))
 }

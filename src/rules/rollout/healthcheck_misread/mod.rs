@@ -110,6 +110,8 @@
 //! - A list that starts with `CMD-SHELL` has several more items, although the shell only runs the first of them.
 //! - The test is `[CMD-SHELL]` on its own, or the string `NONE`. Both always fail.
 //! - The health checks of several services call each other, so none can become healthy once all of them are down.
+//! - A Kafka broker or Connect worker needs its own service name to pass its health check, including the check that is
+//!   built into `cp-kafka-connect`. Set `hostname` to that name, so that the container can resolve it without Swarm.
 //!
 //! ## Source
 //!
@@ -118,8 +120,9 @@
 //! `CMD-SHELL`; measured with 20.10.24: `panic: runtime error: slice bounds out of range`. `Start`
 //! in `daemon/cluster/executor/container/controller.go`: the names of a task are announced when it
 //! is healthy; moby#35451 and moby#36737. SwarmKit, `manager/controlapi/service.go`. Reported in
-//! docker/compose#4424.
+//! docker/compose#4424, bitnami/containers#50306 and confluentinc/kafka-images#50.
 
+mod kafka;
 mod kind;
 mod names;
 mod refused;

@@ -13,6 +13,7 @@ use crate::models::services::{known, replicas};
 use crate::models::words::{code, together};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::Findings;
+use crate::rules::rollout::healthcheck_misread::kafka;
 use crate::rules::shared::health::HealthCommand;
 
 /// Endpoints and commands that succeed only after a majority of a cluster's members have found each
@@ -32,6 +33,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         let asks_itself = check_names(service, stack, found);
         if !asks_itself {
             check_cluster(service, stack, found);
+            kafka::check(service, stack, found);
         }
     }
 }
@@ -74,7 +76,8 @@ fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) ->
     true
 }
 
-const NAMES_NOTE: &str = "Docker publishes the name of a task only after its health check passes.";
+pub(super) const NAMES_NOTE: &str =
+    "Docker publishes the name of a task only after its health check passes.";
 
 fn report_own_name(call: &ServiceCall, found: &mut Findings) {
     let message = format!(

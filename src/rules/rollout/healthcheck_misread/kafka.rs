@@ -1,0 +1,147 @@
+//! Reports Kafka brokers and Connect workers that have to resolve their own service name to become healthy.
+//!
+//! Their health checks don't show that name. It comes from a variable, such as the address of the controller.
+
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::image::version;
+use swarm_plan_core::shell::program_name;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{FieldValue, known_items};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::models::calls::TASKS;
+use crate::models::services::{named, variable};
+use crate::models::words::code;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::rule::Findings;
+use crate::rules::rollout::healthcheck_misread::names::NAMES_NOTE;
+use crate::rules::shared::built::known_or_base;
+use crate::rules::shared::health::HealthCommand;
+use crate::rules::shared::listening::{has_number, kafka_setting};
+
+const WORKER_HOST: &str = "CONNECT_REST_ADVERTISED_HOST_NAME";
+
+/// A host name without which the health check fails.
+struct NeededHost<'a> {
+    /// The value of the variable that has the name.
+    setting: &'a Text,
+    host: &'a str,
+    reason: &'static str,
+}
+
+pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let hosts = [
+        controller(service, stack),
+        advertised_listener(service, stack),
+        connect_worker(service, stack),
+    ];
+    let own = hosts.into_iter().flatten().find(|it| is_own_name_in_dns(it.host, service, stack));
+    let Some(NeededHost { setting, host, reason }) = own else { return };
+
+    let message = format!(
+        "{} cannot pass its health check, because it needs its own name {}",
+        named(service),
+        code(host)
+    );
+    found
+        .draft()
+        .assuming(Assumption::Likely)
+        .report(setting, message)
+        .note(format!("{reason} {NAMES_NOTE}"))
+        .help(format!(
+            "set `hostname` to {}, so that the container can resolve the name itself",
+            code(host)
+        ));
+}
+
+/// Returns the host of the only controller, as in `1@broker:9093`, if the health check needs a working broker.
+fn controller<'a>(service: &'a Named<Service>, stack: &Stack) -> Option<NeededHost<'a>> {
+    let voters =
+        known_setting(service, "CONTROLLER_QUORUM_VOTERS").filter(|it| !it.contains(','))?;
+    let (host, controller_port) = host_and_port(voters)?;
+    let command = HealthCommand::for_service(service, stack).filter(|it| !it.has_alternative())?;
+
+    // The controller's own port opens without the name, so `nc -z localhost 9093` passes.
+    let listeners = known_setting(service, "LISTENERS").into_iter().flat_map(|it| it.split(','));
+    let mut ports = listeners.filter_map(host_and_port).map(|(_, port)| port).chain([9092]);
+    let asks_broker = ports.any(|it| it != controller_port && has_number(&command.line, it));
+
+    let reason = "The broker does not start until it reaches the controller at this address.";
+    asks_broker.then_some(NeededHost { setting: voters, host, reason })
+}
+
+/// Returns the host to which the broker sends the Kafka client that the health check runs.
+fn advertised_listener<'a>(service: &'a Named<Service>, stack: &Stack) -> Option<NeededHost<'a>> {
+    let listeners = known_setting(service, "ADVERTISED_LISTENERS")?;
+    let command = HealthCommand::for_service(service, stack).filter(|it| !it.has_alternative())?;
+    // `kafka-broker-api-versions` only prints an error for a broker that it can't reach, and still succeeds.
+    let is_client =
+        |program: &str| program.starts_with("kafka-") && !program.contains("api-versions");
+    if !command.words().map(program_name).any(is_client) {
+        return None;
+    }
+
+    let mut addresses = listeners.split(',').filter_map(host_and_port);
+    let (host, _) = addresses.find(|(_, port)| has_number(&command.line, *port))?;
+    let reason = "Kafka's tools reconnect to the address that the broker advertises.";
+    Some(NeededHost { setting: listeners, host, reason })
+}
+
+/// Returns the advertised host of a Connect worker, if its health check calls that.
+fn connect_worker<'a>(service: &'a Named<Service>, stack: &Stack) -> Option<NeededHost<'a>> {
+    let setting = variable(service, WORKER_HOST)?;
+    let is_called = match HealthCommand::for_service(service, stack) {
+        Some(command) => {
+            let signs = [WORKER_HOST, "/etc/confluent/docker/healthcheck.sh"];
+            signs.iter().any(|it| command.line.contains(it)) && !command.has_alternative()
+        }
+        None => inherits_check_of_confluent(service, stack),
+    };
+
+    let reason = "The health check of Kafka Connect calls this host.";
+    is_called.then_some(NeededHost { setting, host: &setting.value, reason })
+}
+
+/// Whether a service has the health check that Confluent's images of Kafka Connect have had since version 5.3.
+fn inherits_check_of_confluent(service: &Named<Service>, stack: &Stack) -> bool {
+    let is_off = service.disables_healthcheck().may_be(|it| *it)
+        || service.healthcheck.as_ref().is_some_and(|it| !it.test.is_empty())
+        || stack
+            .images
+            .config(service)
+            .is_some_and(|it| it.is_complete() || it.healthcheck.is_some());
+    let Some(image) = known_or_base(service, stack) else { return false };
+
+    let release = image.tag.map(version).unwrap_or_default();
+    !is_off
+        && image.program().is(Role::KafkaConnect)
+        && (release.is_empty() || release[..] >= [5, 3][..])
+}
+
+/// Whether `host` is a name of the service itself, and the container has to ask Swarm's DNS server for it.
+fn is_own_name_in_dns(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
+    let name = host.strip_prefix(TASKS).unwrap_or(host);
+    let mut aliases = service.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases);
+    let is_own = name == service.name.value
+        || name == Namespace(&stack.surroundings.stack_name).name_of(&service.name.value)
+        || aliases.any(|it| it.value == name);
+
+    // Docker writes `hostname` and `extra_hosts` to `/etc/hosts`. A template can expand to the name.
+    let may_be_hostname = FieldValue::of(&service.hostname)
+        .may_be(|it| it == host || it.split('.').next() == Some(host) || it.contains("{{"));
+    let is_extra_host =
+        service.extra_hosts.iter().any(|it| it.split([':', '=']).next() == Some(host));
+    is_own && !may_be_hostname && !is_extra_host
+}
+
+fn known_setting<'a>(service: &'a Service, name: &str) -> Option<&'a Text> {
+    known_items(&kafka_setting(service, name)?.value).next()
+}
+
+/// Splits `1@broker:9093` or `INSIDE://broker:9092`.
+fn host_and_port(address: &str) -> Option<(&str, u32)> {
+    let (host, port) = address.trim().rsplit(['@', '/']).next()?.rsplit_once(':')?;
+    Some((host, port.parse().ok()?))
+}
