@@ -11,7 +11,7 @@ use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
 use swarm_plan_core::source::{Sources, clean};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
-use swarm_plan_core::stack::{self, Stack, Step, Verdict, beside, exposure};
+use swarm_plan_core::stack::{self, Fact, Object, Stack, Step, Verdict, beside, exposure};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
@@ -291,6 +291,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         builds: context.method.builds.clone(),
         engine: super::engine::newest(request.cluster, request.levels.engine),
         marked_configs,
+        existing_undeclared_networks: existing_undeclared_networks(stack, context),
         // The loader of the deploy has recorded these two.
         refused_commands: stack.surroundings.refused_commands.clone(),
         has_working_command: stack.surroundings.has_working_command,
@@ -314,6 +315,19 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     };
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
+}
+
+/// Returns the networks that services use without declaring them, and that exist when the deploy starts.
+fn existing_undeclared_networks(stack: &Stack, context: &DeployContext) -> Vec<String> {
+    let exists = |name: &String| {
+        context.request.existing.networks.as_ref().is_some_and(|it| it.contains_key(name))
+            || context.method.created_objects.contains(&(Object::Network, name.clone()))
+    };
+    let networks = stack.problems.iter().filter_map(|problem| match &problem.fact {
+        Fact::Undefined { object: Object::Network, name, .. } if exists(name) => Some(name.clone()),
+        _ => None,
+    });
+    networks.collect()
 }
 
 impl<'a> DeployContext<'a> {

@@ -164,17 +164,6 @@ fn cut(word: &str, most: usize) -> String {
     if line.contains('`') { ["`` ", &line, " ``"].concat() } else { ["`", &line, "`"].concat() }
 }
 
-/// Returns advice for a missing file. `is_ignored` is true if Git ignores the path.
-pub(crate) fn correct(path: &str, is_ignored: bool) -> &'static str {
-    if is_ignored {
-        "create the file on the machine that runs the deploy; Git ignores it"
-    } else if path.trim_start_matches(['"', '\'']).starts_with('/') {
-        "create the file on the machine that runs the deploy\nor correct the path"
-    } else {
-        "create the file\nor correct the path, which is relative to the directory of the first stack file"
-    }
-}
-
 /// Why a file cannot be read: completes "the file … ".
 pub(crate) fn unreadable(reason: &Unreadable) -> &'static str {
     match reason {

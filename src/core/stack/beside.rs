@@ -11,14 +11,14 @@ use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::memo::Memo;
 use crate::shell::deploy::CommandRefusal;
-use crate::source::{Files, Named, Span};
+use crate::source::{Files, Named, Span, Unreadable, clean};
 use crate::stack::derived::DerivedCache;
 use crate::stack::exposure::secret_file;
 use crate::stack::field::{has_unknown, known_items};
 use crate::stack::model::{FileObject, Mount, is_true, text};
 use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::SwarmNodes;
-use crate::stack::{Service, Stack};
+use crate::stack::{Fact, Service, Stack};
 use crate::value::env_file;
 use crate::value::keyword::MountType;
 use crate::value::release::Version;
@@ -91,6 +91,10 @@ pub struct StackContext {
     pub is_deployed_by_powershell: bool,
     /// The variables to which the deploy gives a value that the repository does not have. Empty unless it builds an image.
     pub given_variables: Vec<String>,
+    /// The networks that services use without declaring them, and that the swarm has or the deploy script creates.
+    pub existing_undeclared_networks: Vec<String>,
+    /// A relative path that works, for the location of each missing file that exists further up in the repository.
+    pub files_in_parents: BTreeMap<Span, String>,
 }
 
 impl StackContext {
@@ -101,6 +105,7 @@ impl StackContext {
             config_contents: BTreeMap::new(),
             secrets_with_newline: secrets_with_newline(stack, disk),
             missing_mount_points: missing_mount_points(stack, disk),
+            files_in_parents: files_in_parents(stack, disk),
             ..Self::default()
         }
     }
@@ -195,6 +200,38 @@ fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {
     });
     missing.map(|(_, _, point)| point).collect()
 }
+
+fn files_in_parents(stack: &Stack, disk: &dyn Files) -> BTreeMap<Span, String> {
+    let found = stack.problems.iter().filter_map(|problem| match &problem.fact {
+        Fact::EnvFileMissing { path, reason: Unreadable::Missing, .. }
+        | Fact::FileUnreadable { path, reason: Unreadable::Missing, .. } => {
+            Some((problem.span, find_in_parents(path, stack, disk)?))
+        }
+        _ => None,
+    });
+    found.collect()
+}
+
+/// Returns `../conf/site.conf` for a missing `./conf/site.conf`, if that file exists. People often write a path from
+/// the directory in which they run Docker, but Docker starts from that of the first stack file.
+fn find_in_parents(missing: &str, stack: &Stack, disk: &dyn Files) -> Option<String> {
+    let directory = clean(Path::new(&stack.working_dir));
+    let missing = clean(&directory.join(missing));
+    let relative = directory.ancestors().find_map(|it| missing.strip_prefix(it).ok())?;
+
+    let repository = stack.unknown.files.repository.as_ref();
+    let parents = directory.ancestors().skip(1).take(MAX_PARENTS);
+    let index = parents
+        .take_while(|parent| repository.is_none_or(|root| parent.starts_with(root)))
+        .position(|parent| disk.size(&parent.join(relative)).is_ok())?;
+    Some(
+        "../".repeat(index + 1)
+            + &relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"),
+    )
+}
+
+/// The most parent directories in which a missing file is looked for.
+const MAX_PARENTS: usize = 4;
 
 /// The most mounts of one service that are compared with each other.
 const MAX_MOUNTS: usize = 200;

@@ -286,7 +286,11 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
 fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> FindingWording {
     // Duplicates leave the rest of the tree intact, but a syntax error does not.
     let is_parsed = found.stack().is_some_and(|stack| !stack.is_broken());
-    let original = if is_parsed { found.seen(first) } else { None };
+    let original = if is_parsed && !has_repeat_between(first, again, found) {
+        found.seen(first)
+    } else {
+        None
+    };
     let patch = original.and_then(|it| it.remove_identical_repeat(again));
 
     // A section that is indented too far repeats a key of the last service.
@@ -310,11 +314,28 @@ fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Findi
         .fix(Patch::safe(patch, remove))
 }
 
+/// Whether the key at `first` is also repeated before `again`. Of `a: 1`, `a: 2` and `a: 1`, the last one used to win,
+/// so a fix must not simply fold it into the first.
+fn has_repeat_between(first: Span, again: Span, found: &Findings) -> bool {
+    found.stack().into_iter().flat_map(|it| &it.problems).any(|problem| {
+        problem.span < again && matches!(problem.fact, Fact::DuplicateKey { first: original, .. } if original == first)
+    })
+}
+
 fn second_merge_key(first: Span, second: Span, found: &Findings) -> FindingWording {
-    let patch = merge_keys::join(found.whole_text(second), first, second);
-    words("the mapping has 2 merge keys `<<`", "write 1 merge key with a list: `<<: [*a, *b]`")
-        .related(first, "first defined here")
-        .fix(Patch::safe(patch, "use 1 merge key"))
+    let text = found.whole_text(second);
+    let patch =
+        merge_keys::join(text, first, second).filter(|_| !has_repeat_between(first, second, found));
+    // The second mapping can have overridden a key between the two, which it no longer does afterwards.
+    let fix = if merge_keys::are_adjacent(text, first, second) {
+        Patch::safe(patch, "use 1 merge key")
+    } else {
+        Patch::risky(patch, "use 1 merge key")
+    };
+
+    let help =
+        "write 1 merge key with a list, in which the earlier alias wins: `<<: [*second, *first]`";
+    words("the mapping has 2 merge keys `<<`", help).related(first, "first defined here").fix(fix)
 }
 
 /// Describes a variable whose value is not of the `wanted` type.

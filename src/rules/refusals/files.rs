@@ -7,14 +7,13 @@ use swarm_plan_core::yaml::{Node, Value};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::files::is_same_secret;
 use crate::models::words::{
-    self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
-    unreadable,
+    self as word, change_to, code, did_you_mean_of_swarm, guess, nearest_object, unreadable,
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{FindingWording, words};
-use crate::rules::shared::fixes::declare;
+use crate::rules::shared::fixes::{declare, is_shared_network};
 
 /// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
 /// deploying machine can have it.
@@ -30,7 +29,7 @@ pub(super) fn env_file(
     }
 
     let message = format!("env file {} {}", word::path(path), unreadable(reason));
-    let words = words(message, correct(found.text(span), is_ignored)).mild(is_ignored);
+    let words = words(message, help_for_missing_file(span, is_ignored, found)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
         return words.note(
             "Portainer writes `stack.env` only for Compose stacks. A Swarm stack needs the file in the \
@@ -38,6 +37,30 @@ pub(super) fn env_file(
         );
     }
     words
+}
+
+/// Returns the advice for the missing file whose path is at `span`. `is_ignored` is true if Git ignores the path.
+fn help_for_missing_file(span: Span, is_ignored: bool, found: &Findings) -> String {
+    let written = found.text(span).trim_start_matches(['"', '\'']);
+    let in_parent = found.stack().and_then(|it| it.surroundings.files_in_parents.get(&span));
+    // The path that was found has the values of variables, which the file should keep using.
+    if let Some(path) = in_parent.filter(|_| !written.starts_with('/') && !written.contains('$')) {
+        return format!(
+            "write {}, because the path is relative to the directory of the first stack file",
+            word::path(path)
+        );
+    }
+
+    let help = if written.starts_with('~') {
+        "write `${HOME}` or an absolute path, because Docker does not expand `~` here"
+    } else if is_ignored {
+        "create the file on the machine that runs the deploy; Git ignores it"
+    } else if written.starts_with('/') {
+        "create the file on the machine that runs the deploy\nor correct the path"
+    } else {
+        "create the file\nor correct the path, which is relative to the directory of the first stack file"
+    };
+    help.to_owned()
 }
 
 /// The keys that a secret or config without a `file` can have.
@@ -86,7 +109,7 @@ pub(super) fn content(
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
-    let help = correct(found.text(span), is_ignored);
+    let help = help_for_missing_file(span, is_ignored, found);
     let caution = if object == Object::Secret.word() && !is_ignored {
         "\nkeep the file out of Git, unless it is encrypted"
     } else {
@@ -111,7 +134,8 @@ pub(super) fn undeclared(
     }
 
     let section = format!("{}s", object.word());
-    let meant = nearest_object(name, known);
+    let is_shared = object == Object::Network && is_shared_network(name, found);
+    let meant = nearest_object(name, known).filter(|_| !is_shared);
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let fix = if found.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.
@@ -120,11 +144,18 @@ pub(super) fn undeclared(
         Patch::risky(found.corrected(span, name, meant), change_to(Some(meant)))
     } else {
         let patch = declare(found, span.source, &section, name);
-        Patch::risky(patch, "declare it at the top level")
+        let title = if is_shared {
+            "declare it as an external network"
+        } else {
+            "declare it at the top level"
+        };
+        Patch::risky(patch, title)
     };
 
     let help = if let Some(meant) = meant {
         guess(meant)
+    } else if is_shared {
+        format!("add {} with `external: true` under the top-level `networks`, to join the shared network", code(name)).into()
     } else {
         let shared = if object == Object::Network {
             "\nif another stack creates it, declare it with `external: true`"

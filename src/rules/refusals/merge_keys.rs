@@ -7,6 +7,8 @@ use swarm_plan_core::source::Span;
 use crate::rules::framework::edit::Patch;
 
 /// Returns a patch that moves the aliases of the second merge key into a list at the first.
+///
+/// Clients that accept two merge keys let the later one win. In a list the earlier alias wins, so the order is reversed.
 pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
     let line = |span: Span| {
         let start = text.get(..span.start())?.rfind('\n').map_or(0, |it| it + 1);
@@ -19,8 +21,14 @@ pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
     let (place, one) = aliases(text, first, line(first)?.end)?;
 
     let list =
-        Patch::raw(Span::new(first.source, place.start, place.end), format!("[{one}, {second}]"));
+        Patch::raw(Span::new(first.source, place.start, place.end), format!("[{second}, {one}]"));
     list.and(Patch::raw(Span::new(again.source, whole.start, whole.end), ""))
+}
+
+/// Whether only blank lines and comments separate two merge keys.
+pub(super) fn are_adjacent(text: &str, first: Span, again: Span) -> bool {
+    let between = text.get(first.end()..again.start()).unwrap_or_default();
+    between.lines().skip(1).map(str::trim).all(|it| it.is_empty() || it.starts_with('#'))
 }
 
 /// Returns the range and text of the aliases after a merge key, or `None` if the value is anything

@@ -54,10 +54,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
         }),
         ViolationKind::DuplicateItem { first, .. } => {
             reporter.emit_with(&table::DUPLICATE_LIST_ITEM, |found| {
-                let patch = found.site(span).and_then(|it| it.remove());
-                words("the list contains the same item twice", "remove one of the items")
-                    .related(*first, "first written here")
-                    .fix(Patch::safe(patch, "remove the second item"))
+                duplicate_item(*first, span, violation, found)
             });
         }
         ViolationKind::InvalidDuration => {
@@ -79,6 +76,31 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
             );
         }
     }
+}
+
+/// The lists in which a later item overrides an earlier one.
+const LAST_ITEM_WINS: [&str; 5] = ["args", "env_file", "environment", "labels", "sysctls"];
+
+/// Describes a repeated item. Its fix keeps the copy that decides the result: `[A=1, A=2, A=1]` sets `A` to 1 because
+/// of the last item, whereas DNS servers are tried from the first.
+fn duplicate_item(
+    first: Span,
+    again: Span,
+    violation: &Violation,
+    found: &Findings,
+) -> FindingWording {
+    let last_wins =
+        specification::last_key(&violation.path).is_some_and(|it| LAST_ITEM_WINS.contains(&it));
+    let (redundant, action) = if last_wins {
+        (first, "remove the earlier item")
+    } else {
+        (again, "remove the second item")
+    };
+
+    let patch = found.site(redundant).and_then(|it| it.remove());
+    words("the list contains the same item twice", action)
+        .related(first, "first written here")
+        .fix(Patch::safe(patch, action))
 }
 
 /// A value as it is written, without quotes.

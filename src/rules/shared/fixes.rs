@@ -2,6 +2,8 @@
 
 use swarm_plan_core::source::{Named, SourceId};
 use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::yaml::Value;
 
 use crate::rules::framework::edit::{New, Patch, Site};
@@ -16,7 +18,8 @@ pub(crate) fn drop_version(found: &Findings) -> Option<Patch> {
     others.iter().try_fold(first.clone()?, |all, it| all.and(it.clone()?))
 }
 
-/// Declares an object that a service uses at the top level of its file.
+/// Declares an object that a service uses at the top level of its file. Secrets, configs and
+/// [shared networks](is_shared_network) are declared as external.
 pub(crate) fn declare(
     found: &Findings,
     source: SourceId,
@@ -26,6 +29,7 @@ pub(crate) fn declare(
     let external = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
     let value = match section {
         "secrets" | "configs" => external(),
+        "networks" if is_shared_network(name, found) => external(),
         _ => New::Inline("{}".to_owned()),
     };
     let is_allowed = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
@@ -33,6 +37,27 @@ pub(crate) fn declare(
         return None;
     }
     found.top(source)?.insert(&[section, name], value)
+}
+
+/// Whether a network that the stack doesn't declare exists in the swarm, or another stack uses it under this name.
+pub(crate) fn is_shared_network(name: &str, found: &Findings) -> bool {
+    let Some(stack) = found.stack() else { return false };
+    let key = || JoinedNetwork(name.to_owned());
+
+    // The missing declaration can be the only sign that two stacks share a swarm, so unrelated stacks count too.
+    stack.surroundings.existing_undeclared_networks.iter().any(|it| it == name)
+        || stack.neighborhood().services(key()).next().is_some()
+        || stack.neighborhood().strangers(&key()).next().is_some()
+}
+
+/// The name in the swarm of a network that a service is attached to.
+#[derive(PartialEq, Eq, Hash)]
+struct JoinedNetwork(String);
+
+impl NeighborKey for JoinedNetwork {
+    fn of_service(_: &NeighborStack, service: &NeighborService) -> Vec<Self> {
+        service.names.iter().map(|(network, _)| Self(network.clone())).collect()
+    }
 }
 
 /// The maximum number of labels that one fix moves.

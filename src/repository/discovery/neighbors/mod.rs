@@ -139,8 +139,9 @@ pub(crate) fn related_stacks(
     // A network of unknown name can join any two stacks, so rules may look at those without a bond.
     let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
     let has_unknown_network = names.any(|(network, _)| network.is_empty());
-    let has_bond: Vec<bool> =
-        bonds[..chosen].iter().map(|it| has_unknown_network || !it.is_empty()).collect();
+    let has_bond: Vec<bool> = (0..chosen)
+        .map(|at| has_unknown_network || !bonds[at].is_empty() || may_lack_network(&stacks[at]))
+        .collect();
 
     let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
     let mut ties = Ties::new(members, traits, bonds);
@@ -155,6 +156,15 @@ pub(crate) fn related_stacks(
     let around =
         |index| if has_bond[index] { directory.around(index) } else { Neighborhood::default() };
     Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+}
+
+/// Whether a service is attached to more networks than have a name in the swarm, as when one is not declared. Another
+/// stack can then show that the network is shared.
+fn may_lack_network(stack: &NeighborStack) -> bool {
+    stack.services.iter().any(|it| {
+        let named: BTreeSet<_> = it.names.iter().map(|(network, _)| network).collect();
+        it.service.networks.iter().filter(|it| it.name.value != "default").count() > named.len()
+    })
 }
 
 /// The sorted indexes of the members that have each bond.
