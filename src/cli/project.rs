@@ -1,6 +1,6 @@
 //! Opens each repository that a command needs once, and reports mistakes in its settings.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -314,6 +314,26 @@ impl<'a> OpenProjects<'a> {
         let deploys = indexes.into_iter().filter_map(|it| self.deploy_at(root, it).ok()).collect();
         self.is_muted = is_muted;
         deploys
+    }
+
+    /// Returns the stacks that were found near the `chosen` ones and share a file with them. Outside a repository,
+    /// [`Self::others`] leaves these out.
+    pub(super) fn nearby_sharing_files(&mut self, chosen: &[StackDeploy]) -> Vec<StackDeploy> {
+        let roots: BTreeSet<_> = chosen.iter().map(|it| &it.source.root).collect();
+        let mut nearby = Vec::new();
+        for root in roots {
+            let partial = self.by_root.get(root.as_os_str()).filter(|it| !it.is_whole());
+            let count = partial.map_or(0, |it| it.stacks.len());
+            nearby.extend(self.readable_deploys(root, (0..count).collect()));
+        }
+
+        let files: BTreeSet<_> =
+            chosen.iter().flat_map(|it| &it.source.files).map(|it| deploy::full_path(it)).collect();
+        nearby.retain(|other| {
+            other.source.files.iter().any(|it| files.contains(&deploy::full_path(it)))
+                && chosen.iter().all(|it| it.source.id != other.source.id)
+        });
+        nearby
     }
 
     /// The deploy of files that belong to no repository, such as standard input, or of no files.

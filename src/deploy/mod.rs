@@ -13,6 +13,7 @@ pub(crate) mod drift;
 mod error;
 pub(crate) mod export;
 pub(crate) mod exposed_ports;
+pub(crate) mod fix_safety;
 pub(crate) mod footprint;
 mod inputs;
 pub(crate) mod judged_swarm;

@@ -2,6 +2,7 @@
 
 mod command;
 mod corpus;
+mod rule_examples;
 mod shared;
 
 use std::collections::BTreeSet;

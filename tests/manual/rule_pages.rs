@@ -8,7 +8,7 @@ use std::{env, fs};
 
 use regex::{Captures, Regex};
 use serde_json::Value;
-use swarm_plan::diagnostic::Safety;
+use swarm_plan::diagnostic::{Diagnostic, Safety};
 use swarm_plan::hidden::hidden;
 use swarm_plan::output::{CheckFormat, CheckView, Checked};
 use swarm_plan::rule::{Preset, Rule};
@@ -194,9 +194,18 @@ fn default_state(rule: &Rule) -> String {
     }
 }
 
-/// Rules don't declare their fixes, so this looks at their findings in the fixtures.
+/// Rules don't declare their fixes, so this looks at their findings in the fixtures and in the examples.
 fn automatic_fix(rule: &Rule) -> &'static str {
-    let fixes = all_findings().filter(|it| it.rule == rule.id).filter_map(|it| it.fix.as_ref());
+    static IN_EXAMPLES: LazyLock<Vec<Diagnostic>> = LazyLock::new(|| {
+        let all = rules::ALL.iter().flat_map(|it| examples(&it.documentation()));
+        let bad = all.filter(|it| !it.is_good);
+        bad.flat_map(|it| it.case.all_rules().check_files().analysis.diagnostics).collect()
+    });
+
+    let fixes = all_findings()
+        .chain(IN_EXAMPLES.iter())
+        .filter(|it| it.rule == rule.id)
+        .filter_map(|it| it.fix.as_ref());
     match fixes.map(|it| it.safety == Safety::Safe).max() {
         Some(true) => "Yes",
         Some(false) => "With `--unsafe-fixes`",

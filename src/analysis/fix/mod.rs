@@ -1,9 +1,11 @@
 //! Applies fixes to sources in memory.
 //!
 //! The stack is analyzed again after the edits. A fix is rejected if it changes the parsed YAML or
-//! the specs sent to Docker in a way that it did not declare.
+//! the specs sent to Docker in a way that it did not declare. It counts as safe only if it leaves the
+//! specs as they are, or repairs something that Docker rejects.
 
 mod guard;
+pub(crate) mod safety;
 mod select;
 mod tree;
 
@@ -15,6 +17,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
+use crate::analysis::fix::safety::{DeployResult, may_change_own_stack, require_same_specs};
 use crate::analysis::fix::select::FixCandidate;
 use crate::rules::framework::diagnostic::{Diagnostic, Edit, Effect, Safety};
 
@@ -73,12 +76,43 @@ pub fn fix(
     most: Safety,
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
 ) -> Fixed {
+    fix_guarded(sources, files, most, analyze, &mark_unsafe_for_one_stack)
+}
+
+/// Marks the fixes in the analysis of some sources as unsafe if they change a working deploy. The last argument
+/// analyzes another version of these sources.
+type MarkUnsafe<'a> = &'a dyn Fn(&Sources, &mut Analysis, &mut dyn FnMut(&mut Sources) -> Analysis);
+
+/// The [`MarkUnsafe`] of a caller that knows only one stack, with one set of variables.
+fn mark_unsafe_for_one_stack(
+    texts: &Sources,
+    analysis: &mut Analysis,
+    analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
+) {
+    let Analysis { stack, diagnostics, .. } = analysis;
+    let changing = diagnostics.iter_mut().filter(|it| may_change_own_stack(it, stack));
+    require_same_specs(changing.collect(), texts, "the stack", &mut |texts| {
+        let edited = analyze(&mut texts.clone());
+        DeployResult::new(&edited.stack, edited.specs, Some)
+    });
+}
+
+/// Like [`fix`], but `mark_unsafe` decides before each round which fixes are safe.
+pub(crate) fn fix_guarded(
+    sources: &Sources,
+    files: &[SourceId],
+    most: Safety,
+    analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
+    mark_unsafe: MarkUnsafe,
+) -> Fixed {
     let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
     let mut now = fixer.state(sources.clone());
     let mut applied = Vec::new();
     let mut refused = Vec::new();
 
     for _ in 0..MAX_ROUNDS {
+        mark_unsafe(&now.texts, &mut now.analysis, fixer.analyze);
+
         let mut rejected = Vec::new();
         let Some((state, accepted)) = fixer.run_round(&now, most, &mut rejected) else {
             refused = note_rejections(&mut now.analysis.diagnostics, rejected);

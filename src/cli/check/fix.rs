@@ -1,7 +1,7 @@
 //! `swarm-plan check --fix` and `--diff`: writes the fixed files, or prints them or their diff.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::hidden::{Hidden, MaskingClues};
@@ -20,6 +20,7 @@ use crate::cli::check::change_fixes;
 use crate::cli::check::patch::{self, FixPatch, PatchText};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::Error;
+use crate::deploy::fix_safety::FixSafetyGuard;
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules;
@@ -136,7 +137,8 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        let shared = shared_files(stacks);
+        let guard =
+            FixSafetyGuard::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
         let mut report = RepositoryReport::default();
         let mut errors = Vec::new();
         for (index, deploy) in stacks.chosen.iter().enumerate() {
@@ -145,7 +147,7 @@ impl FixApplier {
             }
 
             let compared = before.stack(index).filter(|_| args.unsafe_fixes);
-            match self.apply(index, deploy.clone(), old.get(&index), compared, &shared, terminal) {
+            match self.apply(index, deploy.clone(), old.get(&index), compared, &guard, terminal) {
                 Ok(stack) => report.stacks.push(stack),
                 Err(error) => errors.push(error),
             }
@@ -157,16 +159,15 @@ impl FixApplier {
         (report, errors)
     }
 
-    /// Fixes the stack with this index, except its `old` findings. `compared` has its findings about the change. Other
-    /// stacks use the `shared` files too. Returns the findings that remain, and fails if a file cannot be read or
-    /// written.
+    /// Fixes the stack with this index, except its `old` findings. `compared` has its findings about the change. Returns
+    /// the findings that remain, and fails if a file cannot be read or written.
     fn apply(
         &mut self,
         index: usize,
         deploy: StackDeploy,
         old: Option<&FindingTally>,
         compared: Option<&StackReport>,
-        shared: &BTreeSet<String>,
+        guard: &FixSafetyGuard,
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
         let mut paths = deploy.source.files.clone();
@@ -177,12 +178,15 @@ impl FixApplier {
             files.push(file);
         }
 
-        let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
+        let before = self.patch.applied_to(inputs.sources.clone(), &files);
         let mut texts = before.clone();
         let of_change = compared.map(|it| change_fixes::apply(it, self.least, &inputs, &mut texts));
 
-        let mut analyze = |sources: &mut Sources| self.analyze(&inputs, sources, old, shared);
-        let mut fixed = fix::fix(&texts, &files, self.max_safety, &mut analyze);
+        let mut analyze = |sources: &mut Sources| self.analyze(&inputs, sources, old, guard);
+        let mut fixed =
+            fix::fix_guarded(&texts, &files, self.max_safety, &mut analyze, &|texts, now, _| {
+                guard.mark_unsafe(&inputs, texts, &now.stack, &mut now.diagnostics);
+            });
         fixed.applied.splice(..0, of_change.unwrap_or_default());
         // A refused path must leave the whole stack unchanged, so this comes before any write.
         check_paths(&paths, &files, &before, &fixed)?;
@@ -208,7 +212,7 @@ impl FixApplier {
         inputs: &DeployInputs,
         sources: &mut Sources,
         old: Option<&FindingTally>,
-        shared: &BTreeSet<String>,
+        guard: &FixSafetyGuard,
     ) -> Analysis {
         let mut analyzed = inputs.findings(sources);
         if let Some(old) = old {
@@ -219,7 +223,7 @@ impl FixApplier {
             let is_old = old.is_some() && !finding.is_new();
             // Another stack with the same file can need the comment.
             let may_be_used = finding.rule == rules::id::UNUSED_IGNORE
-                && shared.contains(&sources.get(finding.span.source).name);
+                && guard.is_shared(Path::new(&sources.get(finding.span.source).name));
             if is_old || finding.severity < self.least || may_be_used {
                 finding.fix = None;
             }
@@ -377,13 +381,6 @@ impl FixApplier {
             }
         }
     }
-}
-
-/// Returns the names of the files that several stacks use.
-fn shared_files(stacks: &StacksToCheck) -> BTreeSet<String> {
-    let mut seen = BTreeSet::new();
-    let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.source.files);
-    files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect()
 }
 
 fn old_findings(stack: &StackReport) -> FindingTally<'static> {

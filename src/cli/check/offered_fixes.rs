@@ -1,6 +1,6 @@
 //! Tries the fixes that a report offers, so that `--fix` makes each of them. A fix that is not tried is not offered.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
@@ -10,12 +10,13 @@ use crate::analysis::{Analysis, DeployContext, PreparationDepth, findings_of, fi
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
+use crate::deploy::fix_safety::FixSafetyGuard;
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{DeployInputs, is_stdin};
 use crate::output::{CheckOptions, ReportFormat};
 use crate::repository::phase::Phase;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety};
+use crate::rules::framework::diagnostic::{Diagnostic, Fix, Safety};
 use crate::rules::framework::rule::{Group, Subjects};
 
 /// The rule and the bytes of a finding. A trial can number env files differently than the report.
@@ -25,7 +26,8 @@ type Key = (&'static str, usize, usize);
 /// as long as checking its stack.
 const MAX_STACKS_TO_REVIEW: usize = 3;
 
-/// Takes the fix from each finding, unless the report offers it and `--fix` would make it.
+/// Takes the fix from each finding, unless the report offers it and `--fix` would make it. Corrects the safety
+/// of the fixes that stay.
 pub(super) fn keep_sound(
     checked: &mut [CheckedStack],
     stacks: &StacksToCheck,
@@ -42,11 +44,17 @@ pub(super) fn keep_sound(
         keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, options, offers_unsafe));
     }
 
+    let guard =
+        FixSafetyGuard::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone());
     let fixable =
         checked.iter_mut().filter(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
     in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
-        let sound = sound(stack, stacks).unwrap_or_default();
-        keep_fixes(&mut stack.diagnostics, |it| sound.contains(&key(it)));
+        let sound = sound(stack, stacks, &guard).unwrap_or_default();
+        for finding in &mut stack.diagnostics {
+            let safety = sound.get(&key(finding));
+            finding.fix =
+                finding.fix.take().zip(safety).map(|(fix, &safety)| Fix { safety, ..fix });
+        }
     });
 }
 
@@ -70,8 +78,12 @@ fn is_offered(
     }
 }
 
-/// Returns the findings whose fix `--fix` would make, or `None` if the files can no longer be read.
-fn sound(stack: &mut CheckedStack, stacks: &StacksToCheck) -> Option<BTreeSet<Key>> {
+/// Returns the findings whose fix `--fix` would make, each with its safety, or `None` if the files can no longer be read.
+fn sound(
+    stack: &mut CheckedStack,
+    stacks: &StacksToCheck,
+    guard: &FixSafetyGuard,
+) -> Option<BTreeMap<Key, Safety>> {
     let offered: BTreeSet<_> =
         stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     let mut inputs =
@@ -102,9 +114,17 @@ fn sound(stack: &mut CheckedStack, stacks: &StacksToCheck) -> Option<BTreeSet<Ke
     before.diagnostics.extend(of_change.filter(|it| !known.contains(&key(it))).cloned());
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
 
+    guard.mark_unsafe(&inputs, &inputs.sources, &before.stack, &mut before.diagnostics);
+    let safeties: BTreeMap<_, _> = before
+        .diagnostics
+        .iter()
+        .filter_map(|it| Some((key(it), it.fix.as_ref()?.safety)))
+        .collect();
+
     files.extend(writable_files(&inputs));
     let sound = fix::sound(&inputs.sources, before, &files, &mut analyze);
-    Some(sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end())).collect())
+    let keys = sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end()));
+    Some(keys.filter_map(|it| Some((it, *safeties.get(&it)?))).collect())
 }
 
 fn compares_states(rule: &str) -> bool {

@@ -82,8 +82,12 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks
     };
     chosen.iter_mut().for_each(apply);
 
+    let mut others = projects.others(&chosen, options.nodes.as_ref());
+    if args.makes_fixes() {
+        others.extend(projects.nearby_sharing_files(&chosen));
+    }
     let mut stacks = StacksToCheck {
-        others: projects.others(&chosen, options.nodes.as_ref()),
+        others,
         baselines: Baseline::all(args.baseline.as_deref(), &chosen, &args.judged.checkout)?,
         workspace: Workspace::of(projects.texts.clone()),
         chosen,

@@ -4,6 +4,7 @@ use similar::DiffTag;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::fix;
+use crate::deploy::fix_safety::FixSafetyGuard;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
@@ -17,19 +18,20 @@ pub(super) const ALL: &str = "source.fixAll.swarm-plan";
 const MAX_FINDINGS: usize = 20;
 
 /// Returns a quick fix for each fixable finding in the requested range.
-pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
+pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.all_findings();
     let here: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
-    let diagnostics: Vec<_> = here.iter().map(|it| it.diagnostic.clone()).collect();
+    let mut diagnostics: Vec<_> = here.iter().map(|it| it.diagnostic.clone()).collect();
+    guard.mark_unsafe(snapshot, &snapshot.sources, &snapshot.analysis.stack, &mut diagnostics);
 
     let mut found: Vec<EditorAction> = Vec::new();
     for (finding, masked) in here.into_iter().zip(snapshot.without_secrets(&diagnostics)) {
         let Some(fix) = &finding.fix else { continue };
 
         // Masking removes a fix that would reveal a secret, so do not offer it.
-        let is_shown = masked.fix.is_some();
-        if !is_shown || found.iter().any(|action| action.edits == fix.edits) {
+        let Some(Fix { safety, .. }) = masked.fix else { continue };
+        if found.iter().any(|action| action.edits == fix.edits) {
             continue;
         }
 
@@ -42,7 +44,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((finding.rule, finding.span.range())),
-            is_preferred: is_preferred(finding, fix),
+            is_preferred: is_preferred(finding, safety),
             edits: fix.edits.clone(),
             external: None,
         });
@@ -51,8 +53,8 @@ pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
 }
 
 /// Whether the editor may apply a fix with a single key: it is safe, or corrects a word or the punctuation of YAML.
-fn is_preferred(finding: &Finding, fix: &Fix) -> bool {
-    fix.safety == Safety::Safe
+fn is_preferred(finding: &Finding, safety: Safety) -> bool {
+    safety == Safety::Safe
         || finding.has_spelling_fix()
         || [id::YAML_SYNTAX, id::CONSTRAINT_UNSATISFIABLE].contains(&finding.rule)
 }
@@ -63,7 +65,7 @@ fn title(text: &str) -> String {
 }
 
 /// Returns one action that applies all safe fixes, or `None` if there are none.
-pub(super) fn all(context: &ActionContext) -> Option<EditorAction> {
+pub(super) fn all(context: &ActionContext, guard: &FixSafetyGuard) -> Option<EditorAction> {
     let snapshot = context.snapshot;
     // Copy only the stack files and the inventory. Each analysis adds the env files again.
     let mut texts = Sources::default();
@@ -73,7 +75,10 @@ pub(super) fn all(context: &ActionContext) -> Option<EditorAction> {
     }
 
     let mut analyze = |sources: &mut Sources| snapshot.analyze(sources);
-    let fixed = fix::fix(&texts, &snapshot.files, Safety::Safe, &mut analyze);
+    let fixed =
+        fix::fix_guarded(&texts, &snapshot.files, Safety::Safe, &mut analyze, &|texts, now, _| {
+            guard.mark_unsafe(snapshot, texts, &now.stack, &mut now.diagnostics);
+        });
 
     let mut edits = Vec::new();
     for &file in &snapshot.files {

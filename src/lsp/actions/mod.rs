@@ -20,6 +20,7 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::verdict;
 
 use crate::analysis::Analysis;
+use crate::deploy::fix_safety::FixSafetyGuard;
 use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::{LineStarts, path_of};
@@ -109,8 +110,10 @@ fn find(
 
     let mut found = Vec::new();
     if server.is_stack(path) {
+        let workspace = server.projects.workspace(&files, &server.environment);
+        let guard = FixSafetyGuard::new(snapshot.related.deploys.values(), workspace);
         if wants("quickfix") {
-            found.extend(fixes::of(&context));
+            found.extend(fixes::of(&context, &guard));
             found.extend(given_variables::of(&context, &server.projects));
             found.extend(ignore::of(&context));
             found.retain(|it| it.external.is_some() || resolves_any(it, listed, document));
@@ -119,7 +122,7 @@ fn find(
             found.extend(forms::of(&context, &found));
         }
         if wants(fixes::ALL) {
-            found.extend(fixes::all(&context));
+            found.extend(fixes::all(&context, &guard));
         }
     } else if wants("quickfix") {
         found.extend(inventory::of(&context));

@@ -36,7 +36,7 @@
 //!     file: ./site.conf
 //! ```
 //!
-//! `swarm-plan check --fix --select config-not-versioned` can name the config for you. It appends
+//! `swarm-plan check --fix --unsafe-fixes --select config-not-versioned` can name the config for you. It appends
 //! the first digits of the file's SHA-256 hash to the name. Run it again after each edit to update
 //! the name. Docker then creates a new config, replaces the tasks that use it, and keeps the old
 //! config for a rollback.
@@ -107,7 +107,7 @@ fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, fou
             "use a new name whenever the content changes, such as {}",
             advice(&format!("name: {}-${{VERSION}}", object.name.value))
         ))
-        .fix(Patch::safe(patch, "add a hash of the content to the name"));
+        .fix(Patch::risky(patch, "add a hash of the content to the name"));
 }
 
 /// Returns a patch that gives a config a `name` that ends in `hash`.

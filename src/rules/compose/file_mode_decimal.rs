@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .report(mode, format!("Dokploy reads the mode `{written}` as `0{:o}`", mode.value))
                 .help(format!("write `{octal}`"))
                 .note("Dokploy rewrites the file as YAML 1.2, in which a leading zero has no meaning.")
-                .fix(Patch::safe(patch, "add the prefix `0o`"));
+                .fix(Patch::risky(patch, "add the prefix `0o`"));
         }
 
         if mode.place.is_interpolated() || !MODES.contains(&written) {
@@ -85,6 +85,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(mode, format!("YAML reads the mode `{written}` as `0{:o}`", mode.value))
             .help(format!("write `{octal}`"))
-            .fix(Patch::safe(patch, "add a leading zero"));
+            .fix(Patch::risky(patch, "add a leading zero"));
     }
 }

@@ -129,8 +129,7 @@ pub enum Effect {
 /// Whether a fix can be applied without review.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Safety {
-    /// The fix keeps the meaning of the file, or gives it the only meaning that can have been
-    /// intended.
+    /// The fix leaves the specs as they are, or repairs something that Docker rejects.
     Safe,
     /// The user should review the fix.
     Unsafe,

@@ -77,7 +77,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         }
         finding.help(format!(
             "use the version that wrote the data (see its `PG_VERSION` file)\n\
-             or mount the volume at {} only if it is empty, or after you migrate it",
+             or mount an empty or migrated volume at {}",
             code(path)
         ));
     }

@@ -80,10 +80,7 @@ fn report(
     found: &mut Findings,
 ) {
     let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
-    let fix = match end.kind {
-        DeadEndKind::StartFirstHostPort => Patch::safe(patch, "use `stop-first`"),
-        _ => Patch::risky(patch, "use `stop-first`"),
-    };
+    let fix = Patch::risky(patch, "use `stop-first`");
     // Free resources do not free a port.
     let help =
         if end.kind == DeadEndKind::StartFirstHostPort { "use `order: stop-first`" } else { help };

@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "`start-first` starts a new task before it stops the old one. Swarm will wait \
              forever and will not roll back.",
         )
-        .fix(Patch::safe(patch, "use `stop-first`"));
+        .fix(Patch::risky(patch, "use `stop-first`"));
 }
 
 /// Returns the `order` setting and the host port if they block the next update on any cluster.

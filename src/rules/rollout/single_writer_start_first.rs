@@ -105,7 +105,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
              data.",
         )
         .help(SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`"))
-        .fix(Patch::safe(patch, "use `stop-first`"));
+        .fix(Patch::risky(patch, "use `stop-first`"));
 }
 
 /// Whether a well-known application keeps its SQLite database on a mount that the next task gets too.

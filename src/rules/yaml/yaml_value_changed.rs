@@ -87,5 +87,5 @@ fn check_value(name: &str, text: &Text, found: &mut Findings) {
     found
         .report(text, message)
         .help("put the value in quotes")
-        .fix(Patch::safe(quoted, "put the value in quotes"));
+        .fix(Patch::risky(quoted, "put the value in quotes"));
 }

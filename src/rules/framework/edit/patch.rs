@@ -38,8 +38,9 @@ impl Patch {
         Self::edit(Span::new(span.source, range.start, range.end), "")
     }
 
-    /// Creates a fix that can be applied without review, because it keeps the file's meaning or
-    /// provably restores the intended one.
+    /// Creates a fix that can be applied without review, because it keeps the specs, or is the only
+    /// sensible repair of something that Docker rejects. It becomes unsafe if it turns out to change
+    /// a working deploy.
     pub fn safe(patch: Option<Self>, title: impl Into<String>) -> Option<Fix> {
         patch.map(|it| it.fix(title.into(), Safety::Safe))
     }

@@ -24,6 +24,6 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(parsed.part(value), message)
             .help(format!("use {}", code(reported)))
-            .fix(Patch::safe(patch, format!("replace it with {}", code(reported))));
+            .fix(Patch::risky(patch, format!("replace it with {}", code(reported))));
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         found
             .report(parsed.part(value), format!("no node has the role {}", code(&value.text)))
-            .fix(Patch::safe(patch, "correct the role"))
+            .fix(Patch::risky(patch, "correct the role"))
             .help(if means_manager { "use `manager`" } else { "use `manager` or `worker`" });
     }
 }

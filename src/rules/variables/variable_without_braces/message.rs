@@ -2,11 +2,12 @@
 
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::value::interpolation::VariableUse;
+use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts;
 
@@ -17,7 +18,9 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
 fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     let is_cut = variable.name.len() > variable.written.len();
     let rest = variable.name.get(variable.written.len()..).unwrap_or_default();
-    if !is_cut || !(rest.starts_with('?') || rest.starts_with(":?")) {
+    let has_default =
+        matches!(variable.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
+    if !is_cut || !has_default || !(rest.starts_with('?') || rest.starts_with(":?")) {
         return;
     }
 
@@ -25,15 +28,22 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
     let without = text.get(range.clone()).unwrap_or_default().replace('-', " ");
     let patch = Patch::part(place, &range, &without);
     let span = found.part(text, &variable.range, place);
+    let name = code(&variable.written);
+    let value = if variable.argument.is_empty() {
+        "an empty value".to_owned()
+    } else {
+        code(&variable.argument)
+    };
+    let help = Help::from("write the message without `-`").with_caveat(
+        "If this is already deployed, the fix changes the value. Check first whether stored data depends on the old one.",
+    );
     found
         .report(
             span,
-            format!(
-                "{} is not required, because Docker reads `-` in its message as a default",
-                code(&variable.written)
-            ),
+            format!("Docker will use {value} instead of {name}, even if the variable is set"),
         )
-        .help("write the message without `-`")
-        .fix(Patch::safe(patch, "write the message without `-`"))
+        .note("Docker reads the text after a `-` in the error message as a default.")
+        .help(help)
+        .fix(Patch::risky(patch, "write the message without `-`"))
         .at_least(Severity::Error);
 }

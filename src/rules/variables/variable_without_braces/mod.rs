@@ -33,7 +33,7 @@
 //!
 //! `${TAG:?message}` makes a variable required, but not if the message contains a `-`. Docker reads
 //! this expression as a variable named `TAG:?set` with the default `it`, so the image becomes
-//! `nginx:it`:
+//! `nginx:it` even if `TAG` is set:
 //!
 //! ```console
 //! $ export TAG=1.27

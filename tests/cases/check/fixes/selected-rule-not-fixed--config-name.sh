@@ -9,7 +9,7 @@ configs:
 YAML
 for content in 'listen 80' 'listen 81'; do
     echo "$content" > site.conf
-    run check --fix --select config-not-versioned; exits 0
+    run check --fix --unsafe-fixes --select config-not-versioned; exits 0
     hash=$("${PYTHON:-python3}" -c 'import hashlib; print(hashlib.sha256(open("site.conf", "rb").read()).hexdigest()[:12])')
     grep -q "name: .*$hash" stack.yml || fail "the name lacks the hash of the content"
 done

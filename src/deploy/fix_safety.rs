@@ -1,0 +1,239 @@
+//! Finds the deploys that a fix can affect, and tests its safety against each of them.
+//!
+//! A finding belongs to one stack with one set of variables. Its fix also reaches the other stacks that use the file,
+//! and deploys from a shell in which other variables are set.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::swarm::convert::Existing;
+
+use crate::analysis::fix::safety::{
+    DeployResult, has_safe_fix, is_rejection, may_change_own_stack, require_same_specs,
+};
+use crate::analysis::{self, DeployContext, PreparationDepth, Request, prepare};
+use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
+use crate::models::words::code;
+use crate::rules::framework::diagnostic::Diagnostic;
+
+/// The known stacks of a repository, which no safe fix may change.
+///
+/// Reports, `--fix` and the editor all ask it before they call a fix safe. It reads nothing until there is such a fix.
+pub(crate) struct FixSafetyGuard<'a> {
+    deploys: Vec<&'a StackDeploy>,
+    workspace: Workspace,
+    /// For the [`real_path`] of each stack file, the indexes of the `deploys` that use it.
+    users: OnceLock<FxHashMap<PathBuf, Vec<usize>>>,
+}
+
+impl<'a> FixSafetyGuard<'a> {
+    pub(crate) fn new(
+        deploys: impl Iterator<Item = &'a StackDeploy>,
+        workspace: Workspace,
+    ) -> Self {
+        Self { deploys: deploys.collect(), workspace, users: OnceLock::new() }
+    }
+
+    /// Marks the fixes of `findings` as unsafe if they change a working deploy. `stack` was loaded from `texts`, which
+    /// are the sources of `inputs` with any earlier fixes applied.
+    pub(crate) fn mark_unsafe(
+        &self,
+        inputs: &DeployInputs,
+        texts: &Sources,
+        stack: &Stack,
+        findings: &mut [Diagnostic],
+    ) {
+        if !findings.iter().any(has_safe_fix) {
+            return;
+        }
+
+        let own = AffectedStack::new(inputs, inputs);
+        let changing = findings.iter_mut().filter(|it| may_change_own_stack(it, stack));
+        own.compare(changing.collect(), texts, &inputs.environment, "");
+        own.compare_with_other_values(findings, texts, stack);
+
+        for deploy in self.other_users(inputs, findings) {
+            match deploy.clone().read_from(&self.workspace) {
+                Ok(other_inputs) => {
+                    let other = AffectedStack::new(&other_inputs, inputs);
+                    other.compare(
+                        findings.iter_mut().collect(),
+                        texts,
+                        &other_inputs.environment,
+                        "",
+                    );
+                    other.compare_with_other_values(findings, texts, stack);
+                }
+                Err(error) => error.log("fixes are not compared for another stack"),
+            }
+            if !findings.iter().any(has_safe_fix) {
+                break;
+            }
+        }
+    }
+
+    /// Whether several stacks use a file.
+    pub(crate) fn is_shared(&self, file: &Path) -> bool {
+        self.users_of(&real_path(file)).len() > 1
+    }
+
+    /// Returns the other stacks that use a file which a safe fix edits.
+    fn other_users(&self, inputs: &DeployInputs, findings: &[Diagnostic]) -> Vec<&'a StackDeploy> {
+        let fixes = findings.iter().filter(|it| has_safe_fix(it)).flat_map(|it| &it.fix);
+        let edited: BTreeSet<_> = fixes.flat_map(|it| &it.edits).map(|it| it.span.source).collect();
+
+        let files = stack_files(inputs).filter(|(_, file)| edited.contains(file));
+        let indexes: BTreeSet<_> = files.flat_map(|(path, _)| self.users_of(&path)).collect();
+
+        let own = &inputs.deploy.source;
+        let deploys = indexes.into_iter().map(|it| self.deploys[*it]);
+        deploys.filter(|it| it.source.id != own.id || it.source.files != own.files).collect()
+    }
+
+    fn users_of(&self, real_path: &Path) -> &[usize] {
+        self.users.get_or_init(|| self.users_by_file()).get(real_path).map_or(&[], Vec::as_slice)
+    }
+
+    fn users_by_file(&self) -> FxHashMap<PathBuf, Vec<usize>> {
+        let mut users: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        for (index, deploy) in self.deploys.iter().enumerate() {
+            for file in &deploy.source.files {
+                users.entry(real_path(file)).or_default().push(index);
+            }
+        }
+        users
+    }
+}
+
+/// A stack that uses files of the stack that is being fixed. It can be that stack itself.
+struct AffectedStack<'a> {
+    inputs: &'a DeployInputs,
+    /// For each of these files, its ID in this stack and its ID in the stack that is being fixed.
+    shared_files: Vec<(SourceId, SourceId)>,
+}
+
+impl<'a> AffectedStack<'a> {
+    fn new(inputs: &'a DeployInputs, being_fixed: &DeployInputs) -> Self {
+        let fixed_files: FxHashMap<_, _> = stack_files(being_fixed).collect();
+        let shared =
+            stack_files(inputs).filter_map(|(path, file)| Some((file, *fixed_files.get(&path)?)));
+        Self { inputs, shared_files: shared.collect() }
+    }
+
+    /// Tests the fixes against a deploy with this `environment`. In a note, `condition` follows the name of the stack.
+    fn compare(
+        &self,
+        findings: Vec<&mut Diagnostic>,
+        texts: &Sources,
+        environment: &Environment,
+        condition: &str,
+    ) {
+        let description = format!("the stack {}{condition}", code(&self.inputs.deploy.label()));
+        require_same_specs(findings, texts, &description, &mut |texts| {
+            self.deploy(texts, environment)
+        });
+    }
+
+    /// Tests the fixes with all variables set to unknown values, and with the optional ones unset.
+    ///
+    /// With `mode: ${MODE:-global}`, Docker rejects `replicas` here, but uses it wherever `MODE` is `replicated`.
+    fn compare_with_other_values(
+        &self,
+        findings: &mut [Diagnostic],
+        texts: &Sources,
+        being_fixed: &Stack,
+    ) {
+        let is_affected =
+            |it: &Diagnostic| has_safe_fix(it) && may_depend_on_variables(it, being_fixed);
+        if !findings.iter().any(is_affected) {
+            return;
+        }
+
+        for environment in self.other_environments(texts) {
+            let affected = findings.iter_mut().filter(|it| is_affected(it));
+            self.compare(
+                affected.collect(),
+                texts,
+                &environment,
+                " if its variables have other values",
+            );
+        }
+    }
+
+    fn other_environments(&self, texts: &Sources) -> Vec<Environment> {
+        let mut sources = self.sources(texts);
+        if !sources.all().any(|(_, it)| it.text.contains('$')) {
+            return Vec::new();
+        }
+
+        let interpolate = true;
+        let uses = analysis::load(&mut sources, &self.inputs.request(), interpolate).variables;
+        let all: BTreeSet<_> = uses.iter().map(|it| it.name.clone()).collect();
+        let overridden_defaults: BTreeSet<_> = uses
+            .iter()
+            .filter(|it| it.has_default && it.is_set)
+            .map(|it| it.name.clone())
+            .collect();
+
+        let current = &self.inputs.environment;
+        let mut environments = Vec::new();
+        if !all.is_empty() {
+            environments.push(current.with_unknown_values(&all));
+        }
+        if !overridden_defaults.is_empty() {
+            let given = Given { names: &all - &overridden_defaults, others: false };
+            environments.push(current.with_unknown_values(&all).with(given));
+        }
+        environments
+    }
+
+    /// Returns the sources of this stack, with the shared files as they are in `texts`.
+    fn sources(&self, texts: &Sources) -> Sources {
+        let mut sources = self.inputs.sources.clone();
+        for &(own, fixed) in &self.shared_files {
+            sources.replace(own, texts.get(fixed).text.as_str());
+        }
+        sources
+    }
+
+    fn deploy(&self, texts: &Sources, environment: &Environment) -> DeployResult {
+        // The swarm is left out, so that a secret which an outdated inventory lacks can't hide a change.
+        let existing = Existing::default();
+        let request =
+            Request { environment, existing: &existing, cluster: None, ..self.inputs.request() };
+        let context =
+            DeployContext { request, depth: PreparationDepth::Specs, ..self.inputs.context() };
+        let prepared = prepare(&mut self.sources(texts), context);
+
+        let id_in_fixes =
+            |file| self.shared_files.iter().find(|(own, _)| *own == file).map(|(_, fixed)| *fixed);
+        DeployResult::new(&prepared.stack, prepared.specs, id_in_fixes)
+    }
+}
+
+/// Whether a fix edits a value that has a variable, or repairs a rejection, which a variable in another key can cause.
+fn may_depend_on_variables(finding: &Diagnostic, stack: &Stack) -> bool {
+    let has_variable = |edited: Span| {
+        let mut values = stack.variables.iter().map(|it| it.place.span);
+        values.any(|it| {
+            it.source == edited.source && it.start() <= edited.end() && edited.start() <= it.end()
+        })
+    };
+    let mut edits = finding.fix.iter().flat_map(|it| &it.edits);
+    edits.any(|it| has_variable(it.span)) || is_rejection(finding, stack)
+}
+
+/// Returns the [`real_path`] and the ID of each stack file.
+fn stack_files(inputs: &DeployInputs) -> impl Iterator<Item = (PathBuf, SourceId)> {
+    inputs.files.iter().map(|file| (real_path(Path::new(&inputs.sources.get(*file).name)), *file))
+}
+
+/// Resolves symbolic links, because `staging/base.yml` can be a link to the file that production uses.
+fn real_path(path: &Path) -> PathBuf {
+    path.canonicalize().unwrap_or_else(|_| full_path(path))
+}

@@ -1,0 +1,46 @@
+//! Fixes every example of every rule page, and compares the result with what the manual promises.
+
+use swarm_plan::diagnostic::Safety;
+use swarm_plan::rules;
+use swarm_plan::stack::verdict;
+
+use crate::support::{examples, read, root};
+
+/// Returns the "Automatic fix" cell of a rule's page.
+fn promised_fix(rule: &str) -> String {
+    let page = read(&root().join(format!("docs/rules/{rule}.md")));
+    let row = page.lines().skip_while(|it| !it.ends_with("| Automatic fix |")).nth(2).unwrap();
+    row.rsplit('|').nth(1).unwrap().trim().to_owned()
+}
+
+#[test]
+fn safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
+    let mut compared = 0;
+    for entry in rules::ALL {
+        for example in examples(&entry.documentation()) {
+            let name = format!("an example of {}:\n{}", entry.rule.id, example.text);
+            let case = example.case.all_rules();
+            let before = case.check_files().analysis;
+            let safe = case.fix(Safety::Safe);
+
+            if verdict(&before.stack.problems).is_none() {
+                assert_eq!(before.specs, safe.analysis.specs, "{name}");
+                assert!(verdict(&safe.analysis.stack.problems).is_none(), "{name}");
+                compared += safe.applied.len();
+            }
+
+            for applied in &safe.applied {
+                assert_eq!(promised_fix(applied.rule), "Yes", "{} in {name}", applied.rule);
+            }
+            for finding in &before.diagnostics {
+                let Some(fix) = &finding.fix else { continue };
+                assert_ne!(promised_fix(finding.rule), "No", "{} in {name}", finding.rule);
+                if finding.rule == entry.rule.id && fix.safety == Safety::Safe {
+                    let is_applied = safe.applied.iter().any(|it| it.rule == finding.rule);
+                    assert!(is_applied, "the fix is not as safe as its rule claims in {name}");
+                }
+            }
+        }
+    }
+    assert!(compared >= 10, "only {compared} fixes of accepted stacks");
+}
