@@ -26,17 +26,18 @@ pub(crate) struct ReleaseVariable {
 
 impl DeployInputs {
     /// Returns the release variables of a stack, once for each service. Placeholders such as `__TAG__` count too.
+    /// `is_outside` tells whether the value of a name comes from outside Git.
     pub(crate) fn release_variables(
         &self,
         stack: &Stack,
         sources: &Sources,
+        is_outside: impl Fn(&String) -> bool,
     ) -> BTreeSet<ReleaseVariable> {
-        let outside = self.outside_values(stack);
         let mut found = BTreeSet::new();
         let mut add = |name: &String, service: &str, is_in_image: bool| {
             let exported = self.deploy.source.method.fresh_values.get(name).copied();
             let fresh = exported.or_else(|| FreshValue::of_variable(name));
-            if outside.contains(name) && (is_in_image || fresh.is_some()) {
+            if is_outside(name) && (is_in_image || fresh.is_some()) {
                 found.insert(ReleaseVariable {
                     name: name.clone(),
                     service: service.to_owned(),
@@ -45,7 +46,7 @@ impl DeployInputs {
             }
         };
 
-        for used in stack.variables.iter().filter(|it| outside.contains(&it.name)) {
+        for used in stack.variables.iter().filter(|it| is_outside(&it.name)) {
             let [section, key, setting, ..] = &used.path[..] else { continue };
             // Swarm applies most of `deploy` without replacing tasks. Of another object, a task only has the name.
             let is_in_task = match section.as_str() {

@@ -96,9 +96,9 @@ impl<'a> Comparer<'a> {
         stack.all_gaps.extend(&assumed);
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
             let (sources, loaded) = workspace.memory.load(&inputs);
-            stack.assumed_variables =
-                inputs.release_variables(&loaded, &sources).into_iter().map(|it| it.name).collect();
-            stack.assumed_variables.retain(|it| assumed.has(GapKind::EarlierValues, &it.into()));
+            let is_assumed = |name: &String| assumed.has(GapKind::EarlierValues, &name.into());
+            let variables = inputs.release_variables(&loaded, &sources, is_assumed);
+            stack.assumed_variables = variables.into_iter().map(|it| it.name).collect();
         }
         Ok(stack)
     }

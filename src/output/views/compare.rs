@@ -137,7 +137,8 @@ fn review(
             .map(|it| inputs.changed_variables(&prepared.stack, it))
             .unwrap_or_default(),
         release_variables: if has_edits && old.stack.is_some() {
-            inputs.release_variables(&prepared.stack, sources)
+            let outside = inputs.outside_values(&prepared.stack);
+            inputs.release_variables(&prepared.stack, sources, |name| outside.contains(name))
         } else {
             BTreeSet::new()
         },

@@ -14,7 +14,7 @@ run diff main; says 'web will restart'
 sed -i 's/replicas: 2/replicas: 4/; s/mailer/cache/g' stack.yml
 for format in human markdown html; do
     run diff main --format "$format"
-    says '1 warning; 1 service will restart with downtime, 1 will be updated, 1 will be created'
+    says '1 warning; 1 service will restart with downtime, 1 will scale, 1 will be created'
     lacks 'no longer in the stack file, but'
 done
 

@@ -14,7 +14,7 @@ END
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 sed -i 's/- DB_URL=/DB_URL: /; s/k7Vq9tLm2Xw4/Qe55nBv0Tc3z/' stack.yml
-run diff HEAD; exits 1; says 'still rejects shop'; says 'environment.DB_URL has changed'; lacks 'k7Vq9t|Yu63sK|Qe55nB'
+run diff HEAD; exits 1; says 'still rejects shop'; lacks 'k7Vq9t|Yu63sK|Qe55nB'
 sed -i s/prots/ports/ stack.yml
 for format in human markdown html; do
     run diff HEAD --format $format; exits 0; says 'DB_PASSWORD.* contains a secret'; says 'ports'

@@ -8,4 +8,4 @@ services:
 END
 commit
 sed -i 's/1.4/1.5/; s/6/2/' stack.yml
-run diff HEAD; verdict ✓; says 'web will restart.*replicas: 6 → 2'
+run diff HEAD; verdict ✓; says 'web will scale from 6 to 2, and will restart.*replicas: 6 → 2'

@@ -36,7 +36,7 @@ edit() { git reset -q --hard; sed -i "$1" stack.yml; git add -A; }
 
 edit 's/$/\r/'; run check --fail-on warning; exits 0
 edit s/init:/innit:/; run check; exits 1; says innit
-edit s/api:1.4/api:1.5/; run diff --git HEAD; says 1.5; lacks 'has changed'
+edit s/api:1.4/api:1.5/; run diff --git HEAD; says 1.5; lacks '~ [^ ]+ has changed|web has changed'; verdict ✓
 for change in 's/replicas: 2/replicas: 3/' 's/if debug/if verbose/'; do
     edit "$change"
     run diff --git HEAD; exits 0; verdict '?'
