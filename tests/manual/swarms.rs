@@ -22,7 +22,7 @@ fn scaled_by_hand() -> Value {
     let (mut services, mut tasks) = (Vec::new(), Vec::new());
     for (name, image, replicas) in [("web", "nginx:1.28", 5), ("mailer", "example/mailer:2.0", 1)] {
         let template = json!({
-            "ContainerSpec": { "Image": image, "Labels": labels },
+            "ContainerSpec": { "Image": format!("{image}@{}", digest_of(image)), "Labels": labels },
             "Networks": [{ "Target": "netdefault", "Aliases": [name] }],
         });
         services.push(json!({
@@ -50,6 +50,12 @@ fn scaled_by_hand() -> Value {
     let mut swarm = swarm();
     swarm["/services"] = services.into();
     swarm["/tasks"] = tasks.into();
+    for image in ["nginx:1.28", "example/mailer:2.0", "example/mailer:2.1"] {
+        swarm[format!("/distribution/{image}/json")] = json!({
+            "Descriptor": { "digest": digest_of(image) },
+            "Platforms": [],
+        });
+    }
     swarm["/secrets"] = json!([]);
     swarm["/configs"] = json!([]);
     swarm["/networks"].as_array_mut().unwrap().push(json!({
@@ -60,4 +66,9 @@ fn scaled_by_hand() -> Value {
         "Labels": labels,
     }));
     swarm
+}
+
+/// Returns a digest that differs between the images of the manual.
+fn digest_of(image: &str) -> String {
+    format!("sha256:{:064x}", image.bytes().map(u32::from).sum::<u32>())
 }

@@ -45,10 +45,15 @@ impl<'a> ExampleBlock<'a> {
     }
 
     /// Returns the block with a caption that relates it to the other versions of its file, or
-    /// `None` if a later block shows the same content.
+    /// `None` if a later block shows the same content, or if it only serves the test of the page.
     fn as_example(&self, earlier: &[Self], later: &[Self]) -> Option<String> {
         let code = fenced(self.language, &self.text);
         let Some(file) = self.file else { return Some(code) };
+
+        // The Engine's JSON stands in for `--live`. The text of the page says what has happened in that swarm.
+        if self.text.contains("swarm-plan/snapshot/") || self.text.contains("\"snapshot.json\"") {
+            return None;
+        }
 
         let caption = if self.is_previous {
             match later.iter().find(|it| it.file == self.file) {

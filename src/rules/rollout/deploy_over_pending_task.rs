@@ -11,8 +11,8 @@
 //!
 //! ## Example
 //!
-//! This snapshot of a running swarm shows that the only task of `shop_store` is waiting for a node. The stack file
-//! doesn't change that service.
+//! After `docker node update --availability drain` on its node, the only task of `shop_store` is pending. You run
+//! `swarm-plan check --live` with a stack file that doesn't change that service.
 //!
 //! ```json nodes.yml
 //! {

@@ -11,8 +11,8 @@
 //!
 //! ## Example
 //!
-//! This snapshot of a running swarm shows that the update to version 4.2 has failed, and that a task of version 4.1 is
-//! still running. The stack file would deploy 4.2 again.
+//! The update to version 4.2 has failed, and a task of version 4.1 is still running. You run `swarm-plan check --live`
+//! with a stack file that would deploy 4.2 again.
 //!
 //! ```json nodes.yml
 //! {

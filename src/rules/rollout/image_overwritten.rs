@@ -10,8 +10,8 @@
 //!
 //! ## Example
 //!
-//! This snapshot of a running swarm shows that someone has updated `shop_web` to version 4.2.1. The stack file still
-//! has 4.2.
+//! Someone has run `docker service update --image example/shop:4.2.1 shop_web`. You run `swarm-plan check --live` with a
+//! stack file that still has 4.2.
 //!
 //! ```json nodes.yml
 //! {

@@ -10,8 +10,7 @@
 //! Since the last commit, someone has run `docker service update --env-add CHECKOUT=fallback shop_web`, but the stack
 //! file doesn't set `CHECKOUT`.
 //!
-//! swarm-plan normally sees such a change when you pass `--live`. In this example, it reads the swarm's state from a
-//! saved snapshot instead, which `swarm-plan.toml` points to.
+//! swarm-plan sees such a change when you pass `--live`.
 //!
 //! ```json HEAD/snapshot.json
 //! {"schema": "swarm-plan/snapshot/1", "services": []}

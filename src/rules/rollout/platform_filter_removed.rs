@@ -11,8 +11,8 @@
 //!
 //! ## Example
 //!
-//! This stack is deployed with `--resolve-image changed`. The snapshot of the swarm shows that `shop_web` is restricted
-//! to `amd64` so far, and that the node `pi` has an ARM CPU.
+//! This stack is deployed with `--resolve-image changed`. With `--live`, swarm-plan sees that `shop_web` is restricted to
+//! `amd64` so far, and that the node `pi` has an ARM CPU.
 //!
 //! ```json registry.json
 //! {"resolves_only_changed": true}

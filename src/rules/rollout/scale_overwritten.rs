@@ -7,8 +7,8 @@
 //!
 //! ## Example
 //!
-//! This snapshot of a running swarm shows that someone has scaled `shop_web` to five replicas. The stack file doesn't
-//! set `replicas`.
+//! Someone has run `docker service scale shop_web=5`. You run `swarm-plan check --live` with a stack file that doesn't set
+//! `replicas`.
 //!
 //! ```json nodes.yml
 //! {

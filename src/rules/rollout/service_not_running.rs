@@ -10,8 +10,8 @@
 //!
 //! ## Example
 //!
-//! This snapshot of a running swarm shows that the only task of `shop_web` has failed. The stack file has the same
-//! version.
+//! You run `swarm-plan check --live` while the only task of `shop_web` has failed with `task: non-zero exit (1)`. The
+//! stack file has the same version as the service.
 //!
 //! ```json nodes.yml
 //! {
