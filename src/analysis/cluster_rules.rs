@@ -6,8 +6,10 @@ use std::sync::OnceLock;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::AddressUsage;
+use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::plan::{Plan, Policy, Survive};
+use swarm_plan_core::rollout::DeadEnd;
 use swarm_plan_core::scheduler::{self, Options, PlacementSearch, Schedule, Scheduled};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
@@ -20,13 +22,16 @@ use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{JudgmentScope, PreparedDeploy, manual_changes};
+use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change;
+use crate::models::words::together;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Deployment, Rule, SimulationView, Subjects};
+use crate::rules::framework::rule::{Group, Stops};
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.
@@ -71,6 +76,9 @@ pub(super) fn run(
 
     if let Some(in_swarm) = in_swarm {
         drop_passing_waits(in_swarm, in_swarm.simulation(), found);
+        for finding in found.listed.iter_mut().filter(|it| is_of_pending(it)) {
+            name_rivals(finding, in_swarm, in_swarm.simulation());
+        }
         runner.check_as_last(in_swarm, deployment, found);
     }
 }
@@ -162,6 +170,13 @@ impl Runner<'_> {
         let before = found.listed.len();
         self.run(rules::checking(Subjects::CLUSTER), deployment, view, found);
 
+        // The findings of the group `Inventory` already point into that file.
+        let lacks = found.listed.iter_mut().skip(before).filter(|finding| {
+            let rule = rules::definition(finding.rule);
+            rule.group != Group::Inventory && rule.impact.stops() != Stops::Nothing
+        });
+        super::inventory::name_file(lacks, &self.prepared.context);
+
         if self.prepared.context.is_inventory_half_read {
             for finding in found.listed.iter_mut().skip(before) {
                 finding.assumptions.push(Assumption::Likely);
@@ -216,15 +231,34 @@ impl Runner<'_> {
 
         for finding in &mut more.listed {
             if is_certain {
-                finding.note(
-                    "The stacks do not fit together, and nothing shows which is deployed first.",
-                );
+                finding.origin = FindingOrigin::OtherSide;
+                name_rivals(finding, in_swarm, &last);
             } else {
                 finding.assumptions.push(Assumption::WeakStack);
             }
         }
+        super::inventory::name_file(more.listed.iter_mut(), context);
         found.listed.extend(more.into_vec());
     }
+}
+
+/// Names the stacks that compete for room with the service of a finding, if their order is not known.
+///
+/// Each of them has the shortage if it is deployed last. Their findings get one cause, so that a report shows only one.
+fn name_rivals(finding: &mut Finding, in_swarm: &StackInSwarm, simulation: &Simulation) {
+    let Some(key) = &finding.service else { return };
+    let mut stacks = in_swarm.rivals_of(key, simulation);
+    if stacks.is_empty() {
+        return;
+    }
+
+    stacks.insert(&in_swarm.member().name);
+    let names = together(stacks.iter().copied());
+    finding.essential_note(format!(
+        "The stacks {names} do not fit together. Whichever is deployed last will lack room."
+    ));
+    let stacks = stacks.into_iter().map(str::to_owned).collect();
+    finding.cause.shortage = Some(FindingSubject::Shared { claim: "room".to_owned(), stacks });
 }
 
 fn is_of_pending(finding: &Finding) -> bool {
@@ -281,6 +315,14 @@ impl SimulationView for View<'_> {
 
     fn plan(&self) -> Option<Plan<'_>> {
         self.simulation.excess().is_none().then(|| self.in_swarm.rows(self.simulation.plan()))
+    }
+
+    fn remedies(&self, shortage: Shortage) -> Option<Plan<'_>> {
+        self.simulation.remedies(shortage)
+    }
+
+    fn stuck_update(&self, service: &str) -> Option<DeadEnd> {
+        self.simulation.stuck_update(service)
     }
 
     fn addresses(&self) -> &AddressUsage {

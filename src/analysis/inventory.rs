@@ -12,8 +12,10 @@ use swarm_plan_core::stack::nodes::{NodeSigns, SwarmNodes};
 use swarm_plan_core::swarm::spec::{Mode, Specs};
 use swarm_plan_core::value::constraint::Role;
 
+use crate::analysis::DeployContext;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::invisible::InvisibleCharacter;
 
 /// Where the nodes of a deploy come from.
@@ -132,4 +134,26 @@ pub(crate) fn severity_of_mistake(problem: &Problem, sources: &Sources) -> Sever
 pub(crate) fn is_misspelled(kind: &Kind) -> bool {
     let Kind::UnknownKey { key, known } = kind else { return false };
     rules::near(key, known.iter().copied()).is_some()
+}
+
+/// Adds a note about the inventory file to the findings that say what the swarm lacks.
+///
+/// Their helps change the swarm, as `docker secret create` does. The hook only reads the file, so without this note it
+/// would keep failing for no visible reason.
+pub(super) fn name_file<'a>(
+    findings: impl Iterator<Item = &'a mut Finding>,
+    context: &DeployContext,
+) {
+    let Some(path) = context.inventory_path else { return };
+    if context.running().is_some_and(|it| it.is_whole) {
+        return;
+    }
+
+    for finding in findings {
+        let here = std::env::current_dir().unwrap_or_default();
+        let file = path.strip_prefix(here).unwrap_or(path).display();
+        finding.essential_note(format!(
+            "This is according to {file}. After you change the swarm, edit that file too, or update it with `swarm-plan nodes export`."
+        ));
+    }
 }

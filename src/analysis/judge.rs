@@ -48,7 +48,7 @@ pub(crate) enum RulesToRun {
     All,
     /// Those whose findings decide the status of an unchanged stack.
     Verdict,
-    /// Those of `Verdict`, and those that find variables which the deploy loses.
+    /// Those of `Verdict`, and those that [concern a plan](Rule::concerns_plan).
     Plan,
     /// Those that depend on what runs. The command only assumes that the old state is that.
     AssumedChange,
@@ -69,7 +69,7 @@ impl JudgmentScope {
             || rule.depends_on_capacity || rule.check.subjects().intersects(Subjects::CHANGES);
         match self.rules {
             RulesToRun::All => true,
-            RulesToRun::Plan if rule.loses_variable => true,
+            RulesToRun::Plan if rule.concerns_plan() => true,
             RulesToRun::Verdict | RulesToRun::Plan => {
                 rule.impact.stops() != Stops::Nothing || is_of_change()
             }
@@ -233,6 +233,9 @@ impl<'a> Trial<'a, '_> {
         let mut findings = found.into_vec();
         super::tool_findings::adjust_findings(&mut findings, stack);
         super::tool_findings::name_deploy_command(&mut findings, prepared.context.command_location);
+        let missing_objects =
+            findings.iter_mut().filter(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
+        super::inventory::name_file(missing_objects, &prepared.context);
         self.add_assumptions(&mut findings, &unparsed, &uncertainty);
         if scope.rules == RulesToRun::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));

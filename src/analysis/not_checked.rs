@@ -66,6 +66,8 @@ pub(crate) enum GapKind {
     EarlierValues,
     /// Whether the firewalls let the required ports through. The name is the inventory, or the rule if there is none.
     RequiredPorts,
+    /// Whether reservations fit on the nodes whose size the inventory omits. The names are those nodes.
+    NodeSizes,
 }
 
 impl GapKind {
@@ -106,6 +108,7 @@ impl GapKind {
             Self::UntrackedFiles => "add it with `git add`, or ignore it",
             Self::LostInputs => "restore it, unless this is intended",
             Self::RemovedFiles => "change or remove that command",
+            Self::NodeSizes => "add `cpus` and `memory` to the inventory",
             Self::NewerEngine => "update swarm-plan",
             Self::RequiredPorts => "describe each `firewall` in nodes.yml",
             Self::Ports => "set the values, or use --env-file",

@@ -226,8 +226,8 @@ pub(crate) struct PlanBasis {
     pub stacks: DeployStatus,
     /// Whether an unknown value decides how many tasks run, or where.
     pub has_unknown: bool,
-    /// Whether a firewall blocks a port that the swarm or a service needs.
-    pub has_closed_ports: bool,
+    /// Whether tasks reserve resources on nodes whose size is not known.
+    pub lacks_node_sizes: bool,
     /// Whether the failures of the plan are certain. They are not on assumed nodes, or if they need a stack
     /// with weak evidence.
     pub is_certain: bool,
@@ -239,19 +239,16 @@ pub(crate) fn status_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
     let status = status_of_problems(plan).min(most).max(basis.stacks);
 
     let is_doubtful = basis.has_unknown
-        || basis.has_closed_ports
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
-    if is_doubtful { status.max(DeployStatus::Risk) } else { status }
+    if is_doubtful {
+        status.max(DeployStatus::Risk)
+    } else if basis.lacks_node_sizes {
+        status.max(DeployStatus::Unknown)
+    } else {
+        status
+    }
 }
-
-/// Returns the severity of a problem that the simulation finds. `is_certain` is false if it rests on a guess.
-pub(crate) fn severity_of_problem(cause: Cause, is_certain: bool) -> Severity {
-    if cause.is_fatal() && is_certain { Severity::Error } else { Severity::Warning }
-}
-
-/// The severity of a blocked port in a plan. It keeps no task from running.
-pub(crate) const CLOSED_PORT_IN_PLAN: Severity = Severity::Warning;
 
 impl DeployStatus {
     /// Returns the symbol that stands for the status.

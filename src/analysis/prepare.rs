@@ -46,6 +46,8 @@ pub(crate) struct DeployContext<'a> {
     pub can_reuse_simulation: bool,
     /// Whether the inventory says something that was not understood, so that no finding about its nodes is certain.
     pub is_inventory_half_read: bool,
+    /// The file that describes the swarm, unless the running swarm was read.
+    pub inventory_path: Option<&'a std::path::Path>,
     /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
     /// The tool that deploys.
@@ -342,6 +344,7 @@ impl<'a> DeployContext<'a> {
             shared_paths: &NO_PATHS,
             method: &DOCKER,
             command_location: None,
+            inventory_path: None,
             swarm: None,
             variable_origins: None,
             flags: DeployFlags::DOCKER,

@@ -10,6 +10,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{
     self, Assumptions, DeployedStacks, FrozenValue, Plan, Policy, Progress, Survive, WhatIf,
 };
+use swarm_plan_core::rollout::{DeadEnd, DeadEndKind};
 use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
@@ -75,6 +76,8 @@ pub(crate) struct Simulation {
     full: OnceLock<OwnedPlan>,
     /// Like `full`, with the times of `--assume`.
     timed: OnceLock<OwnedPlan>,
+    /// One for each kind of [`plan::Shortage`].
+    remedies: [OnceLock<OwnedPlan>; 3],
     ending: OnceLock<Ending>,
     excess: OnceLock<Option<String>>,
 }
@@ -126,6 +129,7 @@ impl Simulation {
             brief: OnceLock::new(),
             full: OnceLock::new(),
             timed: OnceLock::new(),
+            remedies: Default::default(),
             ending: OnceLock::new(),
             excess: OnceLock::new(),
         }
@@ -214,6 +218,48 @@ impl Simulation {
     /// The whole plan, with the usual times.
     pub(super) fn plan(&self) -> Plan<'_> {
         self.plan_with(None, Assumptions::default(), &|_| {})
+    }
+
+    /// The plan with the remedies for a shortage, or `None` if the swarm is too large to try any.
+    pub(super) fn remedies(&self, shortage: plan::Shortage) -> Option<Plan<'_>> {
+        /// The most nodes and tasks together. Each remedy that is tried places all tasks again.
+        const MAX_SIZE: usize = 2_000;
+
+        let tasks: usize = self.schedule().services.iter().map(|it| it.tasks.len()).sum();
+        if tasks + self.cluster().nodes.len() > MAX_SIZE {
+            return None;
+        }
+
+        let plan = || {
+            OwnedPlan::new(Arc::clone(&self.input), |input| {
+                let shown = input.shown_services();
+                let request = input.request(NO_FAILURE, Assumptions::default());
+                let is_shown = |name: &str| shown.contains(name);
+                plan::with_remedies(
+                    &request,
+                    &input.facts,
+                    &input.stacks(),
+                    input.search(),
+                    shortage,
+                    &is_shown,
+                )
+                .freeze()
+            })
+        };
+        Some(self.remedies[shortage as usize].get_or_init(plan).with_dependent(|_, plan| plan()))
+    }
+
+    /// Returns why the update that the deploy starts for a service waits forever, although all its old tasks run.
+    pub(super) fn stuck_update(&self, service: &str) -> Option<DeadEnd> {
+        let has_tasks = self.cluster().tasks.as_ref().is_some_and(|it| !it.is_empty());
+        if !has_tasks || self.excess().is_some() || self.ending().succeeds {
+            return None;
+        }
+
+        let plan = self.brief_plan();
+        let index = plan.place_of(service).filter(|it| plan.services[*it].missing() == 0)?;
+        let update = plan.update_of(index).filter(|it| it.never_ends())?;
+        update.dead_ends.iter().find(|it| it.kind != DeadEndKind::Overlap).cloned()
     }
 
     /// The whole plan, with the times and the failure that the user names.

@@ -81,7 +81,7 @@ pub(super) fn group(
             all,
             strongest,
             workspace: workspace.clone(),
-            is_inventory_half_read: false,
+            inventory: None,
             needs_history: true,
             accepts_missing_objects: false,
         }
@@ -119,13 +119,14 @@ pub(super) fn nodes(
         return Ok(with_assumed_nodes(Cluster::default(), deploys));
     }
 
-    let inputs = StackDeploy::of_nodes(path.clone(), live).read()?;
+    let mut inputs = StackDeploy::of_nodes(path.clone(), live).read()?;
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
-    let cluster = inputs.cluster.map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
+    let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     let is_whole = !inputs.inventory.iter().any(|it| it.kind.loses_value());
-    deploys.is_inventory_half_read = !is_whole;
+    let shared_paths = inputs.deploy.swarm.shared_paths.clone();
+    deploys.inventory = Some(inputs);
 
     // A snapshot already shows what the other stacks do.
     if cluster.running.as_ref().is_some_and(|it| it.is_whole) {
@@ -134,7 +135,7 @@ pub(super) fn nodes(
 
     let Some(path) = path else { return Ok((cluster, NodeSource::Live)) };
     for (deploy, _) in &mut deploys.all {
-        deploy.swarm.shared_paths.clone_from(&inputs.deploy.swarm.shared_paths);
+        deploy.swarm.shared_paths.clone_from(&shared_paths);
     }
 
     if needs_assumed_nodes(&cluster, args) {

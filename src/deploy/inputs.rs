@@ -131,6 +131,7 @@ impl DeployInputs {
             in_swarm: deploy.swarm.in_swarm.as_ref(),
             can_reuse_simulation: true,
             is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
+            inventory_path: deploy.swarm.nodes.as_deref().filter(|_| deploy.swarm.live.is_none()),
             node_signs: deploy.source.node_signs,
             loaded: None,
             history: Some(self),

@@ -29,8 +29,8 @@ pub(crate) struct SwarmDeploys {
     pub strongest: DeployEvidence,
     /// It has the stacks that were loaded to find the swarms.
     pub workspace: Workspace,
-    /// Whether their inventory has been read, and says something that was not understood.
-    pub is_inventory_half_read: bool,
+    /// The inputs of their nodes, once those have been read. The stacks' own inputs leave them out.
+    pub inventory: Option<DeployInputs>,
     /// Whether the command reports manual changes, which takes a search of the Git history.
     pub needs_history: bool,
     /// Whether to judge a stack that only lacks external objects. It still fails, but its placement and ports are known.
@@ -183,13 +183,19 @@ impl SwarmDeploys {
 
     /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.
     fn context<'a>(
-        &self,
+        &'a self,
         inputs: &'a DeployInputs,
         cluster: Option<&'a Cluster>,
     ) -> DeployContext<'a> {
         let context = cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it));
         let history = context.history.filter(|_| self.needs_history);
-        DeployContext { is_inventory_half_read: self.is_inventory_half_read, history, ..context }
+        let of_nodes = self.inventory.as_ref().map(DeployInputs::context);
+        DeployContext {
+            is_inventory_half_read: of_nodes.as_ref().is_some_and(|it| it.is_inventory_half_read),
+            inventory_path: of_nodes.and_then(|it| it.inventory_path),
+            history,
+            ..context
+        }
     }
 }
 
@@ -213,18 +219,17 @@ fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[TrackedFindi
         && blockers.all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule))
 }
 
-/// Returns the status findings of a plan. A lost variable is one, because the simulation has a value for it.
+/// Returns the status findings of a plan: those of any deploy, and the warnings that concern its topics.
 fn status_findings<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
-    let lost = judgment.report.findings.iter().filter(|it| {
-        rules::definition(it.rule).loses_variable
-            && it.severity >= Severity::Warning
-            && !it.affects_status()
-    });
-
     let mut status_findings = judgment.status_findings();
-    status_findings.extend(
-        lost.map(|finding| StatusFinding { finding, status: DeployStatus::of_problem(false) }),
-    );
+    for finding in &judgment.report.findings {
+        let is_relevant = rules::definition(finding.rule).concerns_plan()
+            && finding.severity >= Severity::Warning;
+        if is_relevant && !status_findings.iter().any(|it| std::ptr::eq(it.finding, finding)) {
+            status_findings
+                .push(StatusFinding { finding, status: DeployStatus::of_problem(false) });
+        }
+    }
     status_findings
 }
 

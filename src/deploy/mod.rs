@@ -19,7 +19,7 @@ mod inputs;
 pub(crate) mod judged_swarm;
 pub(crate) mod lookups;
 pub(crate) mod neighbors;
-mod not_checked;
+pub(crate) mod not_checked;
 mod old_side;
 mod options;
 pub(crate) mod outside_values;

@@ -230,6 +230,10 @@ fn describe_candidates(
             routes: deploy.site().routes.to_vec(),
             may_share_network: mentions.networks && any_mentions_external,
             evidence: deploy.source.evidence,
+            is_listed: matches!(
+                deploy.source.from,
+                Some(crate::repository::discovery::Origin::Settings { .. })
+            ),
             is_declared: deploy.source.is_in_complete_list,
             is_for_development: deploy.source.node_signs.is_for_development,
             place: deployed_at,

@@ -2,9 +2,11 @@
 //!
 //! Each is a *gap*, which reports list under "Not checked".
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -34,6 +36,10 @@ impl DeployInputs {
         let mut gaps = NotChecked::default();
         self.add_external_objects(stack, &mut gaps);
         self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
+        gaps.add(
+            GapKind::NodeSizes,
+            self.cluster.iter().flat_map(|it| nodes_without_size(stack, it)),
+        );
         self.add_unread_images(stack, sources, &mut gaps);
         self.add_unread_files(stack, sources, &mut gaps);
         self.add_unread_routing(stack, &mut gaps);
@@ -270,4 +276,28 @@ fn has_placement_needs(service: &Service) -> bool {
             || deploy.resources.reservations.is_some()
     });
     restricts_nodes || service.ports.iter().any(|port| text(port.mode.as_ref()) == "host")
+}
+
+/// Returns the nodes on which a service would reserve CPUs or memory that the inventory does not give. The simulation
+/// lets anything fit there.
+pub(crate) fn nodes_without_size(stack: &Stack, cluster: &Cluster) -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    let incomplete = cluster
+        .nodes
+        .iter()
+        .filter(|it| it.nano_cpus.is_none() || it.memory_bytes.is_none())
+        .count();
+    for service in &stack.services {
+        let reserves_cpus = !service.cpu_reservation().is_absent();
+        let reserves_memory = !service.memory_reservation().is_absent();
+        if names.len() < incomplete && (reserves_cpus || reserves_memory) {
+            let nodes = crate::rules::eligible(service, cluster).into_iter();
+            let unknown = nodes.filter(|it| {
+                reserves_cpus && it.nano_cpus.is_none()
+                    || reserves_memory && it.memory_bytes.is_none()
+            });
+            names.extend(unknown.map(|it| it.name.value.clone()));
+        }
+    }
+    names
 }

@@ -59,3 +59,13 @@ pub(crate) fn pins(constraint: &Constraint) -> bool {
     constraint.operator == Operator::Equal
         && !matches!(constraint.key, Key::Role | Key::Os | Key::Arch)
 }
+
+/// Formats a constraint with spaces around its operator, such as `node.role == worker`.
+pub(crate) fn with_spaces(text: &str) -> String {
+    for operator in ["==", "!="] {
+        if let Some((key, value)) = text.split_once(operator) {
+            return format!("{} {operator} {}", key.trim(), value.trim());
+        }
+    }
+    text.to_owned()
+}

@@ -54,6 +54,17 @@ impl<T> Swarms<T> {
         Self(vec![section])
     }
 
+    /// Returns the same swarms with other contents.
+    pub(super) fn map<U>(&self, convert: impl Fn(&T) -> U) -> Swarms<U> {
+        let sections = self.0.iter().map(|it| SwarmSection {
+            name: it.name.clone(),
+            file: it.file.clone(),
+            content: it.content.as_ref().map(&convert),
+            rejections: it.rejections.clone(),
+        });
+        Swarms(sections.collect())
+    }
+
     /// Returns the name and the content of each swarm that has a stack that Docker accepts.
     pub(super) fn named(&self) -> impl Iterator<Item = (&str, &T)> {
         self.0.iter().filter_map(|it| Some((it.name.as_str(), it.content.as_ref()?)))

@@ -146,6 +146,8 @@ pub(crate) mod id {
     pub(crate) const SINGLE_WRITER_START_FIRST: &str = rollout::single_writer_start_first::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
+    pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =
+        placement::local_volume_on_several_nodes::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.id;
 }
 

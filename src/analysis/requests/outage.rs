@@ -38,6 +38,10 @@ impl Entrance {
     pub(crate) fn outage(&self, update: &Update, assumptions: Assumptions) -> Option<Outage> {
         let unready = if self.has_health_check == Some(false) { assumptions.start } else { 0 };
         match self.way {
+            // Other services lose the last task when Swarm withdraws its address, which is before it has stopped.
+            RequestPath::None if update.course.min_running == 0 => {
+                Some(sweep(&lives(update, unready, 0), |at| at))
+            }
             RequestPath::None => Some(Outage::default()),
             RequestPath::ResolvedOnce(_) => None,
             // The new task needs another node.

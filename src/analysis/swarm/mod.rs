@@ -228,12 +228,19 @@ pub(crate) struct StackInSwarm {
     index: usize,
     /// The simulation of a stack that rests on a guess itself.
     own: Arc<OnceLock<Simulation>>,
+    /// The simulation of only the stacks that one run deploys together with it.
+    without_rivals: Arc<OnceLock<Simulation>>,
 }
 
 impl StackInSwarm {
     /// Takes the index of the stack among the entries of the swarm.
     pub(crate) fn new(swarm: &Arc<SwarmModel>, index: usize) -> Self {
-        Self { swarm: Arc::clone(swarm), index, own: Arc::default() }
+        Self {
+            swarm: Arc::clone(swarm),
+            index,
+            own: Arc::default(),
+            without_rivals: Arc::default(),
+        }
     }
 
     /// Returns the place of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
@@ -312,6 +319,42 @@ impl StackInSwarm {
         let order = earlier.into_iter().chain([self.index]);
         let simulation = swarm.simulate(order.map(|index| (index, index == self.index)));
         Some((simulation, !entry.is_weak))
+    }
+
+    /// Returns the stacks that take room from the service with this `key` in a `simulation`, although they might be
+    /// deployed after it. There are none if the service does not fit without them either.
+    pub(super) fn rivals_of(&self, key: &str, simulation: &Simulation) -> BTreeSet<&str> {
+        let swarm = &self.swarm;
+        let run = &self.entry().run;
+        let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm
+            .strong()
+            .partition(|at| *at == self.index || run.is_some() && swarm.entries[*at].run == *run);
+        let schedule = simulation.schedule();
+        let service =
+            self.member().specs.services.get(key).and_then(|it| schedule.service(&it.name));
+        let Some(service) = service.filter(|_| !unordered.is_empty()) else {
+            return BTreeSet::new();
+        };
+
+        let without_rivals = self
+            .without_rivals
+            .get_or_init(|| swarm.simulate(ordered.into_iter().map(|at| (at, false))));
+        if without_rivals.schedule().service(service.name).is_none_or(|it| it.pending() > 0) {
+            return BTreeSet::new();
+        }
+
+        let nodes: FxHashSet<u32> = schedule.candidates(service).map(|it| it.node).collect();
+        let takes_room = |other: &&Scheduled| {
+            plan::reserves(other.spec)
+                && other.tasks.iter().filter_map(|it| it.node).any(|it| nodes.contains(&it))
+        };
+        let holders: FxHashSet<&str> =
+            schedule.services.iter().filter(takes_room).map(|it| it.name).collect();
+        let others = unordered.into_iter().map(|at| &swarm.entries[at].member);
+        others
+            .filter(|it| it.names().any(|it| holders.contains(it)))
+            .map(|it| it.name.as_str())
+            .collect()
     }
 
     /// Whether this stack can be deployed after the one with the index `other`. Only one run has a known order.

@@ -99,7 +99,7 @@ impl Entry {
 
     /// Returns the entry for a finding in a list of nodes.
     pub(crate) fn of_inventory(finding: &Diagnostic) -> Self {
-        let weight = Weight::of_supplied(finding);
+        let weight = Weight::of_listed(finding, None);
         Self { stack: "the inventory".to_owned(), rule: Some(finding.rule), weight }
     }
 

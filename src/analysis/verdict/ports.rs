@@ -57,8 +57,8 @@ impl PortsOutcome {
     pub(crate) fn status(self) -> DeployStatus {
         match self {
             Self::Blocked | Self::Unreliable => DeployStatus::Fails,
-            Self::AtRisk | Self::NoKnownPort | Self::Unconfirmed => DeployStatus::Risk,
-            Self::NoPort | Self::Allowed => DeployStatus::Works,
+            Self::AtRisk | Self::NoKnownPort => DeployStatus::Risk,
+            Self::NoPort | Self::Allowed | Self::Unconfirmed => DeployStatus::Works,
         }
     }
 }

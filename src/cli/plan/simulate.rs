@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::{self, Plan};
+use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
 use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
 use crate::cli::args::Global;
 use crate::cli::error::{Error, shown};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
-use crate::output::{AssumedNodes, ClosedPorts, DisprovedPart, ReportedFinding, SwarmPlan};
+use crate::output::{AssumedNodes, DisprovedPart, ReportedFinding, SwarmPlan};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::phase::Phase;
 
@@ -28,15 +29,14 @@ pub(super) struct SimulatedSwarm<'p> {
     recovery_varies: bool,
     stacks: Vec<&'p str>,
     labels: Vec<&'p str>,
+    network_users: Vec<(&'p str, &'p str)>,
     rejected: Vec<&'p str>,
     half_read_inventory: Option<String>,
     not_checked: NotChecked,
-    unknown_placement: BTreeMap<String, Vec<String>>,
+    unknown_placement: BTreeMap<String, ServiceUnknowns>,
     status_findings: Vec<ReportedFinding>,
     findings_by_stack: Vec<(&'p str, &'p [ReportedFinding])>,
     broken: BTreeMap<String, DisprovedPart>,
-    closed_ports: Option<ClosedPorts>,
-    advice: Option<String>,
 }
 
 impl<'p> SimulatedSwarm<'p> {
@@ -65,22 +65,20 @@ impl<'p> SimulatedSwarm<'p> {
 
         let unknown_placement = planned.unknown_placement();
         let recovery_varies = !plan.left_to_chance().is_empty();
-        let closed_ports = planned.closed_ports();
+        let not_checked = planned.not_checked();
         let basis = PlanBasis {
+            lacks_node_sizes: not_checked.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
                 || recovery_varies
                 || plan.without_node().next().is_some(),
-            has_closed_ports: closed_ports.is_some(),
             is_certain,
         };
 
         let mut entries: Vec<_> = status_findings.iter().map(|it| it.entry(plan.stack)).collect();
         entries.push(simulation_entry(plan.stack, outcome::status_of_plan(&plan, basis)));
         let verdict = Verdict::of(&entries, Policy::DEPLOY);
-        let entrances = &planned.connections.entrances;
-        let advice = if verdict.fails() { None } else { entrances.advice_for(&plan) };
 
         Ok(Some(Self {
             prepared,
@@ -91,15 +89,14 @@ impl<'p> SimulatedSwarm<'p> {
             recovery_varies,
             stacks: planned.names(),
             labels: planned.labels(),
+            network_users: planned.network_users(),
             rejected: rejections.iter().map(|it| it.label.as_str()).collect(),
             half_read_inventory: source.half_read().map(shown),
-            not_checked: planned.not_checked(),
+            not_checked,
             unknown_placement,
             status_findings,
             findings_by_stack: planned.findings_by_stack(),
             broken: planned.broken(),
-            closed_ports,
-            advice,
         }))
     }
 
@@ -113,13 +110,13 @@ impl<'p> SimulatedSwarm<'p> {
             inventory: inventory.as_deref(),
             are_shown: asks_about_nodes,
         });
-        let order_coverage = planned.swarm.whole().search().coverage();
 
         SwarmPlan {
             plan: &self.plan,
             selection,
             stacks: if self.stacks.len() == 1 { &[] } else { &self.stacks },
             labels: &self.labels,
+            network_users: &self.network_users,
             rejected: &self.rejected,
             status: self.status,
             is_certain: self.is_certain,
@@ -127,16 +124,13 @@ impl<'p> SimulatedSwarm<'p> {
             half_read_inventory: self.half_read_inventory.as_deref(),
             not_checked: Some(&self.not_checked),
             unknown_placement: &self.unknown_placement,
-            order_coverage: order_coverage.filter(|_| self.plan.waiting() > 0),
             recovery_varies: self.recovery_varies,
             missing_objects: &planned.missing_objects,
-            closed_ports: self.closed_ports.as_ref(),
             status_findings: &self.status_findings,
             findings_by_stack: &self.findings_by_stack,
             broken: &self.broken,
             connections: &planned.connections,
             entrances: &planned.connections.entrances,
-            advice: self.advice.as_deref(),
         }
     }
 }

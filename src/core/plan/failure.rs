@@ -4,6 +4,7 @@
 //! Without a quorum, no task moves. Tasks do not move back when a node returns.
 
 use crate::cluster::{Cluster, NodeStatus};
+use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::local_data::left_behind;
 use crate::plan::service::{Service, is_running};
@@ -152,6 +153,8 @@ pub(super) struct FailureSimulator<'t, 'a> {
 struct LossFacts {
     running: usize,
     left_behind: Vec<String>,
+    /// Whether a constraint with an unknown value keeps it on its node. The scheduler does not see that constraint.
+    is_pinned: bool,
 }
 
 /// The budget for all failures together: their number times the number of nodes and tasks.
@@ -232,7 +235,10 @@ fn outcome(mode: &Mode, has_quorum: bool, is_down: bool, next: Option<&Next>) ->
 /// ended before a node fails.
 fn running_tasks_by_node(services: &[Service], nodes: usize) -> Vec<Vec<(usize, usize)>> {
     let mut by_node = vec![Vec::new(); nodes];
-    let lasting = services.iter().enumerate().filter(|(_, it)| !it.runs_once(services));
+    let lasting = services
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| matches!(it.one_shot(services), None | Some(OneShot::Job)));
     for (service_index, service) in lasting {
         for (task_index, task) in service.tasks.iter().enumerate() {
             if is_running(task)
@@ -257,10 +263,16 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let tasks = running_tasks_by_node(services, settled.nodes.len());
 
-        let facts = |it: &Service| LossFacts {
-            running: it.running(),
-            left_behind: left_behind(it.spec, &conditions.facts.shared_paths),
+        let facts = |it: &Service| {
+            let left_behind = left_behind(it.spec, &conditions.facts.shared_paths);
+            let unknown = conditions.facts.of(it.spec).unknown.as_ref();
+            // An unknown label can match several nodes, but on a service with data it is there to select one.
+            let is_pinned = unknown.is_some_and(|it| {
+                it.names_one_node() || it.requires_label() && !left_behind.is_empty()
+            });
+            LossFacts { running: it.running(), left_behind, is_pinned }
         };
+
         Self {
             settled,
             services,
@@ -310,7 +322,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     ) {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
-        let LossFacts { running: before, left_behind } = &self.facts[index];
+        let LossFacts { running: before, left_behind, is_pinned } = &self.facts[index];
         let mut moved = 0;
         let mut hit = 0;
 
@@ -318,10 +330,13 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             let Some(from) = task.node else { continue };
             let next = task.slot.and_then(|slot| successors.get(&(index, slot)));
             let is_down = down.contains(&from);
-            let Some(outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, next)
+            let Some(mut outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, next)
             else {
                 continue;
             };
+            if *is_pinned && matches!(outcome, Outcome::To(_)) {
+                outcome = Outcome::Pending("no suitable node".to_owned(), false);
+            }
             let is_limited = matches!(
                 (&outcome, next),
                 (Outcome::Pending(..), Some(Next::Waits { is_limited: true, .. }))

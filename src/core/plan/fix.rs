@@ -7,7 +7,9 @@ use crate::plan::place;
 use crate::plan::service::Service;
 use crate::scheduler::{EmptyCluster, FILTERS, Lack, Options};
 use crate::source::{Named, Place, Spanned};
+use crate::swarm::node::has_too_few_cpus;
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec};
+use crate::swarm::unknown::ServiceUnknowns;
 use crate::value::constraint::{self, Key, Operator};
 
 /// A fix and its result.
@@ -268,6 +270,10 @@ impl<'a> PendingFixes<'a> {
             |reason: &&Reason| reason.refusals.iter().all(|it| FILTERS[it.filter].changes);
         let nodes = reasons.iter().filter(is_full).flat_map(|it| &it.nodes);
         let like = largest_node(self.empty.cluster, nodes.copied())?;
+        if !can_use_copy_of(&self.empty.cluster.nodes[like as usize], service.spec, self.conditions)
+        {
+            return None;
+        }
 
         let mut cluster = self.empty.cluster.clone();
         let mut best: Option<Remedy> = None;
@@ -349,6 +355,14 @@ pub(super) fn copy_of_node(node: &Named<Node>, number: usize) -> Named<Node> {
         ..node.value.clone()
     };
     Named { name, value }
+}
+
+/// Whether a service could run on a new node like this one, as far as the scheduler cannot tell. It neither compares CPU
+/// limits with the size of a node, nor sees the constraint `node.hostname == ${DB_NODE}`.
+pub(super) fn can_use_copy_of(node: &Node, spec: &ServiceSpec, conditions: TaskConditions) -> bool {
+    let is_too_small = node.nano_cpus.as_ref().is_some_and(|it| has_too_few_cpus(it.value, spec));
+    let unknown = conditions.facts.of(spec).unknown.as_ref();
+    !is_too_small && !unknown.is_some_and(ServiceUnknowns::names_one_node)
 }
 
 #[cfg(test)]

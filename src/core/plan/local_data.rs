@@ -1,17 +1,117 @@
-//! Finds the data that a task stores only on its own node.
+//! Defines which mounts hold data, and which of that data exists only on the node of a task.
+//!
+//! The storage rules, the node failures of `plan`, `--maintenance` and `diff` all use these definitions.
 
+use crate::image::{self, Known};
 use crate::swarm::spec::{Mount, ServiceSpec};
 use crate::value::keyword::MountType;
 use crate::value::shared_paths::SharedPaths;
 
-/// System directories. A bind mount of one holds devices, sockets or settings rather than service
-/// data.
-const SYSTEM_DIRECTORIES: [&str; 6] = ["/dev", "/etc", "/proc", "/run", "/sys", "/var/run"];
+/// Directories of the operating system. They hold its devices, sockets, logs or settings, and no data of a service.
+const SYSTEM_DIRECTORIES: [&str; 12] = [
+    "/dev",
+    "/etc",
+    "/lib/modules",
+    "/proc",
+    "/run",
+    "/sys",
+    "/tmp",
+    "/usr/share/zoneinfo",
+    "/var/lib/containerd",
+    "/var/lib/docker/containers",
+    "/var/log",
+    "/var/run",
+];
+
+/// The ends of the names of single files that hold data. Other mounted files are configuration.
+const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "acme.json"];
+
+/// The names of directories in which programs keep what their users have made.
+const DATA_DIRECTORIES: [&str; 8] =
+    ["attachments", "data", "database", "db", "files", "media", "storage", "uploads"];
+
+/// Directories with packages that come with the image. Docker copies them into a new volume.
+const PACKAGES: &[&str] =
+    &[".venv", "bower_components", "node_modules", "site-packages", "vendor", "venv"];
+
+/// Returns the writable mounts in which a service keeps something that it cannot recreate.
+///
+/// A named volume exists to keep files, so it counts unless it is at a path such as `/tmp`. Most bind mounts supply
+/// configuration or a socket, so one counts only if its path suggests data, as `/srv/shop:/var/lib/mysql` does.
+#[doc(hidden)]
+pub fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
+    let mounts = spec.task_template.container_spec.mounts.iter();
+    mounts.filter(|it| !it.read_only && !it.source.is_empty()).filter(|mount| {
+        match mount.mount_type() {
+            Some(MountType::Volume) => !is_scratch(&mount.target),
+            Some(MountType::Bind) => is_bound_data(mount, spec),
+            _ => false,
+        }
+    })
+}
+
+fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
+    let known = image::known(&spec.task_template.container_spec.image);
+    let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
+    let paths: Vec<&str> =
+        usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect();
+    if is_data_directory(&mount.target, &paths) {
+        return true;
+    }
+    if is_system_path(&mount.source) || is_scratch(&mount.target) {
+        return false;
+    }
+
+    let target = mount.target.trim_end_matches('/');
+    if has_extension(target) {
+        return DATA_FILES.iter().any(|it| target.ends_with(it));
+    }
+    // The images of LinuxServer.io keep their databases in `/config`.
+    holds("/var/lib", target) || target == "/config" || is_data_directory(&mount.source, &[])
+}
+
+/// Returns the directory that a variable such as `PGDATA` names.
+#[doc(hidden)]
+pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &Known) -> Option<&'a str> {
+    let mut variables =
+        spec.task_template.container_spec.env.iter().filter_map(|it| it.split_once('='));
+    let moved = variables.find(|(name, _)| known.program().moved_by.iter().any(|it| it == name));
+    moved.map(|(_, value)| if value.starts_with('/') { value } else { "${unknown}" })
+}
+
+/// Whether a directory of a container has a name for data, or overlaps the `paths` in which its program keeps it.
+#[doc(hidden)]
+pub fn is_data_directory(target: &str, paths: &[&str]) -> bool {
+    let target = target.trim_end_matches('/');
+    paths.iter().any(|path| holds(target, path) || holds(path, target) && !has_extension(target))
+        || image::keeping(target).is_some()
+        || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it))
+}
+
+/// Whether a directory of a container is for temporary files, sockets or packages. Some programs keep data below `/tmp`.
+#[doc(hidden)]
+pub fn is_scratch(target: &str) -> bool {
+    matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
+        || holds("/run", target)
+        || holds("/var/run", target)
+        || target.rsplit('/').next().is_some_and(|it| PACKAGES.contains(&it))
+}
+
+/// Whether the path `inner` is `outer`, or is below it.
+#[doc(hidden)]
+pub fn holds(outer: &str, inner: &str) -> bool {
+    let outer = outer.trim_end_matches('/');
+    inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
+}
+
+fn has_extension(path: &str) -> bool {
+    path.rsplit('/').next().is_some_and(|it| it.contains('.'))
+}
 
 /// Returns the writable volumes and directories that stay on a node when a task moves away.
 #[doc(hidden)]
 pub fn left_behind(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
-    let mounts = spec.task_template.container_spec.mounts.iter().filter(|it| is_local_data(it));
+    let mounts = data_mounts(spec).filter(|it| is_on_node(it));
     let places = mounts.map(|it| host_directory(it).unwrap_or(&it.source));
     let mut found: Vec<String> = places.filter(|it| !shared.holds(it)).map(str::to_owned).collect();
     found.sort();
@@ -22,9 +122,8 @@ pub fn left_behind(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
 /// Returns the mounts of writable volumes that exist separately on each node, except those whose
 /// name is a template, which are meant to.
 pub fn local_volumes(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
-    let mounts = spec.task_template.container_spec.mounts.iter();
-    mounts
-        .filter(|it| host_directory(it).is_none() && is_local_data(it) && !it.source.contains("{{"))
+    data_mounts(spec)
+        .filter(|it| host_directory(it).is_none() && is_on_node(it) && !it.source.contains("{{"))
 }
 
 /// Returns the path on the node that a bind mount, or a volume with `o: bind`, mounts.
@@ -43,18 +142,15 @@ pub fn host_directory(mount: &Mount) -> Option<&str> {
 /// Whether a path of a node is its root, or is in one of its system directories.
 #[doc(hidden)]
 pub fn is_system_path(path: &str) -> bool {
-    let below = |directory: &str| {
-        path.strip_prefix(directory).is_some_and(|it| it.is_empty() || it.starts_with('/'))
-    };
-    path == "/" || SYSTEM_DIRECTORIES.into_iter().any(below)
+    // A path below `/var/lib/docker/volumes` has the data of one volume.
+    matches!(path.trim_end_matches('/'), "" | "/var/lib/docker" | "/var/lib/docker/volumes")
+        || SYSTEM_DIRECTORIES.iter().any(|it| holds(it, path))
 }
 
-fn is_local_data(mount: &Mount) -> bool {
-    if mount.read_only || mount.source.is_empty() {
-        return false;
-    }
-    if let Some(path) = host_directory(mount) {
-        return !is_system_path(path);
+/// Whether the files of a mount are on the node, and not on a file server.
+fn is_on_node(mount: &Mount) -> bool {
+    if host_directory(mount).is_some() {
+        return true;
     }
 
     let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
@@ -88,6 +184,9 @@ mod tests {
             { "Type": "volume", "Source": "bound", "Target": "/bound", "VolumeOptions": {
                 "DriverConfig": { "Options": { "o": "bind", "device": "/mnt/bound" } } } },
             { "Type": "bind", "Source": "/run", "Target": "/run" },
+            { "Type": "bind", "Source": "/lib/modules", "Target": "/lib/modules" },
+            { "Type": "bind", "Source": "/srv/nginx.conf", "Target": "/etc/nginx/nginx.conf" },
+            { "Type": "volume", "Source": "packages", "Target": "/app/node_modules" },
             { "Type": "tmpfs", "Target": "/tmp" }
         ]);
         let spec = json!({ "TaskTemplate": { "ContainerSpec": { "Mounts": mounts } } });

@@ -4,14 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::running::expectation::TaskExpectation;
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::failure::FailureSimulator;
 use crate::plan::{Failure, Lost, Move, Outcome, Plan, Quorum, Service, budget, is_running, place};
 use crate::scheduler::{self, Fate, Options};
 use crate::swarm::facts::SpecFacts;
-use crate::swarm::lifetime::Lifetime;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::value::constraint::Role;
 
@@ -76,9 +74,11 @@ impl Plan<'_> {
 
         let mut steps = Vec::new();
         let mut limited = BTreeSet::new();
+        let mut without_data = BTreeSet::new();
         for node in nodes {
             let mut drain = swarm.simulate_drain(node, &self.quorum, conditions);
             limited.extend(swarm.count_restarts(&mut drain));
+            forget_abandoned_data(&mut drain, &mut without_data);
             steps.push(swarm.apply_step(node, drain));
         }
 
@@ -104,10 +104,17 @@ fn order(cluster: &Cluster, leader: Option<u32>) -> Vec<u32> {
     nodes.into_iter().map(|(index, _)| index).collect()
 }
 
-/// Whether `docker service ls` shows the tasks of a service as running, so that a person can wait for them.
-fn keeps_running(service: &Service) -> bool {
-    let expectation = TaskExpectation::of_spec(service.spec);
-    expectation.lifetime != Lifetime::OneShot && !expectation.is_scheduled()
+/// Removes the data from the moves of the slots that an earlier step has left `without_data`, and adds the slots that
+/// this `drain` does. Their data is on their first node, so the advice must not pin them to a later one.
+fn forget_abandoned_data(drain: &mut Failure, without_data: &mut BTreeSet<Slot>) {
+    for task in drain.moves.iter_mut().filter(|it| !it.left_behind.is_empty()) {
+        let slot = (task.service, task.slot);
+        if without_data.contains(&slot) {
+            task.left_behind.clear();
+        } else if matches!(task.outcome, Outcome::To(_)) {
+            without_data.insert(slot);
+        }
+    }
 }
 
 fn placement(service: &Service) -> TasksPerNode {
@@ -146,8 +153,9 @@ impl Swarm<'_> {
         let mut simulator = FailureSimulator::new(settled, services, options, quorum, conditions);
         let mut drain = simulator.lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
 
-        drain.moves.retain(|it| keeps_running(&services[it.service]));
-        drain.hits.retain(|it| keeps_running(&services[it.service]));
+        // The simulator has left out the other one-shots.
+        drain.moves.retain(|it| !services[it.service].spec.mode.is_job());
+        drain.hits.retain(|it| !services[it.service].spec.mode.is_job());
         drain
     }
 
@@ -177,7 +185,9 @@ impl Swarm<'_> {
         active.drain_and_restore(&[]);
 
         // A global service gains a task on any node, but waits only if it has none.
-        let waits = |it: &Service| (it.waiting() > 0 || it.running() == 0) && keeps_running(it);
+        let waits = |it: &Service| {
+            (it.waiting() > 0 || it.running() == 0) && it.one_shot(&self.services).is_none()
+        };
         let pairs = self.services.iter().zip(&active.services).enumerate();
         let gaining = pairs.filter(|(_, (now, then))| waits(now) && then.running() > now.running());
         let gaining: Vec<_> = gaining.map(|(at, (_, then))| (at, then.running())).collect();

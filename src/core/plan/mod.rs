@@ -30,6 +30,7 @@ mod lookup;
 pub mod maintenance;
 #[doc(hidden)]
 pub mod moved;
+mod one_shot;
 mod order;
 mod pending;
 mod place;
@@ -74,7 +75,12 @@ pub use frozen::FrozenValue;
 pub use job::Job;
 pub use load::{Load, Share};
 #[doc(hidden)]
-pub use local_data::{host_directory, is_system_path, left_behind, local_volumes};
+pub use local_data::{
+    data_mounts, holds, host_directory, is_data_directory, is_scratch, is_system_path, left_behind,
+    local_volumes, moved_directory,
+};
+#[doc(hidden)]
+pub use one_shot::OneShot;
 pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
 pub use policy::{Breach, Policy, Survive};
@@ -192,6 +198,39 @@ pub fn full<'a>(
     let services = placed.services;
     let breaches = policy::breaches(policy, cluster, &services, &plan.failures, &plan.updates);
     Plan { services, breaches, ..plan }
+}
+
+/// Like [`full`], with only the parts that explain and remedy a shortage. Rules take their helps from it.
+#[doc(hidden)]
+pub fn with_remedies<'a>(
+    request: &Request<'a>,
+    facts: &SpecFacts,
+    stacks: &DeployedStacks<'a>,
+    search: &PlacementSearch,
+    shortage: Shortage,
+    is_shown: &dyn Fn(&str) -> bool,
+) -> Plan<'a> {
+    let planner = Planner::new(request, facts, stacks, search);
+    let mut placed = planner.place();
+    let mut plan = Plan { is_abridged: false, ..Plan::empty(request) };
+    match shortage {
+        Shortage::Now => planner.explain_pending(&placed, &mut plan),
+        Shortage::InUpdate => planner.analyze_placement(&mut placed, &mut plan, is_shown, &|_| {}),
+        Shortage::InSomeOrders => planner.explain_order(&placed, &mut plan, is_shown),
+    }
+    Plan { services: placed.services, ..plan }
+}
+
+/// When tasks find no node.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shortage {
+    /// They stay pending after the deploy.
+    Now,
+    /// The extra task of a `start-first` update waits forever.
+    InUpdate,
+    /// They stay pending if Docker creates the services in an unlucky order.
+    InSomeOrders,
 }
 
 /// Returns the cluster as it is after deploying `specs`.

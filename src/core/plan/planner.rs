@@ -95,6 +95,16 @@ impl<'p, 'a> Planner<'p, 'a> {
         }
     }
 
+    /// Adds only the pending tasks, with their reasons and remedies.
+    pub(super) fn explain_pending(&self, placed: &PlacedServices, plan: &mut Plan) {
+        let Self { wanted, options, .. } = self;
+        let specs = placed.specs();
+        let schedule =
+            EmptyCluster::for_services(&placed.settled, &specs, options).schedule(&specs, options);
+        let fixes = PendingFixes::new(wanted, self.request.cluster, options, self.conditions);
+        plan.pending = pending::pending(placed, &schedule, Some(&fixes));
+    }
+
     /// Adds the loads, pending tasks and capacities of the swarm after the deploy. A full plan also gets
     /// its updates, its jobs, and the reasons for each placement.
     pub(super) fn analyze_placement(

@@ -1,9 +1,9 @@
 //! One service of a plan and its tasks.
 
+use crate::plan::OneShot;
 use crate::plan::Why;
 use crate::scheduler::{Fate, Scheduled, Task};
 use crate::sentence::Sentence;
-use crate::swarm::lifetime::Lifetime;
 use crate::swarm::node::Rejection;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
@@ -135,14 +135,10 @@ impl<'a> Service<'a> {
         self.change.as_ref().is_some_and(|it| it.refused.is_some())
     }
 
-    /// Whether it does its work and is then not restarted, as a migration is, although it is not a job. `all` are the
-    /// services that might connect to it.
+    /// Returns in which way its tasks are meant to end, if they are. `all` are the services that might connect to it.
     #[doc(hidden)]
-    pub fn runs_once(&self, all: &[Self]) -> bool {
-        let policy = self.spec.task_template.restart_policy.as_ref();
-        !self.spec.mode.is_job()
-            && policy.is_some_and(|it| matches!(it.condition.as_str(), "none" | "on-failure"))
-            && Lifetime::of_spec(self.spec, all.iter().map(|it| it.spec)) == Lifetime::OneShot
+    pub fn one_shot(&self, all: &[Self]) -> Option<OneShot> {
+        OneShot::of(self.spec, all.iter().map(|it| it.spec))
     }
 
     /// Returns the key in the stack file, or the full name for a service outside the stack.

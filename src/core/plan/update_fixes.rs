@@ -107,6 +107,14 @@ impl UpdateFixes<'_, '_> {
     /// Suggests adding a copy of the largest node that runs the service.
     fn another_node(&self) -> Option<Fix> {
         let like = self.largest_node()?;
+        if !fix::can_use_copy_of(
+            &self.deploy.cluster.nodes[like as usize],
+            self.service.spec,
+            self.deploy.conditions,
+        ) {
+            return None;
+        }
+
         let mut cluster = self.deploy.cluster.clone();
         cluster.nodes.push(fix::copy_of_node(&self.deploy.cluster.nodes[like as usize], 1));
 

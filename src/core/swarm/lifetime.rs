@@ -24,6 +24,7 @@ pub enum Lifetime {
 struct LifetimeClues<'a> {
     /// The name of the service, with or without that of its stack.
     name: &'a str,
+    /// Whether it is a job of Swarm, or one that swarm-cronjob starts.
     is_job: bool,
     image: &'a str,
     entrypoint: Vec<&'a str>,
@@ -43,7 +44,7 @@ impl Lifetime {
         let container = &spec.task_template.container_spec;
         let signs = LifetimeClues {
             name: &spec.name,
-            is_job: spec.mode.is_job(),
+            is_job: spec.mode.is_job() || is_cron_job(spec),
             image: &container.image,
             entrypoint: container.command.iter().map(String::as_str).collect(),
             command: container.args.iter().map(String::as_str).collect(),
@@ -62,7 +63,8 @@ impl<'a> LifetimeClues<'a> {
         let check = service.healthcheck.as_ref().and_then(|it| it.test.first());
         Self {
             name: &service.name.value,
-            is_job: service.is_job(),
+            is_job: service.is_job()
+                || labels.clone().any(|it| it.name.value == CRON_LABEL && it.value.value == "true"),
             image: known_items(&service.image).next().map_or("", |it| it.value.as_str()),
             entrypoint: service.entrypoint.iter().flatten().map(|it| it.value.as_str()).collect(),
             command: service.command.iter().flatten().map(|it| it.value.as_str()).collect(),
@@ -244,6 +246,14 @@ fn is_queue_worker(line: &[&str]) -> bool {
     let has = |wanted: &&str| line.words().any(|it| program_name(&it.text) == *wanted);
     QUEUE_WORKERS.iter().any(|it| it.iter().all(has))
         && !["--burst", "--once", "--stop-when-empty"].iter().any(has)
+}
+
+/// The label with which swarm-cronjob starts a service on a schedule.
+const CRON_LABEL: &str = "swarm.cronjob.enable";
+
+/// Whether swarm-cronjob starts the tasks of a service.
+pub(crate) fn is_cron_job(spec: &ServiceSpec) -> bool {
+    spec.labels.get(CRON_LABEL).is_some_and(|it| it == "true")
 }
 
 /// Whether a spec has a health check of its own.

@@ -3,15 +3,14 @@
 use std::fmt::{self, Write};
 use std::io;
 
-use swarm_plan_core::plural::plural;
 use termcolor::WriteColor;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::changes::ReviewedComparison;
 use crate::output::changes::report::{
-    ComparedStack, DiffReport, EditLine, EffectKind, Mark, Section, ShownRow,
+    ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow,
 };
-use crate::output::finding::FindingBlock;
+use crate::output::finding::{ALSO, FindingBlock};
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::status_symbols::Sign;
 use crate::output::style::split_at_code;
@@ -30,27 +29,6 @@ const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\
     <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src \
     'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">\n\
     <link rel=\"icon\" href=\"data:,\">\n";
-
-/// The tiles below the verdict: the effects that each counts, its words after "services", and its class.
-const TILES: [(&[EffectKind], &str, &str); 9] = [
-    (&[EffectKind::Fails, EffectKind::Stalls], "will not finish updating", "bad"),
-    (
-        &[EffectKind::Downtime, EffectKind::FailedRequests],
-        "will restart and lose requests",
-        "doubtful",
-    ),
-    (&[EffectKind::Restarts, EffectKind::RunsAgain], "will restart", ""),
-    (&[EffectKind::MightStall], "might not finish updating", "doubtful"),
-    (&[EffectKind::MightRestart], "might restart", ""),
-    (&[EffectKind::Removed, EffectKind::Stops], "will stop", "doubtful"),
-    (&[EffectKind::Updated], "will be updated without a restart", ""),
-    (&[EffectKind::Created], "will be created", ""),
-    (
-        &[EffectKind::Deployed, EffectKind::Changed, EffectKind::New, EffectKind::Dropped],
-        "with edits",
-        "",
-    ),
-];
 
 /// The plan of one stack, as the JSON that the script reads.
 #[derive(Clone)]
@@ -112,9 +90,8 @@ impl DiffReport<'_> {
     fn fill(&self, has_plan: bool, page: &mut String) -> fmt::Result {
         writeln!(page, "<main class=\"changes\">")?;
         self.banner(page)?;
-        self.tiles(page)?;
-        self.findings.iter().try_for_each(|it| finding(it, page))?;
         self.sections.iter().try_for_each(|it| section(it, page))?;
+        self.findings.iter().try_for_each(|it| finding(it, page))?;
         self.closing
             .iter()
             .try_for_each(|it| writeln!(page, "<p class=\"remark\">{}</p>", prose(it)))?;
@@ -151,6 +128,7 @@ impl DiffReport<'_> {
             status.symbol()
         )?;
         writeln!(page, "<h1><span class=\"said\">{}</span></h1>", prose(&self.verdict_text))?;
+        self.counts.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", prose(it)))?;
 
         let old_side = self.old_side;
         let compared = (!old_side.is_empty()).then(|| format!("Compared with {old_side}."));
@@ -160,21 +138,6 @@ impl DiffReport<'_> {
             "<p class=\"soft\">{}</p></div></header>",
             prose(&notes.collect::<Vec<_>>().join(" "))
         )
-    }
-
-    fn tiles(&self, page: &mut String) -> fmt::Result {
-        writeln!(page, "<div class=\"tiles\">")?;
-        for (kinds, words, class) in TILES {
-            let number = self.count_services(kinds);
-            if number > 0 {
-                let label = format!("{} {words}", plural(number, "service"));
-                writeln!(
-                    page,
-                    "<div class=\"card tile\"><b class=\"{class}\">{number}</b> <span class=\"soft\">{label}</span></div>"
-                )?;
-            }
-        }
-        writeln!(page, "</div>")
     }
 }
 
@@ -193,6 +156,13 @@ fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
         writeln!(page, "<p class=\"soft\">{}</p>", shown(&origin.join(" · ")))?;
     }
     for remark in block.remarks() {
+        if remark.label == ALSO {
+            writeln!(page, "<p><span class=\"label\">{ALSO}:</span></p><ul>")?;
+            let mut places = std::iter::once(&remark.text).chain(&remark.commands);
+            places.try_for_each(|it| writeln!(page, "<li>{}</li>", prose(it)))?;
+            writeln!(page, "</ul>")?;
+            continue;
+        }
         writeln!(
             page,
             "<p><span class=\"label\">{}:</span> {}</p>",
@@ -217,7 +187,11 @@ fn section(section: &Section, page: &mut String) -> fmt::Result {
 }
 
 fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
-    let class = if matches!(row.symbol, Sign::Create | Sign::Update) { "good" } else { "doubtful" };
+    let class = match row.symbol {
+        _ if row.fails => "bad",
+        Sign::Create | Sign::Update => "good",
+        _ => "doubtful",
+    };
     let (symbol, subject, predicate) =
         (row.symbol.sign(), shown(&row.subject), prose(&row.predicate));
     writeln!(
@@ -234,15 +208,12 @@ fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
 }
 
 fn edit(edit: &EditLine) -> String {
-    let text = shown(&edit.text());
-    let text = match (edit.mark, &edit.sides) {
-        (Mark::Added, _) => format!("<ins>{text}</ins>"),
-        (Mark::Removed, _) => format!("<del>{text}</del>"),
-        (Mark::Changed, Some([old, new])) => {
-            format!("{}: <del>{}</del> → <ins>{}</ins>", shown(&edit.key), shown(old), shown(new))
-        }
-        (Mark::Changed, None) => text,
-    };
+    let pieces = edit.pieces().into_iter().map(|(mark, text)| match mark {
+        Mark::Added => format!("<ins>{}</ins>", shown(&text)),
+        Mark::Removed => format!("<del>{}</del>", shown(&text)),
+        Mark::Changed => shown(&text),
+    });
+    let text: String = pieces.collect();
     format!(
         "<li>{} {text} <span class=\"soft\">{}</span></li>",
         edit.mark.symbol(),

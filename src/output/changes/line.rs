@@ -44,7 +44,7 @@ impl ReviewedComparison<'_> {
     /// Returns the words of a service's row that replace the duration of its update, such as `down for 13s`.
     fn noticed(&self, change: &Change) -> Option<String> {
         match self.restart(change) {
-            RestartImpact::Loses(_) if self.simulation(change).is_none() => None,
+            RestartImpact::Proceeds(_) if self.simulation(change).is_none() => None,
             RestartImpact::Stuck => None,
             restart => restart.words(),
         }

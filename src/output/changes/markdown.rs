@@ -15,6 +15,7 @@ impl DiffReport<'_> {
         let status = Sign::from(self.verdict.status()).emoji();
         comment.close(&format!("### {status} {}\n", with_code(&self.verdict_text)));
         comment.end_with(paragraphs(&self.closing) + &not_checked::markdown_list(&self.all_gaps));
+        comment.add(&paragraphs(self.counts.as_slice()));
         comment.add(&paragraphs(&self.base_notes));
 
         let findings: Vec<_> = self.findings.iter().map(|it| it.markdown_item(links)).collect();

@@ -1,42 +1,39 @@
 //! How a service gets through its restart. The rows of `diff` and the lenses of the editor both take it from here.
 
-use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
-use swarm_plan_core::plan::{Plan, Service, Update};
+use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::Entrances;
 use crate::output::changes::ReviewedComparison;
-use crate::output::downtime::Downtime;
+use crate::output::forecast::{UpdateForecast, UpdatedTasks};
 
 /// What the callers of a service notice of its restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum RestartImpact {
     Unknown,
-    /// Every request gets an answer.
-    Seamless,
-    /// Some tasks always run, but a new one might get requests before it is ready.
-    Rolling,
+    /// The deploy removes the stack, and then creates the service again.
+    RemovedFirst,
     /// No task runs before the deploy, so none can be missed.
     AlreadyDown,
     /// The new tasks do not work.
     Fails,
     /// The update waits forever for a new task.
     Stuck,
-    Loses(Downtime),
+    Proceeds(UpdateForecast),
 }
 
 impl RestartImpact {
     /// Returns the words for a lens, if callers notice anything.
     pub(super) fn words(&self) -> Option<String> {
         match self {
-            Self::Unknown | Self::Seamless | Self::Rolling => None,
+            Self::Unknown | Self::RemovedFirst => None,
             Self::AlreadyDown => Some("not currently running".to_owned()),
             Self::Fails => Some("will fail".to_owned()),
             Self::Stuck => Some("but the update cannot finish".to_owned()),
-            Self::Loses(downtime) => Some(downtime.to_string()),
+            Self::Proceeds(forecast) => forecast.downtime().map(ToString::to_string),
         }
     }
 }
@@ -46,13 +43,18 @@ impl ReviewedComparison<'_> {
     pub(super) fn pace(&self, change: &diff::Change) -> String {
         let tasks =
             change.replaced().map_or_else(|| "all tasks".to_owned(), |it| count(it, "task"));
-        let proceeds = is_update(change) && !self.fails(change);
-        match (self.simulation(change), self.spec(change)) {
-            (Some((plan, update)), _) if proceeds => {
-                simulated_update(plan, update, self.entrances())
-            }
-            (None, Some(spec)) if proceeds => tasks + &configured_pace(spec, change.replaced()),
+        match self.restart(change) {
+            RestartImpact::Proceeds(forecast) => format!("{tasks}, {}", forecast.method()),
             _ => tasks,
+        }
+    }
+
+    /// Returns the course of the update of a service, unless it fails or replaces no running task.
+    pub(super) fn forecast(&self, change: &diff::Change) -> Option<UpdateForecast> {
+        if let RestartImpact::Proceeds(forecast) = self.restart(change) {
+            Some(forecast)
+        } else {
+            None
         }
     }
 
@@ -66,20 +68,11 @@ impl ReviewedComparison<'_> {
             return None;
         }
 
-        let losing = self.diff.changes().filter(|it| self.loses_requests(it));
+        let losing = self
+            .diff
+            .changes()
+            .filter(|it| self.forecast(it).is_some_and(|it| it.downtime().is_some()));
         self.entrances().advice(losing.filter_map(|it| self.spec(it)))
-    }
-
-    /// Whether a service needs the [`Self::remedy`].
-    fn loses_requests(&self, change: &diff::Change) -> bool {
-        if change.outcome != Outcome::Restart || change.replaced() == Some(0) {
-            return false;
-        }
-
-        match self.simulation(change) {
-            Some((plan, update)) => self.entrances().lost_requests(plan, update).is_some(),
-            None => self.spec(change).is_some_and(|it| self.entrances().of(it).lag().is_some()),
-        }
     }
 
     pub(in crate::output) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
@@ -102,8 +95,7 @@ impl ReviewedComparison<'_> {
     pub(super) fn restart(&self, change: &diff::Change) -> RestartImpact {
         let Some(spec) = self.spec(change) else { return RestartImpact::Unknown };
         if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
-            let until = "until the deploy has created the service again";
-            return RestartImpact::Loses(Downtime::Whole(until.to_owned()));
+            return RestartImpact::RemovedFirst;
         }
         if !is_update(change) {
             return RestartImpact::Unknown;
@@ -117,25 +109,17 @@ impl ReviewedComparison<'_> {
         {
             return RestartImpact::Stuck;
         }
-        if self.is_already_down(change) {
+        let one_shot = OneShot::of(spec, self.diff.specs.services.values());
+        if one_shot.is_none() && self.is_already_down(change) {
             return RestartImpact::AlreadyDown;
         }
 
-        let entrances = self.entrances();
-        let downtime = match self.simulation(change) {
-            Some((plan, update)) => entrances.downtime(plan, update),
-            None if change.replaced() == Some(0) => return RestartImpact::Unknown,
-            None if stops_all(spec, change) => Some(Downtime::Untimed),
-            None => entrances.downtime_without_plan(spec),
-        };
-
-        match downtime {
-            Some(downtime) => RestartImpact::Loses(downtime),
-            // Without nodes, a global service may have only one task.
-            None if change.tasks.is_none_or(|it| it == 0) => RestartImpact::Unknown,
-            None if entrances.of(spec).has_health_check == Some(true) => RestartImpact::Seamless,
-            None => RestartImpact::Rolling,
-        }
+        let tasks = UpdatedTasks { replaced: change.replaced(), all: change.tasks };
+        RestartImpact::Proceeds(match self.simulation(change) {
+            Some((plan, update)) => UpdateForecast::simulated(plan, update, self.entrances()),
+            None if tasks.replaced == Some(0) => return RestartImpact::Unknown,
+            None => UpdateForecast::configured(spec, tasks, one_shot, self.entrances()),
+        })
     }
 
     /// Whether a finding says that the new tasks of a service get a node, but do not work.
@@ -182,65 +166,6 @@ fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
     plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
 
-/// Describes a simulated update, such as `4 tasks, 1 at a time, no downtime, takes about 2m45s`.
-fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> String {
-    let service = &plan.services[update.service];
-    let running_before = update.course.initial_running;
-    let replaced = service.change.as_ref().map_or(running_before, |it| it.replaced as u64);
-    // Tasks that the deploy adds or removes do not count.
-    let wanted = running_before.min(service.wanted());
-
-    let share = if replaced < wanted { format!("{replaced} of ") } else { String::new() };
-    let total = count(replaced.max(wanted), "task");
-    let tasks = format!("{share}{total}{}", at_once(update.at_once, Some(replaced)));
-
-    let done = match update.course.done_at {
-        Some(done) if !update.never_ends() => done,
-        _ => return format!("{tasks}, but the update cannot finish"),
-    };
-
-    if let Some(lost) = entrances.downtime(plan, update) {
-        return format!("{tasks}, {lost}, takes about {} in total", time(done));
-    }
-
-    let least = update.course.min_running;
-    if least >= wanted {
-        return format!(
-            "{tasks}, {}, takes about {}",
-            entrances.no_downtime(service.spec),
-            time(done)
-        );
-    }
-    let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
-    format!("{tasks}, {least} of {wanted} running{lasts}, takes about {} in total", time(done))
-}
-
-/// Describes an update from its `update_config` alone, for a diff without a plan.
-fn configured_pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
-    let text = at_once(parallelism(spec), tasks);
-    if spec.starts_first() { format!("{text}, start-first") } else { text }
-}
-
-/// Whether the `update_config` stops all tasks before a new one starts.
-fn stops_all(spec: &ServiceSpec, change: &diff::Change) -> bool {
-    let keeps_some = change.replaced().zip(change.tasks).is_some_and(|(some, all)| some < all);
-    !spec.starts_first() && !keeps_some && is_one_batch(parallelism(spec), change.replaced())
-}
-
 pub(super) fn parallelism(spec: &ServiceSpec) -> u64 {
     spec.update_config.as_ref().map_or(1, |it| it.parallelism)
-}
-
-fn is_one_batch(parallelism: u64, tasks: Option<u64>) -> bool {
-    parallelism == 0 || tasks.is_some_and(|it| parallelism >= it)
-}
-
-fn at_once(parallelism: u64, tasks: Option<u64>) -> String {
-    if tasks == Some(1) {
-        String::new()
-    } else if is_one_batch(parallelism, tasks) {
-        ", all at the same time".to_owned()
-    } else {
-        format!(", {parallelism} at a time")
-    }
 }

@@ -68,7 +68,9 @@ impl<'a> Printer<'a> {
         }
 
         let symbol = Sign::from(report.verdict.status());
-        symbol.write(self.paragraph()?)?;
+        self.paragraph()?;
+        report.counts.iter().try_for_each(|it| self.indented(it, 0, Style::Prose))?;
+        symbol.write(self.out)?;
         write!(self.out, " ")?;
         Style::Strong.write_line(&self.wrap(&report.verdict_text, 2, 2), self.out)
     }
@@ -91,38 +93,25 @@ impl<'a> Printer<'a> {
 
     fn row(&mut self, row: &ShownRow) -> io::Result<()> {
         write!(self.out, "{:ROW$}", "")?;
-        row.symbol.write(self.out)?;
+        let color = Style::Sign(if row.fails { Sign::Fails } else { row.symbol });
+        color.write(&format!("{}", row.symbol.sign()), self.out)?;
         write!(self.out, " ")?;
 
         let text = self.wrap(&format!("{} {}", row.subject, row.predicate), ROW_TEXT, ROW_TEXT);
         let subject = self.wrap(&row.subject, ROW_TEXT, ROW_TEXT);
         let predicate = text.strip_prefix(&subject).unwrap_or(&text);
         Style::Strong.write(&text[..text.len() - predicate.len()], self.out)?;
-        Style::Prose.write_line(predicate, self.out)?;
+        (if row.fails { color } else { Style::Prose }).write_line(predicate, self.out)?;
 
         row.edits.iter().try_for_each(|it| self.edit(it))?;
         row.notes.iter().try_for_each(|it| self.indented(it, EDIT, Style::Prose))
     }
 
     fn edit(&mut self, edit: &EditLine) -> io::Result<()> {
-        let style = match edit.mark {
-            Mark::Added => Style::New,
-            Mark::Removed => Style::Old,
-            Mark::Changed => Style::Plain,
-        };
         let text = format!("{} {}", edit.mark.symbol(), edit.text());
         let text = with_long_words_broken(&self.wrap(&text, EDIT, EDIT_TEXT), self.width);
         write!(self.out, "{:EDIT$}", "")?;
-        match text.split_once(" → ") {
-            Some((old, new)) if edit.mark == Mark::Changed => {
-                let (key, old) = old.split_at(old.find(": ").map_or(0, |at| at + 2));
-                write!(self.out, "{key}")?;
-                Style::Old.write(old, self.out)?;
-                write!(self.out, " → ")?;
-                Style::New.write(new, self.out)?;
-            }
-            _ => style.write(&text, self.out)?,
-        }
+        self.colored(edit, &text)?;
 
         let remark = edit.remark();
         let last = text.lines().next_back().unwrap_or_default().chars().count();
@@ -135,6 +124,30 @@ impl<'a> Printer<'a> {
             writeln!(self.out)?;
             self.indented(&remark, EDIT_TEXT, Style::Dim)
         }
+    }
+
+    /// Writes the `wrapped` text of an edit, with colors only for what it adds and removes.
+    fn colored(&mut self, edit: &EditLine, wrapped: &str) -> io::Result<()> {
+        let mut pieces = edit.pieces();
+        pieces[0].1.insert(0, edit.mark.symbol());
+
+        // Wrapping only changes whitespace, so the other characters show where each piece ends.
+        let mut rest = wrapped;
+        for (mark, piece) in pieces {
+            let length = escaped(&piece).chars().filter(|it| !it.is_whitespace()).count();
+            let visible = rest.char_indices().filter(|(_, it)| !it.is_whitespace());
+            let end = visible.take(length).last().map_or(0, |(at, it)| at + it.len_utf8());
+            let text = rest[..end].trim_start();
+            write!(self.out, "{}", &rest[..end - text.len()])?;
+            let style = match mark {
+                Mark::Added => Style::New,
+                Mark::Removed => Style::Old,
+                Mark::Changed => Style::Plain,
+            };
+            style.write(text, self.out)?;
+            rest = &rest[end..];
+        }
+        write!(self.out, "{rest}")
     }
 
     fn details(&mut self, stack: &ComparedStack, is_one_of_several: bool) -> io::Result<()> {

@@ -14,7 +14,7 @@ impl FindingBlock {
             Severity::Warning => Sign::Risk.emoji().to_owned(),
             mild => format!("{mild}:"),
         };
-        let mut parts = vec![format!("- {lead} {}", with_code(&self.message))];
+        let mut parts = vec![format!("- {lead} **{}**", with_code(&self.message))];
         parts.extend(self.markdown_details(links));
         parts.join("<br>") + "\n"
     }

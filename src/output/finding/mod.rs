@@ -28,7 +28,7 @@ const MAX_LOCATIONS: usize = 20;
 const MAX_LOCATIONS_PER_FILE: usize = 3;
 
 /// The label of the remark that names other findings.
-const ALSO: &str = "also";
+pub(in crate::output) const ALSO: &str = "also";
 
 /// The maximum number of services or stacks that follow the locations.
 const MAX_NAMES: usize = 10;

@@ -43,6 +43,7 @@ fn place(kind: GapKind) -> Place {
         | GapKind::Variables
         | GapKind::Ports
         | GapKind::RequiredPorts
+        | GapKind::NodeSizes
         | GapKind::RefusedStacks
         | GapKind::StackName
         | GapKind::NewerEngine

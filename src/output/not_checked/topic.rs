@@ -76,6 +76,7 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::ImageLookups
         | GapKind::Ports
         | GapKind::RequiredPorts
+        | GapKind::NodeSizes
         | GapKind::NewerEngine => 2,
         GapKind::Variables
         | GapKind::Files
@@ -214,6 +215,7 @@ impl UncheckedTopic<'_> {
             GapKind::NewerEngine => {
                 format!("bugs and options of Docker {names} (known up to {})", engines::NEWEST)
             }
+            GapKind::NodeSizes => format!("reservations on {names}"),
             GapKind::RequiredPorts => "the required ports".to_owned(),
             GapKind::Ports => format!("ports that depend on {names}"),
         }

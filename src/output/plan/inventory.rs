@@ -11,9 +11,10 @@ use swarm_plan_core::value::constraint::Role;
 use termcolor::WriteColor;
 
 use crate::analysis::outcome::DeployStatus;
-use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
 use crate::output::status_symbols::Sign;
+use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::shortened;
 
 /// The most nodes that have a row.

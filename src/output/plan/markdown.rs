@@ -3,35 +3,47 @@
 
 use std::io::{self, Write};
 
-use swarm_plan_core::plan::{Failure, Plan};
+use swarm_plan_core::plan::Failure;
 
 use crate::output::markdown::plain;
-use crate::output::plan::page::ColumnTable;
-use crate::output::plan::{PlanReport, SwarmPlan, human, mermaid, words};
+use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
+use crate::output::plan::{ShownSections, SwarmPlan, human, mermaid, words};
 use crate::output::status_symbols::Sign;
+use crate::output::table::ColumnTable;
 
-pub(super) fn write(report: &PlanReport, out: &mut dyn Write) -> io::Result<()> {
-    report.swarms.write_markdown(&report.conclusion(), out, write_swarm)
+pub(super) fn write(
+    summary: &PlanSummary,
+    sections: ShownSections,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    summary.swarms.write_markdown(&summary.conclusion, out, |swarm, out| {
+        write_swarm(swarm, sections.is_whole(), out)
+    })
 }
 
-/// Writes the table of services, the risks and the folded sections.
-fn write_swarm(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the two tables, and the folded sections.
+fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io::Result<()> {
+    let planned = &swarm.planned;
     let plan = planned.plan;
     if let Some(failure) = &plan.what_if {
         what_if(planned, failure, out)?;
-        details(out, "Services", |out| table(&human::services(planned), out))?;
+        details(out, "Services", |out| table(&table_after(&swarm.services, failure), out))?;
     } else if !plan.services.is_empty() {
+        let (services, omission) = swarm.services.layout(is_whole);
         writeln!(out)?;
-        table(&human::services(planned), out)?;
+        table(&services, out)?;
+        omission
+            .iter()
+            .chain(&swarm.service_notes)
+            .try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
     }
-    if let Some(advice) = words::suggested_order(planned, true) {
-        writeln!(out, "\n{}", rich(&advice))?;
+    if let Some(nodes) = &swarm.nodes {
+        writeln!(out)?;
+        table(nodes, out)?;
     }
 
-    if planned.can_run() && planned.assumed_nodes.is_none() && plan.what_if.is_none() {
-        risks(plan, out)?;
-    }
-    remarks(planned, out)?;
+    let assumption = words::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
+    assumption.iter().chain(&swarm.remarks).try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
     if !plan.updates.is_empty() {
         details(out, "Updates", |out| updates(planned, out))?;
     }
@@ -58,31 +70,6 @@ fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::R
     }
     if let Some(text) = words::chance(plan) {
         writeln!(out, "\n{}", plain(&text))?;
-    }
-    Ok(())
-}
-
-/// Lists the single failures from which a service does not recover.
-fn risks(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    let risks = words::unrecovered(plan, false);
-    if !risks.is_empty() {
-        writeln!(out)?;
-    }
-    risks.iter().try_for_each(|it| writeln!(out, "- {} {}", Sign::Risk.emoji(), rich(it)))
-}
-
-/// Writes the quorum and the limits of the simulation.
-fn remarks(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
-    let plan = planned.plan;
-    if let Some(text) = words::about_nodes(planned) {
-        writeln!(out, "\n{}", rich(&text))?;
-    }
-    let remarks = words::after_deploy(plan).into_iter().chain(words::resumed(plan));
-    for text in remarks.chain(words::partly_known(plan)) {
-        writeln!(out, "\n{}", rich(&text))?;
-    }
-    if let Some(text) = words::left_out(plan) {
-        writeln!(out, "\n{}.", plain(&text))?;
     }
     Ok(())
 }
@@ -114,17 +101,10 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
     for update in &plan.updates {
         let name = plain(plan.services[update.service].name);
-        let crash = match words::crash(update) {
-            none if none.is_empty() => String::new(),
-            crash => format!(" {}", rich(&crash)),
-        };
-        writeln!(out, "- {name}: {}.{crash}", words::pace(update))?;
+        writeln!(out, "- {name}: {}", rich(&words::crash(plan, update, planned.entrances)))?;
         for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             writeln!(out, "  - {} {}", Sign::Risk.emoji(), rich(&text))?;
         }
-    }
-    for action in planned.advice.unwrap_or_default().lines() {
-        writeln!(out, "\nHelp: {}", rich(action))?;
     }
     if planned.hides_nodes() { Ok(()) } else { mermaid::updates(plan, out) }
 }
@@ -133,8 +113,17 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
 pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::Result<()> {
     let heads: Vec<String> = table.heads.iter().map(|it| plain(&it.to_lowercase())).collect();
     writeln!(out, "| {} |\n|{}", heads.join(" | "), "---|".repeat(heads.len()))?;
-    for row in &table.rows {
-        let cells: Vec<String> = row.iter().map(|it| plain(&it.text)).collect();
+    for (index, row) in table.rows.iter().enumerate() {
+        if let Some(title) = table.groups.get(&index).filter(|it| !it.is_empty()) {
+            writeln!(out, "| **{}** |{}", plain(title), " |".repeat(heads.len() - 1))?;
+        }
+        let cells = row.iter().map(|cell| {
+            let lines = [cell.text_with_detail()]
+                .into_iter()
+                .chain(cell.mark.clone().map(|(_, text)| text));
+            lines.filter(|it| !it.is_empty()).map(|it| plain(&it)).collect::<Vec<_>>().join("<br>")
+        });
+        let cells: Vec<_> = cells.collect();
         writeln!(out, "| {} |", cells.join(" | "))?;
     }
     Ok(())

@@ -7,7 +7,7 @@ use swarm_plan_core::amount::{cpus, memory_next_to};
 use swarm_plan_core::plan::{Load, Plan, Share, Track, Update, is_running};
 
 use crate::output::escaped;
-use crate::output::plan::words;
+use crate::output::plan::chart::{in_order_of_update, ordinal};
 
 /// The maximum number of nodes or tasks in a diagram. More would be unreadable.
 const MOST: usize = 60;
@@ -114,8 +114,8 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let mut room = MOST;
     for update in drawn {
         writeln!(out, "  section {}", label(plan.services[update.service].name))?;
-        for track in update.tracks.iter().take(room) {
-            bars(plan, update, track, out)?;
+        for (position, track) in in_order_of_update(update).into_iter().take(room).enumerate() {
+            bars(&ordinal(position), update, track, out)?;
         }
         room = room.saturating_sub(update.tracks.len());
     }
@@ -123,8 +123,7 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes a bar for each run of a task, and one for each gap between them.
-fn bars(plan: &Plan, update: &Update, track: &Track, out: &mut dyn Write) -> io::Result<()> {
-    let name = label(&words::place(plan, update, track.place));
+fn bars(name: &str, update: &Update, track: &Track, out: &mut dyn Write) -> io::Result<()> {
     let mut gap = None;
     for &(from, until, is_new) in &track.runs {
         if let Some(since) = gap.filter(|since| *since < from) {

@@ -1,4 +1,5 @@
-//! The output of `plan`. Each format has its own file or directory.
+//! The output of `plan`. Start with `report`, which decides what a plan says. Each format has its own file or
+//! directory, and `words` has the phrases that they share with JSON.
 
 mod chart;
 mod html;
@@ -21,17 +22,13 @@ pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::{MaintenanceReport, ManagerFacts, SwarmMaintenance};
 pub(in crate::output) use markdown::table as markdown_table;
-pub(crate) use page::ColumnTable;
-pub(in crate::output) use page::{TableCell, TerminalPage};
+pub(in crate::output) use page::TerminalPage;
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub(crate) use report::PlanReport;
 pub(crate) use swarm::{AssumedNodes, SwarmPlan};
 pub use view::PlanSection;
 pub(crate) use view::ShownSections;
-pub(in crate::output) use words::{
-    add_simulation, capitalized, constraint, left_out, nowhere, order_sentence, resumes,
-    simulated_problems,
-};
+pub(in crate::output) use words::{capitalized, left_out, nowhere, order_sentence, resumes};
 
 use std::collections::BTreeMap;
 
@@ -40,6 +37,7 @@ use swarm_plan_core::plan::Plan;
 use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::reported_finding::DisprovedPart;
+use crate::output::table::ColumnTable;
 
 /// Returns a clause for each kind of problem for which a plan fails.
 pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {
@@ -55,7 +53,9 @@ pub(in crate::output) fn placement_table(
     broken: &BTreeMap<String, DisprovedPart>,
 ) -> ColumnTable {
     let simulation = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);
-    human::services(&SwarmPlan { broken, entrances, ..simulation })
+    let (table, _) =
+        report::ServiceTable::new(&SwarmPlan { broken, entrances, ..simulation }).layout(true);
+    table
 }
 
 /// Names the nodes that are down, if a manager is among them and the quorum still holds.

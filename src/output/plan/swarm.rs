@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::scheduler::OrderCoverage;
+use swarm_plan_core::plan::Service;
 use swarm_plan_core::stack::Object;
+use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::finding::FindingLocation;
-use crate::output::ports::ClosedPorts;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::Sign;
 use crate::output::{Connections, ReportedFinding};
@@ -40,24 +39,21 @@ pub(crate) struct SwarmPlan<'a> {
     /// `None` if only the simulation is known.
     pub not_checked: Option<&'a NotChecked>,
     /// The unknown values that decide how many tasks of a service run, or where, by the service's full name.
-    pub unknown_placement: &'a BTreeMap<String, Vec<String>>,
-    /// How thoroughly other orders were searched, if tasks stay pending.
-    pub order_coverage: Option<OrderCoverage>,
+    pub unknown_placement: &'a BTreeMap<String, ServiceUnknowns>,
     /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
     pub recovery_varies: bool,
     /// The kind of each external object that has to be created before the deploy.
     pub missing_objects: &'a [Object],
-    pub closed_ports: Option<&'a ClosedPorts>,
     /// The findings that affect the verdict.
     pub status_findings: &'a [ReportedFinding],
     /// The name of each stack with its findings, including those that it shares with others.
     pub findings_by_stack: &'a [(&'a str, &'a [ReportedFinding])],
     /// The part of each service that an error breaks, by the service's full name.
     pub broken: &'a BTreeMap<String, DisprovedPart>,
+    /// Each stack that creates a network, with a stack that needs it as an external one.
+    pub network_users: &'a [(&'a str, &'a str)],
     pub connections: &'a Connections,
     pub entrances: &'a Entrances,
-    /// How the updates stop losing requests, with one action per line.
-    pub advice: Option<&'a str>,
 }
 
 /// The nodes on which a plan is simulated if the real ones are not known.
@@ -77,7 +73,7 @@ impl<'a> SwarmPlan<'a> {
     /// Describes a simulation whose stack files are not known.
     pub(crate) fn of_simulation(plan: &'a Plan<'a>, selection: &'a SwarmSelection) -> Self {
         static NO_CONNECTIONS: LazyLock<Connections> = LazyLock::new(Connections::default);
-        static NOTHING_UNKNOWN: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        static NOTHING_UNKNOWN: BTreeMap<String, ServiceUnknowns> = BTreeMap::new();
         static NOTHING_BROKEN: BTreeMap<String, DisprovedPart> = BTreeMap::new();
         Self {
             plan,
@@ -91,16 +87,14 @@ impl<'a> SwarmPlan<'a> {
             half_read_inventory: None,
             not_checked: None,
             unknown_placement: &NOTHING_UNKNOWN,
-            order_coverage: None,
             recovery_varies: false,
             missing_objects: &[],
-            closed_ports: None,
             status_findings: &[],
             findings_by_stack: &[],
             broken: &NOTHING_BROKEN,
+            network_users: &[],
             connections: &NO_CONNECTIONS,
             entrances: Entrances::NONE,
-            advice: None,
         }
     }
 
@@ -132,10 +126,12 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the sorted names of the unknown values that decide how many tasks run, or where.
-    pub(super) fn unknown_names(&self) -> Vec<&'a str> {
-        let names = self.unknown_placement.values().flatten().map(String::as_str);
+    pub(super) fn unknown_names(&self) -> Vec<String> {
+        let names = self.unknown_placement.values().flat_map(ServiceUnknowns::names_of_placement);
         let mut names = Vec::from_iter(names.collect::<BTreeSet<_>>());
-        names.extend(self.half_read_inventory.map(|_| "the unknown keys of the inventory"));
+        names.extend(
+            self.half_read_inventory.map(|_| "the unknown keys of the inventory".to_owned()),
+        );
         names
     }
 
@@ -150,21 +146,25 @@ impl<'a> SwarmPlan<'a> {
         if self.is_certain { Sign::Fails } else { Sign::Risk }
     }
 
-    /// Whether the report lists no error or warning for this swarm.
-    pub(super) fn has_no_findings(&self) -> bool {
-        self.rejected.is_empty()
-            && self.status_findings.is_empty()
-            && self.plan.problems().is_empty()
+    /// Whether something of this kind was not checked.
+    pub(super) fn has_gap(&self, kind: GapKind) -> bool {
+        self.not_checked.is_some_and(|it| it.iter().any(|(own, _)| own == kind))
     }
 
-    /// Returns the labels of the stacks that have a finding of this rule at this location.
-    pub(super) fn stacks_with(&self, rule: &str, location: &FindingLocation) -> Vec<String> {
+    /// Returns the name of a service in a sentence. It needs the name of its stack only if there are several.
+    pub(super) fn name_of(&self, service: &Service<'a>) -> &'a str {
+        if self.stacks.is_empty() { service.short_name() } else { service.name }
+    }
+
+    /// Returns the indexes of the deploys that have a finding, because they share its file.
+    pub(super) fn deploys_with(&self, finding: &ReportedFinding) -> impl Iterator<Item = usize> {
         let is_same = |it: &ReportedFinding| {
-            (it.rule, &it.path, it.line) == (rule, &location.path, location.line)
+            (it.line, it.rule, &it.path) == (finding.line, finding.rule, &finding.path)
         };
-        let stacks = self.labels.iter().zip(self.findings_by_stack);
-        let stacks = stacks.filter(|(_, (_, status_findings))| status_findings.iter().any(is_same));
-        stacks.map(|(label, _)| (*label).to_owned()).collect()
+        let deploys = self.findings_by_stack.iter().enumerate();
+        deploys
+            .filter(move |(_, (_, findings))| findings.iter().any(is_same))
+            .map(|(index, _)| index)
     }
 
     /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.

@@ -8,10 +8,9 @@ use crate::output::ports::{PortsReport, words};
 
 pub(super) fn write(report: &PortsReport, out: &mut dyn WriteColor) -> io::Result<()> {
     report.swarms.write_text(&report.conclusion(), report.width, out, |ports, page| {
-        let mut table = words::table(ports);
+        let table = words::table(ports);
         page.blank()?;
         if !table.rows.is_empty() {
-            table.wrap_last_column(report.width);
             page.table(&table)?;
         } else if report.swarms.are_several() {
             page.line(0, words::NO_PORTS)?;

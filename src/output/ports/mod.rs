@@ -28,7 +28,6 @@ use crate::output::escaped;
 pub(crate) use objection::PortFindings;
 pub use peers::{Clients, Peers};
 pub(crate) use report::{PortsNodes, PortsReport, SwarmPorts};
-pub(crate) use words::ClosedPorts;
 
 /// The format of a report on the required ports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,9 +7,10 @@ use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::verdict::severity_of_blocked_port;
+use crate::models::constraints::with_spaces;
 use crate::output::finding::{FindingBlock, HelpLine};
-use crate::output::plan::{ColumnTable, TableCell, constraint};
 use crate::output::ports::{PortsNodes, SwarmPorts};
+use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{few, in_column, listed};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -186,7 +187,7 @@ fn suitable_nodes(spec: &ServiceSpec) -> String {
     let mut nodes = ALL_NODES;
     let mut conditions = Vec::new();
     for text in spec.task_template.placement.iter().flat_map(|it| &it.constraints) {
-        let text = constraint(text);
+        let text = with_spaces(text);
         if let Some(hostname) = text.strip_prefix("node.hostname == ") {
             return hostname.to_owned();
         }
@@ -276,33 +277,6 @@ pub(super) fn cluster_ports(ports: &SwarmPorts) -> Option<String> {
     } else {
         format!("With one node, keep {inner} closed. Swarm only uses them between nodes.")
     })
-}
-
-/// The closed ports that cut off a node or a task. Neither `ports` nor `plan` prints `✓` with them.
-#[derive(Debug)]
-pub(crate) struct ClosedPorts {
-    /// A clause for a verdict, such as `a firewall blocks 4789/udp`.
-    pub(in crate::output) clause: String,
-    pub(in crate::output) details: Vec<Blocked>,
-}
-
-impl ClosedPorts {
-    /// Returns `None` if there are none.
-    pub(crate) fn of(matrix: &Matrix) -> Option<Self> {
-        let rows = matrix.rows.iter().filter(|it| it.is_blocked());
-        let ports: Vec<_> = rows.map(|it| it.ports.to_string()).collect();
-        if ports.is_empty() {
-            return None;
-        }
-
-        let groups = groups(matrix);
-        let details =
-            groups.iter().filter(|it| it.is_blocked()).filter_map(|it| blocked(matrix, it));
-        Some(Self {
-            clause: format!("a firewall blocks {}", few(&ports)),
-            details: details.collect(),
-        })
-    }
 }
 
 /// Nodes that block the same ports from the same sources.

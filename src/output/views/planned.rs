@@ -4,25 +4,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::ports::{self, Purpose};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::DeployStatus;
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::outcome::{DeployStatus, StatusFinding};
 use crate::analysis::swarm::{SwarmMember, SwarmModel};
 use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
+use crate::deploy::not_checked::nodes_without_size;
 use crate::deploy::{InputError, StackDeploy};
 use crate::output::few;
-use crate::output::ports::ClosedPorts;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::{connections, status_findings};
 use crate::output::{Connections, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::duplicates::first_holders;
 use crate::rules::framework::finding::FindingOrigin;
+use crate::rules::framework::rule::Group;
 
 impl SwarmDeploys {
     /// Names the swarm after the labels of its chosen stacks.
@@ -78,6 +78,7 @@ impl PlannedSwarm {
         mut inspect: impl FnMut(&JudgedStack),
     ) -> Result<Self, InputError> {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
+        let inventory = deploys.inventory.as_ref().map(|it| it.sources.clone());
         let mut accepted = Vec::new();
         let mut connections = Connections::default();
         let mut missing = BTreeSet::new();
@@ -89,10 +90,25 @@ impl PlannedSwarm {
             let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
 
-            let status_findings =
-                status_findings::shown(status_findings, sources, hidden, !inputs.in_editor);
+            // A finding about the nodes themselves points into the inventory, which is not among the stack's files.
+            let (of_nodes, of_stack): (Vec<StatusFinding>, Vec<_>) =
+                status_findings.iter().partition(|it| {
+                    it.finding.service.is_none()
+                        && rules::definition(it.finding.rule).group == Group::Inventory
+                });
+            let is_relative = !inputs.in_editor;
+            let mut status_findings = status_findings::shown(
+                &of_nodes,
+                inventory.as_ref().unwrap_or(sources),
+                None,
+                is_relative,
+            );
+            status_findings.extend(status_findings::shown(&of_stack, sources, hidden, is_relative));
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
-            let not_checked = inputs.not_checked(&prepared.stack, sources, true);
+            let mut not_checked = inputs.not_checked(&prepared.stack, sources, true);
+            if let Some(cluster) = prepared.context.request.cluster {
+                not_checked.add(GapKind::NodeSizes, nodes_without_size(&prepared.stack, cluster));
+            }
             if prepared.verdict.is_some() {
                 let objects = prepared.stack.problems.iter().filter_map(missing_object);
                 missing.extend(objects.map(|(kind, name)| (kind, name.to_owned())));
@@ -156,41 +172,33 @@ impl PlannedSwarm {
         self.accepted.iter().map(|it| &it.not_checked).collect()
     }
 
-    /// Returns the names of the unknown values that decide how many tasks of a service run, or where, by its name.
-    pub(crate) fn unknown_placement(&self) -> BTreeMap<String, Vec<String>> {
+    /// Returns the unknown values of each service for which they decide how many tasks run, or where.
+    pub(crate) fn unknown_placement(&self) -> BTreeMap<String, ServiceUnknowns> {
         let mut unknown = BTreeMap::new();
         for member in self.accepted.iter().map(|it| &it.member) {
             for spec in member.specs.services.values() {
-                let names =
-                    member.facts.of(spec).as_written().map(ServiceUnknowns::names_of_placement);
-                unknown.extend(names.filter(|it| !it.is_empty()).map(|it| (spec.name.clone(), it)));
+                let written = member
+                    .facts
+                    .of(spec)
+                    .as_written()
+                    .filter(|it| !it.names_of_placement().is_empty());
+                unknown.extend(written.map(|it| (spec.name.clone(), it.clone())));
             }
         }
         unknown
     }
 
-    /// Returns the ports that the stacks or the nodes need, and that the firewalls of the inventory block.
-    pub(crate) fn closed_ports(&self) -> Option<ClosedPorts> {
-        let simulation = self.swarm.whole();
-        let cluster = simulation.cluster();
-        if cluster.nodes.iter().all(|it| it.firewall.is_none()) {
-            return None;
-        }
-
-        let mut specs = Specs::default();
-        self.add_published(&mut specs);
-        let services: Vec<_> = specs.services.values().collect();
-        let mut matrix =
-            ports::matrix_of(None, &specs, cluster, &services, &[simulation.schedule()]);
-
-        // The schedule also has the services of stacks that are not chosen.
-        let chosen: BTreeSet<&str> = services.iter().map(|it| it.name.as_str()).collect();
-        matrix.rows.retain(|row| match &row.purpose {
-            Purpose::Ingress(names) | Purpose::Host(names) => !names.is_disjoint(&chosen),
-            _ => true,
+    /// Returns each stack that creates a network, with each stack that declares it as external. Docker rejects the
+    /// first deploy of such a stack until the other one has been deployed.
+    pub(crate) fn network_users(&self) -> Vec<(&str, &str)> {
+        let members = || self.accepted.iter().map(|it| &it.member);
+        let creators: BTreeMap<_, _> = members()
+            .flat_map(|it| it.specs.networks.keys().map(|network| (network, it.name.as_str())))
+            .collect();
+        let uses = members().flat_map(|it| {
+            it.specs.external_networks.iter().map(|network| (network, it.name.as_str()))
         });
-        matrix.join_ranges(|_| ());
-        ClosedPorts::of(&matrix)
+        uses.filter_map(|(network, user)| Some((*creators.get(network)?, user))).collect()
     }
 
     /// Adds the networks and services to `specs`, with all ports whose published number is known. Returns

@@ -8,12 +8,14 @@ pub(crate) mod dependents;
 mod loss;
 mod needs;
 mod nodes;
+mod remedies;
 mod rename;
 mod routes;
 mod workload;
 
 pub(crate) use loss::ActionCost;
 pub(crate) use nodes::{Drain, NodeChange, label_command, misspelled_label};
+pub(crate) use remedies::{RemedyWriter, known_as};
 pub(crate) use rename::{ObjectRename, new_name};
 pub(crate) use workload::Workload;
 

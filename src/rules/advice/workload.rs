@@ -27,7 +27,7 @@ pub(crate) struct Workload {
     /// Whether it is a data store whose data is on no mount.
     has_data_in_task: bool,
     /// Whether more than one node can run it.
-    has_several_nodes: bool,
+    pub(super) has_several_nodes: bool,
     is_global: bool,
     /// A port that it publishes only at the address of its node.
     pub(super) host_port: Option<u32>,

@@ -3,7 +3,7 @@
 //! A rule still reports each location. They are joined last, so that ignore comments and baselines apply to each
 //! location, and a change that adds another one has a new finding.
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 
 use crate::models::words::together;
 use crate::rules::framework::collected::Mergeable;
@@ -53,7 +53,8 @@ pub(super) fn join(findings: Vec<TrackedFinding>) -> Vec<TrackedFinding> {
 fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
     let Some(cause) = first.cause.shared.take() else { return };
     let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.cause.shared));
-    first.message = (cause.message)(&together(causes.map(|it| it.affected.as_str())));
+    let affected: IndexSet<_> = causes.map(|it| it.affected.as_str()).collect();
+    first.message = (cause.message)(&together(affected));
 
     for mut other in others {
         // Volumes that get their options from one anchor have the same location.

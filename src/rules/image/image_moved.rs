@@ -46,6 +46,7 @@ use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Stops;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
 use crate::rules::shared::built::is_built;
 
@@ -54,11 +55,12 @@ pub(crate) const RULE: Rule = Rule {
     summary: "image has moved or was withdrawn",
     group: Group::Image,
     severity: Severity::Warning,
-    impact: RuleImpact::Minor,
+    impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     mark: Mark::Deprecated,
     can_be_info: true,
     needs_registry: true,
+    in_table: Some("its image was withdrawn"),
     ..Rule::DEFAULT
 };
 
@@ -118,6 +120,7 @@ fn check_renamed(written: &Text, image: &Image, found: &mut Findings) {
     found
         .draft()
         .mild_unless_added()
+        .stopping(Stops::Nothing)
         .report(written, format!("{} no longer receives updates", code(name)))
         .help(format!("use a version of {}", code(successor)))
         .fix(Patch::risky(patch, format!("use {}", code(successor))));

@@ -68,6 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     covered_by: &[crate::rules::storage::volume_shared_by_services::RULE.id],
     can_be_info: true,
+    in_table: Some("can move away from its data"),
     ..Rule::DEFAULT
 };
 

@@ -25,6 +25,7 @@ pub(super) mod subnet_overlap;
 pub(super) mod subnet_too_small;
 pub(super) mod survive_policy;
 pub(super) mod swarm_api_not_on_manager;
+mod tried_help;
 pub(super) mod unknown;
 pub(super) mod unplaceable_task;
 pub(super) mod update_start_first_blocked;

@@ -67,10 +67,12 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Cause;
+use swarm_plan_core::plan::Shortage;
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::placement::tried_help::tried_help;
 use crate::rules::shared::amounts::count;
 
 pub(crate) const RULE: Rule = Rule {
@@ -80,6 +82,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::OrderMatters),
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
+    in_table: Some("might stay pending"),
     ..Rule::DEFAULT
 };
 
@@ -110,6 +113,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     } else {
         "the order in which Docker deploys the services"
     };
+    let help = tried_help(Shortage::InSomeOrders, service, deployment, found);
     let finding = found.report(
         service.name.place,
         format!("tasks of {name} might stay pending, depending on {reason}"),
@@ -118,13 +122,13 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let earlier = unlucky.earlier.iter().copied();
     let earlier: Vec<&str> = earlier.map(|index| key_of(index).unwrap_or(name_of(index))).collect();
     if !earlier.is_empty() {
-        finding.note(format!(
+        finding.essential_note(format!(
             "If {name} is deployed after {}, there might be no room for {}.",
             together(earlier),
             count(unlucky.tasks as u64, "task")
         ));
     }
-    finding.help(format!(
+    finding.help(help.unwrap_or_else(|| format!(
         "reserve less, or add constraints that keep other services off the nodes that {name} needs"
-    ));
+    )));
 }

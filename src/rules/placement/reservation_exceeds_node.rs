@@ -38,6 +38,7 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`. Reported in moby/moby#25069.
 
+use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
@@ -45,6 +46,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
+use crate::rules::placement::tried_help::tried_help;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reservation-exceeds-node",
@@ -70,7 +72,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         code(oversized.node),
         oversized.capacity
     );
-    found
-        .report(oversized.place.unwrap_or(service.name.place), message)
-        .help("reserve less\nor let the service run on a larger node");
+    let help = tried_help(Shortage::Now, service, deployment, found);
+    let help = help.as_deref().unwrap_or("reserve less\nor let the service run on a larger node");
+    found.report(oversized.place.unwrap_or(service.name.place), message).help(help);
 }

@@ -45,6 +45,7 @@
 //! SwarmKit, `manager/scheduler/filter.go`.
 
 use swarm_plan_core::amount::{cpus_named, memory_next_to};
+use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::{Cause, Reason, grouped};
 use swarm_plan_core::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
 use swarm_plan_core::source::{Named, Place};
@@ -58,6 +59,7 @@ use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::placement::placing::first_obstacle;
+use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource,
 };
@@ -75,6 +77,7 @@ pub(crate) const RULE: Rule = Rule {
     can_be_info: true,
     is_of_pending: true,
     depends_on_capacity: true,
+    in_table: Some("pending if it is deployed last"),
     ..Rule::DEFAULT
 };
 
@@ -86,12 +89,6 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let Some(scheduled) = deployment.scheduled(service) else { return };
 
     if scheduled.pending() == 0 {
-        return;
-    }
-
-    // If the earlier files did not fit either, it is unknown which of their services was left waiting.
-    let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
-    if is_compared_with_files && found.simulation.is_some_and(SimulationView::keeps_pending_count) {
         return;
     }
 
@@ -134,8 +131,15 @@ fn report(
     let is_moving = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
     let only_waits = scheduled.spec.mode.is_job() && is_moving;
     let coverage = found.simulation.and_then(|it| it.search().coverage());
+    // If the earlier files did not fit either, it is unknown which of their services was left waiting. The shortage is
+    // not new then, even if the simulation of the earlier files has blamed another service.
+    let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
+    let is_old =
+        is_compared_with_files && found.simulation.is_some_and(SimulationView::keeps_pending_count);
+    let help = tried_help(Shortage::Now, service, deployment, found);
     let finding = found
         .draft()
+        .of_every_restart_if(is_old)
         .milder_if(only_waits, Severity::Info)
         .with_caveat(coverage.filter(|_| !only_waits).map(tried_orders))
         .report(blame.place, format!("{tasks}{why_all}"));
@@ -146,7 +150,7 @@ fn report(
 
     let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let sentence = sentence.unwrap_or_else(|| "no suitable node".into());
-    finding.help(blame.help);
+    finding.help(help.unwrap_or_else(|| blame.help.to_owned()));
     found.quote_docker(sentence);
 }
 
@@ -178,8 +182,7 @@ fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &Deploym
     {
         nodes.sort_unstable();
         let name = |it: &u32| deployment.cluster.nodes[*it as usize].name.value.as_str();
-        let nodes: Vec<&str> = nodes.iter().map(name).collect();
-        finding.note(format!("{}: {reason}", nodes_named(nodes)));
+        finding.essential_note(format!("{}: {reason}", nodes_named(nodes.iter().map(name))));
     }
     if more > 0 {
         finding.note(format!("and {}", count(more as u64, "other reason")));
@@ -231,13 +234,16 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
         }
         Some("max-replicas") => {
             let limit = deploy.and_then(|it| it.placement.max_replicas_per_node.as_ref());
-            at(limit.map(|it| it.place), "increase `max_replicas_per_node`, or add a node")
+            at(limit.map(|it| it.place), "increase `max_replicas_per_node`, or run fewer replicas")
         }
         Some("resources") => {
             let reserved = deploy.and_then(|it| it.resources.reservations.as_ref());
-            at(reserved.map(first_reservation), "reserve less, run fewer replicas, or add a node")
+            at(
+                reserved.map(first_reservation),
+                "reserve less for the services on its nodes, or give those nodes more resources",
+            )
         }
-        _ => at(None, "add a suitable node, or change what the service requires"),
+        _ => at(None, "change what the service requires, or make room on its nodes"),
     }
 }
 

@@ -69,6 +69,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let causes = [
         (DeadEndKind::StartFirstHostPort, "the old tasks use the port that it needs"),
         (DeadEndKind::StartFirstNoRoom, "no node can run 1 more task"),
+        (DeadEndKind::Pending, "no node can run the new task"),
     ];
     let help = "use `order: stop-first`\nor keep resources free for 1 more task";
     report_blocked(is_meant, deployment, &causes, help, found);

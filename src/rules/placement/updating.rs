@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 
+use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
 use swarm_plan_core::scheduler::{Choice, Fate, Schedule, Scheduled};
 use swarm_plan_core::source::Named;
@@ -16,6 +17,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
+use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
 
 /// The maximum total number of tasks for which updates are simulated, to bound the running time.
@@ -33,13 +35,36 @@ pub(super) fn report_blocked(
     let settled = OnceCell::new();
     for service in deployment.stack.services.iter().filter(|it| is_meant(it)) {
         let FieldValue::Known(order) = service.update_order() else { continue };
-        if UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst)
-            && let Some(end) = find_dead_end(service, deployment, &settled)
+        if UpdateOrder::parse(order) != Some(UpdateOrder::StartFirst) {
+            continue;
+        }
+
+        let dead_end = find_dead_end(service, deployment, &settled)
+            .or_else(|| dead_end_of_deploy(service, deployment, found));
+        if let Some(end) = dead_end
             && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
         {
-            report(service, order, &end, why, help, found);
+            let tried = tried_help(Shortage::InUpdate, service, deployment, found);
+            // Free resources do not free a port.
+            let general = if end.kind == DeadEndKind::StartFirstHostPort {
+                "use `order: stop-first`"
+            } else {
+                help
+            };
+            report(service, order, &end, why, tried.as_deref().unwrap_or(general), found);
         }
     }
+}
+
+/// Returns where the update that this deploy starts gets stuck. A later update might fit, for example if the old tasks
+/// reserve more than the new ones.
+fn dead_end_of_deploy(
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &Findings,
+) -> Option<DeadEnd> {
+    let end = found.simulation?.stuck_update(&deployment.spec(service)?.name)?;
+    first_obstacle(service, deployment).is_none().then_some(end)
 }
 
 /// Returns where the next update of a service is certain to get stuck. `settled` caches the state of
@@ -81,10 +106,6 @@ fn report(
 ) {
     let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let fix = Patch::risky(patch, "use `stop-first`");
-    // Free resources do not free a port.
-    let help =
-        if end.kind == DeadEndKind::StartFirstHostPort { "use `order: stop-first`" } else { help };
-
     let finding = found.report(
         order,
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),

@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     is_in_plan: true,
+    in_table: Some("cannot finish: its port is in use"),
     ..Rule::DEFAULT
 };
 

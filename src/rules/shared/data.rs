@@ -5,19 +5,11 @@ use std::borrow::Cow;
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::upgrade::VersionJump;
 use swarm_plan_core::image::{self, Known};
-use swarm_plan_core::plan::host_directory;
+pub(crate) use swarm_plan_core::plan::{data_mounts, is_data_directory, is_scratch};
+use swarm_plan_core::plan::{host_directory, moved_directory};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
-use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::mounts::{ending, holds};
-
-/// The names of directories in which programs keep what their users have made.
-const DATA_DIRECTORIES: [&str; 8] =
-    ["attachments", "data", "database", "db", "files", "media", "storage", "uploads"];
-
-/// Directories with packages that come with the image. Docker copies them into a new volume.
-const PACKAGES: &[&str] =
-    &[".venv", "bower_components", "node_modules", "site-packages", "vendor", "venv"];
+use crate::models::mounts::holds;
 
 /// The directory in which a known program keeps its data.
 pub(crate) struct DataDirectory<'a> {
@@ -58,14 +50,6 @@ impl<'a> DataDirectory<'a> {
     }
 }
 
-/// Returns the directory that a variable such as `PGDATA` names.
-fn moved_directory<'a>(spec: &'a ServiceSpec, known: &Known) -> Option<&'a str> {
-    let mut variables =
-        spec.task_template.container_spec.env.iter().filter_map(|it| it.split_once('='));
-    let moved = variables.find(|(name, _)| known.program().moved_by.iter().any(|it| it == name));
-    moved.map(|(_, value)| if value.starts_with('/') { value } else { "${unknown}" })
-}
-
 /// Returns the writable mounts that outlast a task.
 fn lasting(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     spec.task_template
@@ -78,36 +62,6 @@ fn lasting(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 /// Returns the directory or the volume that holds the files of a mount.
 pub(crate) fn storage(mount: &Mount) -> &str {
     host_directory(mount).unwrap_or(&mount.source).trim_end_matches('/')
-}
-
-/// Returns the mounts with data: all volumes but temporary ones, and the bind mounts of data directories. Most other bind mounts hold
-/// configuration or sockets.
-pub(crate) fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
-    let known = image::known(&spec.task_template.container_spec.image);
-    let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
-    let paths: Vec<&str> =
-        usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect();
-    lasting(spec).filter(move |mount| match mount.mount_type() {
-        Some(MountType::Volume) => !is_scratch(&mount.target),
-        Some(MountType::Bind) => is_data_directory(&mount.target, &paths),
-        _ => false,
-    })
-}
-
-/// Whether a directory of a container has a name for data, or overlaps the `paths` in which its program keeps it.
-pub(crate) fn is_data_directory(target: &str, paths: &[&str]) -> bool {
-    let target = target.trim_end_matches('/');
-    paths.iter().any(|path| holds(target, path) || holds(path, target) && ending(target).is_none())
-        || image::keeping(target).is_some()
-        || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it))
-}
-
-/// Whether a directory of a container is for temporary files, sockets or packages. Some programs keep data below `/tmp`.
-pub(crate) fn is_scratch(target: &str) -> bool {
-    matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
-        || holds("/run", target)
-        || holds("/var/run", target)
-        || target.rsplit('/').next().is_some_and(|it| PACKAGES.contains(&it))
 }
 
 /// Whether the program of the `new` spec finds the files that the one of the `old` spec has written.

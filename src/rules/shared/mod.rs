@@ -15,6 +15,7 @@ pub(crate) mod lifetime;
 pub(crate) mod listening;
 pub(crate) mod node_agent;
 pub(crate) mod order;
+mod store_users;
 pub(crate) mod texts;
 pub(super) mod tmpfs;
 pub(crate) mod traefik;

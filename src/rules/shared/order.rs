@@ -9,12 +9,13 @@ use crate::models::calls::{
     AddressRole, Balancing, CallSource, CallTarget, ServiceCall, ServiceId,
 };
 use crate::rules::shared::clusters::{clusters, store};
+use crate::rules::shared::store_users::{probable_users, replicas_with_primaries};
 
 /// Which services need which, by their names in the swarm.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dependencies {
     needs: BTreeMap<String, BTreeSet<String>>,
-    /// Like `needs`, for the hosts in an env file that several services read. They count only for the order.
+    /// Like `needs`, for guesses, such as the hosts in an env file that several services read. They count only for the order.
     may_need: BTreeMap<String, BTreeSet<String>>,
     migrations: BTreeSet<String>,
     /// For each member of a cluster, the first member, which stands for all.
@@ -35,16 +36,13 @@ impl Dependencies {
     /// Takes them from the calls of a stack, from `depends_on`, and from its migrations.
     pub(crate) fn of(stack: &Stack, calls: &[ServiceCall]) -> Self {
         let mut found = Self::default();
-        for call in calls.iter().filter(|it| it.is_connection()) {
-            for callee in callees(call) {
-                found.add(call.caller.full_name(), callee.full_name());
-            }
-        }
         for service in &stack.services {
             for needed in &service.depends_on {
                 found.add(full_name(&service.name, stack), full_name(needed, stack));
             }
         }
+
+        found.add_connections(calls);
 
         // The members of a cluster are ordered as one unit, under the name of the first.
         for members in clusters(stack) {
@@ -57,9 +55,40 @@ impl Dependencies {
         // A migration needs its database, but hardly the application whose address is in the same file.
         let (likely, others) = guesses(stack, calls).into_iter().partition(|it| it.is_likely);
         found.add_unless_circle(likely);
+        found.add_unless_circle(unnamed_needs(stack));
         found.add_migrations(stack);
         found.add_unless_circle(others);
         found
+    }
+
+    /// Adds the connections between services to what `depends_on` has declared, unless they contradict it.
+    ///
+    /// If `web` depends on `api`, and `api` has `CORS_ORIGIN=http://web`, the two would form a circle and share a step.
+    fn add_connections(&mut self, calls: &[ServiceCall]) {
+        let connections = calls.iter().filter(|it| it.is_connection());
+        let edges: Vec<_> = connections
+            .flat_map(|call| {
+                callees(call).map(|callee| (call.caller.full_name(), callee.full_name()))
+            })
+            .collect();
+
+        let mut graph = Graph::default();
+        let declared =
+            self.needs.iter().flat_map(|(user, needed)| needed.iter().map(move |it| (user, it)));
+        let declared: Vec<_> = declared.map(|(user, needed)| graph.connect(user, needed)).collect();
+        let guessed: Vec<_> =
+            edges.iter().map(|(caller, callee)| graph.connect(caller, callee)).collect();
+        let circle_of = graph.circle_numbers();
+        let circle_of_edge =
+            |[from, to]: [usize; 2]| (circle_of[from] == circle_of[to]).then_some(circle_of[from]);
+        let disputed: BTreeSet<usize> = declared.into_iter().filter_map(circle_of_edge).collect();
+
+        for ((caller, callee), edge) in edges.into_iter().zip(guessed) {
+            let is_disputed = circle_of_edge(edge).is_some_and(|it| disputed.contains(&it));
+            if !is_disputed || !self.all_before(vec![&callee]).contains(caller.as_str()) {
+                self.add(caller, callee);
+            }
+        }
     }
 
     /// Puts each migration before the other users of its database, and before the program that it belongs to.
@@ -95,13 +124,7 @@ impl Dependencies {
             .map(|it| graph.connect(self.unit(&it.caller), self.unit(&it.callee)))
             .collect();
 
-        let mut circle_of = vec![0; graph.needs.len()];
-        for (number, circle) in graph.circles().into_iter().enumerate() {
-            for node in circle {
-                circle_of[node] = number;
-            }
-        }
-
+        let circle_of = graph.circle_numbers();
         for (guess, [from, to]) in guesses.into_iter().zip(edges) {
             if circle_of[from] != circle_of[to] {
                 self.may_need.entry(guess.caller).or_default().insert(guess.callee);
@@ -276,6 +299,17 @@ fn guesses(stack: &Stack, calls: &[ServiceCall]) -> Vec<Guess> {
     guesses
 }
 
+/// Returns the needs for which the stack has no address: those of a data store's probable users, and of its replicas.
+fn unnamed_needs(stack: &Stack) -> Vec<Guess> {
+    let pairs = probable_users(stack).into_iter().chain(replicas_with_primaries(stack));
+    let guesses = pairs.map(|(user, store)| Guess {
+        caller: full_name(user, stack),
+        callee: full_name(store, stack),
+        is_likely: true,
+    });
+    guesses.collect()
+}
+
 /// Services and clusters as numbered nodes.
 #[derive(Default)]
 struct Graph<'a> {
@@ -298,6 +332,17 @@ impl<'a> Graph<'a> {
         let to = self.node(needed);
         self.needs[from].push(to);
         [from, to]
+    }
+
+    /// Returns the number of each node's component among the [`Self::circles`].
+    fn circle_numbers(&self) -> Vec<usize> {
+        let mut numbers = vec![0; self.needs.len()];
+        for (number, circle) in self.circles().into_iter().enumerate() {
+            for node in circle {
+                numbers[node] = number;
+            }
+        }
+        numbers
     }
 
     /// Returns the strongly connected components, each after those that it needs (Kosaraju's algorithm).

@@ -69,6 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     can_be_info: true,
     needs_registry: true,
     is_of_restart: true,
+    in_table: Some("a restart empties its volume"),
     ..Rule::DEFAULT
 };
 

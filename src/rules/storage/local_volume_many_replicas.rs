@@ -70,6 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     covered_by: &[super::single_writer_many_replicas::RULE.id],
     can_be_info: true,
+    in_table: Some("each node has different data"),
     ..Rule::DEFAULT
 };
 

@@ -67,6 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     has_one_remedy: true,
     can_be_info: true,
+    in_table: Some("can move away from its data"),
     ..Rule::DEFAULT
 };
 

@@ -68,6 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
+    in_table: Some("several copies share its data"),
     ..Rule::DEFAULT
 };
 

@@ -67,6 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
     can_be_info: true,
+    in_table: Some("its shared volume is local"),
     ..Rule::DEFAULT
 };
 

@@ -80,6 +80,25 @@ impl ServiceUnknowns {
         (known, names)
     }
 
+    /// Returns the placement constraints that have an unknown value, as they are written.
+    pub fn constraints(&self) -> impl Iterator<Item = &str> {
+        self.parts.iter().filter(|it| it.pointer == CONSTRAINTS).filter_map(|it| it.value.as_str())
+    }
+
+    /// Whether a constraint allows only one node whatever its value is, as `node.hostname == ${DB_NODE}` does.
+    pub fn names_one_node(&self) -> bool {
+        self.required_keys().any(|it| matches!(it, "node.hostname" | "node.id"))
+    }
+
+    /// Whether a constraint is like `node.labels.tier == ${TIER}`.
+    pub(crate) fn requires_label(&self) -> bool {
+        self.required_keys().any(|it| it.contains(".labels."))
+    }
+
+    fn required_keys(&self) -> impl Iterator<Item = &str> {
+        self.constraints().filter_map(|it| it.split_once("==")).map(|(key, _)| key.trim())
+    }
+
     /// Returns the names that decide how many tasks there are, or on which nodes they can run.
     pub fn names_of_placement(&self) -> Vec<String> {
         let starts = [MODE, "/TaskTemplate/Placement", "/TaskTemplate/Resources/Reservations"];

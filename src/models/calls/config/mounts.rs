@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+pub(crate) use swarm_plan_core::plan::holds;
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{self, FileReference, is_true, text};
@@ -104,10 +105,4 @@ fn target(reference: &FileReference) -> &str {
         "" => text(reference.source.as_ref()),
         it => it,
     }
-}
-
-/// Returns whether the path `inner` is `outer` or is under it.
-pub(crate) fn holds(outer: &str, inner: &str) -> bool {
-    let outer = outer.trim_end_matches('/');
-    inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
 }

@@ -1,15 +1,15 @@
 //! What a deploy does to one object. Each row has one such effect, and the verdict counts them.
 
 use swarm_plan_core::amount::time;
-use swarm_plan_core::plan::Service;
 use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark, ServiceNote};
+use swarm_plan_core::plan::{OneShot, Service};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::RequestPath;
 use crate::output::changes::restart::{RestartImpact, parallelism};
 use crate::output::changes::{ReviewedComparison, words};
-use crate::output::downtime::Downtime;
+use crate::output::forecast::{Downtime, UpdateEffect};
 use crate::output::status_symbols::Sign;
 use crate::output::text::either;
 use crate::rules::framework::rule::Stops;
@@ -74,6 +74,10 @@ impl EffectKind {
             Self::Created | Self::New => Sign::Create,
             Self::Noted => Sign::Risk,
         }
+    }
+
+    pub(super) fn is_failure(self) -> bool {
+        matches!(self, Self::Fails | Self::Stalls)
     }
 
     /// Whether the clients of a service notice it.
@@ -167,7 +171,13 @@ impl ReviewedComparison<'_> {
 
     /// Returns the effect of new tasks for the service with this key, without a forecast of its downtime.
     pub(super) fn plain_restart(&self, key: &str) -> Effect {
-        if self.diff.specs.services.get(key).is_some_and(|it| it.mode.is_job()) {
+        if self
+            .diff
+            .specs
+            .services
+            .get(key)
+            .is_some_and(|it| OneShot::of(it, self.diff.specs.services.values()).is_some())
+        {
             Effect::new(EffectKind::RunsAgain, "{will} run again")
         } else {
             Effect::new(EffectKind::Restarts, "{will} restart")
@@ -219,14 +229,12 @@ impl ReviewedComparison<'_> {
                 "{will} run again, because each deploy repeats a job",
             );
         }
-        if change.service_notes.contains(&ServiceNote::RemovedFirst) {
-            let text = "{will} restart with downtime, because the deploy removes the stack first";
-            return Effect::new(EffectKind::Downtime, text);
-        }
 
         let impact = self.restart(change);
-        if !matches!(impact, RestartImpact::Fails | RestartImpact::Stuck)
-            && let Some(effect) = self.doubtful_update(change)
+        if !matches!(
+            impact,
+            RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::RemovedFirst
+        ) && let Some(effect) = self.doubtful_update(change)
         {
             return effect;
         }
@@ -235,11 +243,20 @@ impl ReviewedComparison<'_> {
                 return Effect::new(EffectKind::Fails, "{will} restart and fail");
             }
             RestartImpact::Stuck => return stalled_update(true),
-            RestartImpact::Loses(downtime) => self.lost_requests(spec, downtime),
+            RestartImpact::RemovedFirst => {
+                let text =
+                    "{will} restart with downtime, because the deploy removes the stack first";
+                return Effect::new(EffectKind::Downtime, text);
+            }
             RestartImpact::AlreadyDown => restarts(", and {is} not running now"),
-            RestartImpact::Seamless => restarts(" without downtime"),
-            RestartImpact::Rolling if spec.starts_first() => restarts(self.readiness(spec)),
-            RestartImpact::Rolling | RestartImpact::Unknown => restarts(&pace(spec, change)),
+            RestartImpact::Unknown => restarts(&pace(spec, change)),
+            RestartImpact::Proceeds(forecast) => match &forecast.effect {
+                UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
+                UpdateEffect::Loses(downtime) => lost_requests(downtime),
+                UpdateEffect::Seamless => restarts(" without downtime"),
+                UpdateEffect::Rolling if forecast.starts_first => restarts(self.readiness(spec)),
+                UpdateEffect::Rolling => restarts(&pace(spec, change)),
+            },
         };
         self.with_failure(change, effect)
     }
@@ -258,36 +275,6 @@ impl ReviewedComparison<'_> {
         self.plan.is_none().then(|| stalled_update(finding.breaks))
     }
 
-    fn lost_requests(&self, spec: &ServiceSpec, downtime: Downtime) -> Effect {
-        let down =
-            |text: &str| Effect::new(EffectKind::Downtime, format!("{{will}} restart{text}"));
-        let failing = |cause: &str| {
-            let text = format!("{{will}} restart, and some requests {{will}} fail {cause}");
-            Effect::new(EffectKind::FailedRequests, text)
-        };
-
-        let entrance = self.review.connections.entrances.of(spec);
-        match (downtime, &entrance.way) {
-            (Downtime::Untimed, _) => down(" with downtime"),
-            (Downtime::Whole(length), _) => down(&format!(" and be down {length}")),
-            (Downtime::OnEachNode(length), _) => {
-                failing(&format!("because a port in host mode closes {length} on each node"))
-            }
-            (Downtime::PortMoves, _) => {
-                failing("because a port in host mode moves to another node")
-            }
-            (Downtime::Partial(_), RequestPath::Traefik { refresh, .. })
-                if entrance.lag().is_some() =>
-            {
-                failing(&format!("because Traefik refreshes only every {}", time(*refresh)))
-            }
-            (Downtime::Partial(_), _) if entrance.has_health_check == Some(false) => {
-                failing("because {it} {has} no health check")
-            }
-            (Downtime::Partial(length), _) => failing(&length),
-        }
-    }
-
     /// Returns the words for an update that starts each new task before it stops the old one.
     fn readiness(&self, spec: &ServiceSpec) -> &'static str {
         let entrance = self.review.connections.entrances.of(spec);
@@ -297,6 +284,34 @@ impl ReviewedComparison<'_> {
             _ => " without downtime if the image has a health check",
         }
     }
+}
+
+fn lost_requests(downtime: &Downtime) -> Effect {
+    let cause = match *downtime {
+        Downtime::Whole(None) => {
+            return Effect::new(EffectKind::Downtime, "{will} restart with downtime");
+        }
+        Downtime::Whole(_) | Downtime::UntilRefresh(_) | Downtime::UntilRestartOf(_) => {
+            return Effect::new(
+                EffectKind::Downtime,
+                format!("{{will}} restart and be {downtime}"),
+            );
+        }
+        Downtime::OnEachNode(length) => format!(
+            "because a port in host mode closes for {} on each node",
+            length.map_or("a while".to_owned(), time)
+        ),
+        Downtime::PortMoves => "because a port in host mode moves to another node".to_owned(),
+        Downtime::StaleRoutes { refresh, .. } => {
+            format!("because Traefik refreshes only every {}", time(refresh))
+        }
+        Downtime::Unready => "because {it} {has} no health check".to_owned(),
+        Downtime::Partial(length) => format!("for {}", time(length)),
+    };
+    Effect::new(
+        EffectKind::FailedRequests,
+        format!("{{will}} restart, and some requests {{will}} fail {cause}"),
+    )
 }
 
 fn scaling(change: &Change) -> Option<Effect> {

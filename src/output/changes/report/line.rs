@@ -40,8 +40,8 @@ pub(crate) struct EditLine {
     pub value: Option<String>,
     /// The value with the parts that stay the same, if `value` leaves some out.
     whole_value: Option<String>,
-    /// The old and the new side, if `value` shows both.
-    pub sides: Option<[String; 2]>,
+    /// The part that stays, such as `postgres:`, then the old and the new side, if `value` shows both.
+    sides: Option<[String; 3]>,
     /// Follows in parentheses, such as `from shop.env`.
     pub remarks: Vec<String>,
 }
@@ -70,12 +70,23 @@ impl EditLine {
         Self { value: Some(on_one_line(value)), ..Self::without_value(mark, key) }
     }
 
-    /// Creates a line that shows an `old` value and its replacement.
-    pub(super) fn replacement(key: &str, old: &str, new: &str) -> Self {
+    /// Creates a line that shows an `old` value and its replacement, after the part that is the `same` in both.
+    pub(super) fn replacement(key: &str, same: &str, old: &str, new: &str) -> Self {
         Self {
-            sides: Some([old, new].map(on_one_line)),
-            ..Self::new(Mark::Changed, key, &format!("{old} → {new}"))
+            sides: Some([with_short_masks(same), on_one_line(old), on_one_line(new)]),
+            ..Self::new(Mark::Changed, key, &format!("{same}{old} → {new}"))
         }
+    }
+
+    /// Returns the [`Self::text`] in pieces, each with whether it is added or removed. `Changed` marks the rest.
+    pub(crate) fn pieces(&self) -> Vec<(Mark, String)> {
+        let Some([same, old, new]) = &self.sides else { return vec![(self.mark, self.text())] };
+        vec![
+            (Mark::Changed, format!("{}: {same}", self.key)),
+            (Mark::Removed, old.clone()),
+            (Mark::Changed, " → ".to_owned()),
+            (Mark::Added, new.clone()),
+        ]
     }
 
     pub(super) fn without_value(mark: Mark, key: &str) -> Self {
@@ -147,16 +158,16 @@ impl Slot<'_> {
 
         let [old_lines, new_lines] = [&old, &new]
             .map(|it| it.lines().map(str::trim).filter(|it| !it.is_empty()).collect::<Vec<_>>());
-        let replaced_by =
-            |new| EditLine::replacement(self.key, &format!("{}{old}", self.prefix), new);
         if old.split_whitespace().eq(new.split_whitespace()) {
             vec![self.line(Mark::Changed, "only whitespace has changed")]
         } else if old_lines.len().max(new_lines.len()) > 1 && !is_short(&old, &new) {
             self.items(&old_lines, &new_lines)
-        } else if let Some(tag) = new_tag(&old, &new).filter(|_| self.key == "image") {
-            vec![replaced_by(tag)]
+        } else if let Some([name, old_tag, new_tag]) =
+            changed_tag(&old, &new).filter(|_| self.key == "image")
+        {
+            vec![EditLine::replacement(self.key, &format!("{name}:"), old_tag, new_tag)]
         } else if is_short(&old, &new) {
-            vec![replaced_by(&new)]
+            vec![EditLine::replacement(self.key, self.prefix, &old, &new)]
         } else if old.chars().count().max(new.chars().count()) <= WHOLE {
             vec![self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
         } else {
@@ -251,10 +262,11 @@ fn is_short(old: &str, new: &str) -> bool {
     old.chars().count() + new.chars().count() <= SHORT
 }
 
-/// Returns the tag or digest of the `new` image, if it has the same name as the `old` one.
-fn new_tag<'a>(old: &str, new: &'a str) -> Option<&'a str> {
-    let (name, tag) = split_image(new)?;
-    (split_image(old)?.0 == name).then_some(tag)
+/// Returns the name, the old tag and the new tag, if both images have the same name.
+fn changed_tag<'a>(old: &'a str, new: &'a str) -> Option<[&'a str; 3]> {
+    let (old_name, old_tag) = split_image(old)?;
+    let (name, new_tag) = split_image(new)?;
+    (old_name == name).then_some([name, old_tag, new_tag])
 }
 
 /// Splits an image at the colon before its tag. A registry's port, a digest and `${TAG:-1}` have colons too.

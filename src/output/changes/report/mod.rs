@@ -14,7 +14,6 @@ mod verdict;
 mod written;
 
 pub(crate) use edits::WrittenVersions;
-pub(super) use effect::EffectKind;
 pub(super) use line::{EditLine, Mark};
 pub(crate) use problems::Problem;
 pub(super) use sections::{Section, ShownRow};
@@ -87,6 +86,8 @@ pub(crate) struct DiffReport<'a> {
     pub(super) all_gaps: NotChecked,
     pub(super) verdict: &'a Verdict,
     pub(super) verdict_text: String,
+    /// The services by their effect, if the verdict has no room for them.
+    pub(super) counts: Option<String>,
 }
 
 impl ReportOptions {
@@ -161,6 +162,13 @@ impl<'a> DiffReport<'a> {
 
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
         let mut closing: IndexSet<_> = notes.collect();
+        // Only rules make findings. If the rule is turned off, a sentence says what the simulation shows.
+        let (simulated, shown): (Vec<_>, Vec<_>) = shown
+            .into_iter()
+            .partition(|(_, it)| it.finding.is_none() && it.weight.effect() == Effect::Breaks);
+        closing.extend(simulated.iter().map(|(stack, it)| {
+            format!("In {stack}, {}. Run `swarm-plan plan` for details.", it.block.message)
+        }));
         closing.extend(closing::needs(stacks));
         closing.extend(doubts.sentences(view.shows_all()));
         if !view.shows_all() {
@@ -168,6 +176,7 @@ impl<'a> DiffReport<'a> {
                 .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
         }
 
+        let (verdict_text, counts) = verdict::text(verdict, &counts);
         let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
         Self {
             old_side: &change.old_side,
@@ -179,7 +188,8 @@ impl<'a> DiffReport<'a> {
             closing: Vec::from_iter(closing),
             all_gaps: if shows_gaps { change.all_gaps() } else { NotChecked::default() },
             verdict,
-            verdict_text: verdict::text(verdict, &counts),
+            verdict_text,
+            counts,
         }
     }
 
@@ -187,15 +197,6 @@ impl<'a> DiffReport<'a> {
     pub(crate) fn gist(&self) -> String {
         let worst = self.findings.first().filter(|it| !it.is_existing);
         sentence(worst.map_or(&self.verdict_text, |it| &it.message))
-    }
-
-    /// Returns the number of services with one of these effects.
-    pub(super) fn count_services(&self, kinds: &[EffectKind]) -> usize {
-        self.stacks
-            .iter()
-            .flat_map(ComparedStack::service_effects)
-            .filter(|it| kinds.contains(it))
-            .count()
     }
 }
 

@@ -8,7 +8,7 @@ use crate::output::changes::document::{DiffJson, JsonChange};
 use crate::output::changes::{ReviewedComparison, words};
 use crate::output::few;
 use crate::output::finding::{FindingBlock, HelpLine};
-use crate::output::plan::{SwarmPlan, add_simulation, causes, simulated_problems};
+use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
 use crate::rules::SEE_STEPS;
 use crate::rules::framework::diagnostic::docker_note;
@@ -52,7 +52,7 @@ impl Problem {
 /// The help for a failure that no finding explains.
 pub(super) const SEE_CHECK: &str = "run `swarm-plan check` to find the line";
 
-/// Returns the problems of a deploy. The comparison and the plan add what they know to the findings.
+/// Returns the problems of a deploy. The comparison adds what it knows to the findings.
 pub(super) fn of_comparison(
     reviewed: &ReviewedComparison,
     document: &DiffJson,
@@ -60,7 +60,6 @@ pub(super) fn of_comparison(
 ) -> Vec<Problem> {
     let findings = reviewed.review.status_findings.iter();
     let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.reported(it))).collect();
-    let simulated = add_plan(&mut problems, reviewed);
     if reviewed.review.order.shows_steps {
         for problem in &mut problems {
             problem.block.help.retain(|it| it.text != SEE_STEPS);
@@ -79,7 +78,7 @@ pub(super) fn of_comparison(
 
     if let Some(weight) = reviewed.review.unexplained {
         let blocks = if weight.effect() == Effect::Breaks {
-            failures_of_plan(reviewed, simulated, weight, mask)
+            Vec::from_iter(failure_of_plan(reviewed, weight, mask))
         } else {
             unexplained
                 .into_iter()
@@ -98,29 +97,14 @@ pub(super) fn of_comparison(
     problems
 }
 
-/// Gives the findings about placement the reasons and fixes of the plan. Returns the plan's other problems.
-fn add_plan(problems: &mut [Problem], reviewed: &ReviewedComparison) -> Vec<FindingBlock> {
-    let Some(plan) = reviewed.plan else { return Vec::new() };
-    let findings = problems.iter_mut().filter_map(|it| Some((it.finding.as_ref()?, &mut it.block)));
-    let simulation = SwarmPlan::of_simulation(plan, &reviewed.review.swarm);
-    add_simulation(findings.collect(), simulated_problems(&simulation))
-}
-
-fn failures_of_plan(
+/// Says why tasks will not run, if a comment or a setting hides the finding about that.
+fn failure_of_plan(
     reviewed: &ReviewedComparison,
-    mut simulated: Vec<FindingBlock>,
     weight: Weight,
     mask: &Mask,
-) -> Vec<FindingBlock> {
-    simulated.retain(|it| it.severity == weight.severity());
-    if simulated.is_empty() {
-        let cause = reviewed.plan.and_then(|it| causes(it).into_iter().next());
-        let problem = cause.map(|it| {
-            Problem::without_finding(weight, mask.text(&it), "run `swarm-plan plan` for details")
-        });
-        simulated.extend(problem.map(|it| it.block));
-    }
-    simulated
+) -> Option<FindingBlock> {
+    let cause = causes(reviewed.plan?).into_iter().next()?;
+    Some(FindingBlock::new(weight.severity(), mask.text(&cause)))
 }
 
 /// Describes a change that Docker rejects, or might reject, although no finding says so.

@@ -110,7 +110,7 @@ fn content(field: &FieldChangeJson) -> EditLine {
     let bytes = |it: &Option<Value>| it.as_ref().and_then(|it| it.get("bytes")?.as_u64());
     match (bytes(&field.old), bytes(&field.new)) {
         (Some(old), Some(new)) if old != new => {
-            EditLine::replacement("content", &old.to_string(), &format!("{new} bytes"))
+            EditLine::replacement("content", "", &old.to_string(), &format!("{new} bytes"))
         }
         _ => EditLine::without_value(Mark::Changed, "content"),
     }

@@ -248,7 +248,8 @@ impl RowBuilder<'_> {
             if row.effect.kind.is_noticed() {
                 row.affected = self.affected_by(change, image);
             }
-            if self.options.shows_pace() && change.outcome == Outcome::Restart {
+            let is_slow = || self.reviewed.forecast(change).is_some_and(|it| it.is_slow());
+            if change.outcome == Outcome::Restart && (self.options.shows_pace() || is_slow()) {
                 row.notes.push(self.reviewed.pace(change));
             }
         }

@@ -42,6 +42,8 @@ pub(crate) struct Section {
 /// A row, ready to be printed.
 pub(crate) struct ShownRow {
     pub symbol: Sign,
+    /// Whether the service will not work, or will not finish updating.
+    pub fails: bool,
     /// The objects, such as `api and worker`.
     pub subject: String,
     /// What happens to them.
@@ -203,6 +205,7 @@ impl<'a> RowFolder<'a> {
         let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
         ShownRow {
             symbol: row.effect.kind.symbol(),
+            fails: row.effect.kind.is_failure(),
             subject: self.subject(row),
             predicate,
             edits,

@@ -22,14 +22,16 @@ use crate::output::changes::{
     RejectedComparison, ReviewedComparison, View, leftover_objects, words,
 };
 use crate::output::needs;
-use crate::output::plan::{ColumnTable, UpdateChart, left_out, lost_managers, placement_table};
+use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
+use crate::output::table::ColumnTable;
 use crate::output::views::order::CaptionedLines;
 use crate::output::{About, PlanFormat, few};
 use crate::repository::discovery::Qualifier;
 use crate::rules::framework::change::ChangeDoubt;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
-const HIDING: [GapKind; 5] = [
+const HIDING: [GapKind; 6] = [
+    GapKind::NodeSizes,
     GapKind::ImageLookups,
     GapKind::HiddenObjects,
     GapKind::PruneSwitch,

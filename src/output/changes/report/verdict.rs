@@ -6,6 +6,7 @@ use swarm_plan_core::plural::count;
 use crate::analysis::verdict::{Blame, DeployFailure, Effect, Objection, Reason, Verdict, Weight};
 use crate::output::changes::report::effect::EffectKind;
 use crate::output::changes::report::stack::{ComparedStack, StackState};
+use crate::output::doubts::sentence;
 use crate::output::summary::finding_counts;
 use crate::output::text::{either, few, shortened};
 use crate::rules::framework::diagnostic::Severity;
@@ -15,6 +16,9 @@ const MAX_STACKS: usize = 2;
 
 /// The most variables that "no changes" names.
 const MAX_VARIABLES: usize = 3;
+
+/// The most characters of a verdict, which then fits in two lines of 80 columns.
+const MAX_LENGTH: usize = 145;
 
 /// The facts that the verdict counts.
 pub(super) struct Counts<'a> {
@@ -30,7 +34,9 @@ pub(super) struct Counts<'a> {
 }
 
 /// Returns the text after the symbol. If the command fails, it starts with the reason.
-pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
+///
+/// If the text would take more than two lines, it keeps the worst outcome, and the second value has the counts.
+pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String>) {
     let mut parts = problems(verdict, counts);
 
     // A repair is no news if the same stack fails for another reason.
@@ -52,6 +58,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
             || is_deployed && has_rows
             || it.state == StackState::Gone
     });
+    let effects_at = parts.len();
     if has_effects || parts.is_empty() && counts.doubts.is_none() {
         parts.push(effects(&stacks));
     }
@@ -66,7 +73,20 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> String {
         }
         _ => {}
     }
-    parts.join("; ")
+
+    let whole = parts.join("; ");
+    if !has_effects || whole.chars().count() <= MAX_LENGTH {
+        return (whole, None);
+    }
+    let all_effects = parts.remove(effects_at);
+    if effects_at == 0 {
+        let deployed: Vec<_> = stacks.into_iter().filter(|it| !it.is_hypothetical).collect();
+        let Some(worst) = effect_clauses(&deployed, "will").into_iter().next() else {
+            return (whole, None);
+        };
+        parts.insert(0, worst);
+    }
+    (parts.join("; "), Some(sentence(&all_effects)))
 }
 
 /// Returns the parts about the reason to fail and the findings.
@@ -231,6 +251,11 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
 
 /// Returns a list such as `3 services will restart (1 with downtime), 1 will be created`.
 fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
+    effect_clauses(stacks, will).into_iter().reduce(|all, it| format!("{all}, {it}"))
+}
+
+/// Returns a clause for each effect that some services have, the worst first.
+fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     use EffectKind as Kind;
     let effects: Vec<_> = stacks.iter().flat_map(|it| it.service_effects()).collect();
     let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
@@ -283,5 +308,5 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
             format!("{number} {text}")
         }
     });
-    clauses.reduce(|all, it| format!("{all}, {it}"))
+    clauses.collect()
 }

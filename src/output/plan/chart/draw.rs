@@ -8,10 +8,9 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::output::WIDTH;
 use crate::output::markdown::block;
-use crate::output::plan::chart::UpdateChart;
 use crate::output::plan::chart::bar::{SlotState, time_axis};
+use crate::output::plan::chart::{UpdateChart, ordinal};
 use crate::output::plan::page::TerminalPage;
-use crate::output::text::padded;
 
 const MIN_BAR_WIDTH: usize = 10;
 const MAX_BAR_WIDTH: usize = 52;
@@ -36,10 +35,17 @@ impl UpdateChart {
         page.blank()?;
         write_legend(&states, page)?;
 
-        if !self.crashes.is_empty() {
+        let failures = [
+            ("If the new version never becomes healthy:", &self.unhealthy),
+            (
+                "If the new version crashes just after it starts, or after it becomes healthy:",
+                &self.crashes,
+            ),
+        ];
+        for (heading, results) in failures.into_iter().filter(|(_, results)| !results.is_empty()) {
             page.blank()?;
-            page.line(0, "If the new version crashes:")?;
-            page.items(2, &self.crashes, MAX_NAMES_WIDTH)?;
+            page.line(0, heading)?;
+            page.items(2, results, MAX_NAMES_WIDTH)?;
         }
 
         page.blank()?;
@@ -56,22 +62,16 @@ impl UpdateChart {
 
     /// Writes the services and the time axis. Returns the states that appear in the bars.
     fn write_bars(&self, page: &mut TerminalPage) -> io::Result<BTreeSet<SlotState>> {
-        let tasks = || self.services.iter().flat_map(|it| &it.tasks);
-        let name_width = tasks().map(|it| it.name.chars().count()).max().unwrap_or(0);
-        let label = |name: &str, node: &str| {
-            format!("  {}  {node}", padded(name, name_width)).trim_end().to_owned()
-        };
-        let label_widths = tasks().map(|it| label(&it.name, &it.node).chars().count());
-        let indent = label_widths.max().unwrap_or(0) + 2;
+        let indent = "  1st  ".len();
         let columns =
             page.width.min(WIDTH).saturating_sub(indent).clamp(MIN_BAR_WIDTH, MAX_BAR_WIDTH);
 
         let mut states = BTreeSet::new();
         for (index, service) in self.services.iter().enumerate() {
             page.title(&service.title)?;
-            for task in &service.tasks {
-                let bar = task.handover.bar(self.end, columns);
-                write!(page.out, "{}", padded(&label(&task.name, &task.node), indent))?;
+            for (position, task) in service.tasks.iter().enumerate() {
+                let bar = task.bar(self.end, columns);
+                write!(page.out, "  {}  ", ordinal(position))?;
                 write_bar(&bar, page.out)?;
                 states.extend(bar);
             }

@@ -7,10 +7,10 @@ use indexmap::IndexMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Plan, Track, Update};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::rollout::Place;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::Entrances;
-use crate::output::escaped;
+use crate::output::forecast::Downtime;
 use crate::output::plan::chart::bar::Handover;
 use crate::output::plan::words;
 use crate::output::text::column;
@@ -33,6 +33,8 @@ pub(crate) struct UpdateChart {
     end: u64,
     /// Lists of services, each with what will happen if their new version crashes.
     crashes: Vec<(String, String)>,
+    /// Likewise, for a new version that never passes its health check.
+    unhealthy: Vec<(String, String)>,
     /// The sentences that end the chart.
     pub(in crate::output) assumptions: Vec<String>,
 }
@@ -40,17 +42,8 @@ pub(crate) struct UpdateChart {
 #[derive(Clone, Debug)]
 struct ChartService {
     title: String,
-    tasks: Vec<ChartTask>,
+    tasks: Vec<Handover>,
     notes: Vec<String>,
-}
-
-/// One bar of the chart. Its labels are escaped.
-#[derive(Clone, Debug)]
-struct ChartTask {
-    name: String,
-    /// Empty if the swarm has only one node.
-    node: String,
-    handover: Handover,
 }
 
 impl UpdateChart {
@@ -65,27 +58,23 @@ impl UpdateChart {
             end: shown.iter().map(|it| end_of(it)).max()?,
             services: shown.iter().map(|it| ChartService::new(plan, entrances, it)).collect(),
             omitted_services: updates.len() - shown.len(),
-            crashes: crash_results(plan, shown),
+            crashes: by_result(plan, shown, words::crash_result),
+            unhealthy: by_result(plan, shown, |spec, update| {
+                words::unhealthy_result(spec, update, entrances)
+            }),
             assumptions: vec![
+                "Swarm replaces the tasks of a service in a random order.".to_owned(),
                 words::assumed(plan.assumptions),
                 "Use --assume to adjust them.".to_owned(),
             ],
         })
-    }
-
-    /// Removes the names of the nodes from the bars.
-    pub(super) fn hide_nodes(&mut self) {
-        for task in self.services.iter_mut().flat_map(|it| &mut it.tasks) {
-            task.node.clear();
-        }
     }
 }
 
 impl ChartService {
     fn new(plan: &Plan, entrances: &Entrances, update: &Update) -> Self {
         let spec = plan.services[update.service].spec;
-        let tracks: Vec<&Track> =
-            update.tracks.iter().filter(|it| !is_scaled_away(update, it)).collect();
+        let tracks = in_order_of_update(update);
 
         // A line that counts one task could just as well show it.
         let shown = if tracks.len() > MAX_TASKS + 1 { MAX_TASKS } else { tracks.len() };
@@ -94,36 +83,47 @@ impl ChartService {
         let notes = [
             (omitted > 0).then(|| format!("and {}", count(omitted, "more task"))),
             // The bars cannot show this, because requests can fail while tasks are running.
-            entrances.lost_requests(plan, update).map(|it| format!("Effect on clients: {it}.")),
+            entrances
+                .downtime(plan, update)
+                .filter(|it| matches!(it, Downtime::StaleRoutes { .. }))
+                .map(|it| format!("Effect on clients: {it}.")),
             words::delay(spec),
             words::health(spec, update, plan.assumptions),
         ];
         Self {
-            title: update_title(plan, update),
-            tasks: tracks[..shown].iter().map(|it| ChartTask::new(plan, update, it)).collect(),
+            title: plan.services[update.service].name.to_owned(),
+            tasks: tracks[..shown].iter().map(|it| Handover::of(update, it)).collect(),
             notes: notes.into_iter().flatten().collect(),
         }
     }
 }
 
-impl ChartTask {
-    fn new(plan: &Plan, update: &Update, track: &Track) -> Self {
-        let service = &plan.services[update.service];
-        let (name, node) = match track.place {
-            Place::Node(node) => (service.name.to_owned(), Some(node)),
-            Place::Slot(slot) => {
-                let task = service.tasks.iter().find(|it| it.slot == Some(slot));
-                (format!("{}.{slot}", service.name), task.and_then(|it| it.node))
-            }
-        };
-        let node = node.filter(|_| plan.cluster.nodes.len() > 1).map_or("", |it| plan.node(it));
+/// Returns the slots of an update in the order in which their tasks are replaced, without those that it only removes.
+pub(super) fn in_order_of_update(update: &Update) -> Vec<&Track> {
+    let mut tracks: Vec<_> =
+        update.tracks.iter().filter(|it| !is_scaled_away(update, it)).collect();
+    tracks.sort_by_key(|track| {
+        track
+            .runs
+            .iter()
+            .find_map(|&(start, _, is_new)| is_new.then_some(start))
+            .unwrap_or(u64::MAX)
+    });
+    tracks
+}
 
-        Self {
-            name: escaped(&name).into_owned(),
-            node: escaped(node).into_owned(),
-            handover: Handover::of(update, track),
-        }
-    }
+/// Returns `1st` for the index 0, and so on. A chart labels its bars like this, because Swarm takes the slots in a random
+/// order, and the new tasks often get other nodes.
+pub(super) fn ordinal(index: usize) -> String {
+    let number = index + 1;
+    let suffix = match number % 10 {
+        _ if (11..=13).contains(&(number % 100)) => "th",
+        1 => "st",
+        2 => "nd",
+        3 => "rd",
+        _ => "th",
+    };
+    format!("{number}{suffix}")
 }
 
 /// Returns a heading such as `shop_api: stop-first, 1 task at a time, takes about 45s`.
@@ -146,11 +146,18 @@ fn is_scaled_away(update: &Update, track: &Track) -> bool {
     track.runs.iter().all(|&(_, stop, is_new)| !is_new && stop < done)
 }
 
-/// Groups the services by what will happen if their new version crashes.
-fn crash_results(plan: &Plan, updates: &[&Update]) -> Vec<(String, String)> {
+/// Groups the services by the `result` of a release that does not work. A one-shot has no outage to forecast.
+fn by_result(
+    plan: &Plan,
+    updates: &[&Update],
+    result: impl Fn(&ServiceSpec, &Update) -> Option<String>,
+) -> Vec<(String, String)> {
     let mut groups: IndexMap<String, Vec<&str>> = IndexMap::new();
     for update in updates {
-        if let Some(result) = words::crash_result(update) {
+        let service = &plan.services[update.service];
+        if service.one_shot(&plan.services).is_none()
+            && let Some(result) = result(service.spec, update)
+        {
             groups.entry(result).or_default().push(plan.services[update.service].name);
         }
     }

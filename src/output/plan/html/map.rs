@@ -7,7 +7,9 @@ use serde::Serialize;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::output::connections::ShownCall;
-use crate::output::plan::{SwarmPlan, words};
+use crate::output::forecast::Downtime;
+use crate::output::plan::SwarmPlan;
+use crate::output::plan::report::{ServiceRow, SwarmSummary};
 
 /// A plan with more services than this has no map.
 const MAX_SERVICES: usize = 1_000;
@@ -80,20 +82,20 @@ enum Link {
 
 impl ServiceMap {
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
-    pub(super) fn of(swarm: &SwarmPlan) -> Option<Self> {
-        let SwarmPlan { plan, connections, .. } = *swarm;
-        let of_stack =
-            plan.services.iter().enumerate().filter(|(_, planned)| planned.key.is_some());
-        if of_stack.clone().count() > MAX_SERVICES {
+    pub(super) fn of(swarm: &SwarmSummary) -> Option<Self> {
+        let connections = swarm.planned.connections;
+        let mut rows: Vec<_> = swarm.services.rows().collect();
+        if rows.len() > MAX_SERVICES {
             return None;
         }
+        rows.sort_by_key(|it| it.index);
 
         let mut builder = Builder::default();
-        for (service_index, planned) in of_stack {
-            let box_index = builder.index(Kind::Service, planned.name);
-            builder.boxes[box_index] = service(swarm, service_index);
-            for port in ports(planned.spec) {
-                builder.entrance(Kind::Port, planned.name, port, None);
+        for row in rows {
+            let box_index = builder.index(Kind::Service, row.service.name);
+            builder.boxes[box_index] = service_box(&swarm.planned, row);
+            for port in ports(row.service.spec) {
+                builder.entrance(Kind::Port, row.service.name, port, None);
             }
         }
         for route in &connections.routes {
@@ -178,30 +180,30 @@ impl<'a> Builder<'a> {
     }
 }
 
-fn service(planned: &SwarmPlan, at: usize) -> Item {
-    let service = &planned.plan.services[at];
+fn service_box(planned: &SwarmPlan, row: &ServiceRow) -> Item {
+    let service = row.service;
     let networks = service.spec.task_template.networks.iter().map(|it| it.target.clone());
     Item {
         kind: Kind::Service,
         name: service.name.to_owned(),
         lines: Vec::new(),
-        tasks: words::task_count(planned, at).text,
+        tasks: row.tasks.text.clone(),
         networks: networks.collect::<BTreeSet<_>>().into_iter().collect(),
-        mark: mark(planned, at),
+        mark: mark(planned, row),
     }
 }
 
-/// Returns the badge of the service with the index `at`: why it fails, or else what the deploy does to it.
-fn mark(planned: &SwarmPlan, at: usize) -> Option<Mark> {
+/// Returns the badge of a service: why it fails, or else what the deploy does to it.
+fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     let plan = planned.plan;
-    let service = &plan.services[at];
+    let service = row.service;
     let mark = |kind, text: &str| Some(Mark { kind, text: text.to_owned() });
     let failed = |kind, text: &str| mark(kind, &format!("{} {text}", planned.fault().sign()));
 
     if service.is_refused() {
         return failed("fails", "rejected");
     }
-    if words::task_count(planned, at).status.is_some() {
+    if row.tasks.status.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
         return if runs {
             failed("fails", "tasks are pending")
@@ -210,15 +212,18 @@ fn mark(planned: &SwarmPlan, at: usize) -> Option<Mark> {
         };
     }
     if planned.broken.contains_key(service.name) {
-        return mark("fails certain", words::SEE_ERROR);
+        let problem = row.update.mark.as_ref().map_or(&row.update.text, |(_, text)| text);
+        return mark("fails certain", problem);
     }
 
-    match (plan.update_of(at).filter(|it| it.is_deploy), &service.change) {
+    match (plan.update_of(row.index).filter(|it| it.is_deploy), &service.change) {
         (Some(update), _) if update.never_ends() => failed("fails", "update cannot finish"),
-        (Some(update), _) => {
-            let kind =
-                if planned.entrances.is_down(plan, update) { "restarts down" } else { "restarts" };
-            mark(kind, &format!("↻ {}", words::availability(planned, update).full.text))
+        (Some(_), _) => {
+            let is_down = row.downtime.as_ref().is_some_and(Downtime::is_whole);
+            mark(
+                if is_down { "restarts down" } else { "restarts" },
+                &format!("↻ {}", row.update.text),
+            )
         }
         (None, Some(_)) if service.spec.mode.is_job() => mark("restarts", "↻ will run again"),
         (None, Some(change)) if change.replaced > 0 => mark("restarts", "↻ will restart"),

@@ -14,10 +14,13 @@ use termcolor::{NoColor, WriteColor};
 use crate::analysis::requests::Entrances;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
+use crate::output::finding::group_by_remedy;
 use crate::output::plan::html::map::ServiceMap;
-use crate::output::plan::{PlanReport, ShownSections, SwarmPlan, TableCell, human, json, words};
-use crate::output::reported_finding::{DisprovedPart, ReportedFinding, verdict_word};
+use crate::output::plan::report::{PlanSummary, SwarmSummary, swarm_result, table_after};
+use crate::output::plan::{ShownSections, SwarmPlan, human, json, words};
+use crate::output::reported_finding::{DisprovedPart, verdict_word};
 use crate::output::status_symbols::Sign;
+use crate::output::table::TableCell;
 use crate::output::{WIDTH, not_checked};
 
 const PAGE: &str = include_str!("page.html");
@@ -51,41 +54,44 @@ impl SwarmPage {
     ) -> io::Result<Value> {
         let planned = SwarmPlan { broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
-        Ok(json!({ "plan": document, "answer": answer(&planned, None) }))
+        Ok(json!({ "plan": document, "answer": answer(&SwarmSummary::new(&planned), None) }))
     }
 }
 
 /// Writes one page for all swarms.
-pub(super) fn write(report: &PlanReport, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    report: &PlanSummary,
+    origin: Option<&str>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let swarms = &report.swarms;
-    let documents = swarms.contents().map(document).collect::<io::Result<Vec<_>>>()?;
+    let documents =
+        swarms.contents().map(|it| document(&it.planned)).collect::<io::Result<Vec<_>>>()?;
     let (title, data) = match &swarms.0[..] {
         [only] => {
-            let title = only.content.as_ref().map_or(only.name.as_str(), |it| it.title());
+            let title = only.content.as_ref().map_or(only.name.as_str(), |it| it.planned.title());
             (title.to_owned(), documents.into_iter().next().unwrap_or_else(|| "[]".to_owned()))
         }
         several => (count(several.len(), "swarm"), format!("[{}]", documents.join(","))),
     };
 
     let mut gaps = String::new();
-    for planned in swarms.contents() {
+    for SwarmSummary { planned, .. } in swarms.contents() {
         let list = planned.not_checked.map(not_checked::html).unwrap_or_default();
         gaps.extend(["<div class=\"gaps\">", &list, "</div>"]);
     }
 
     // A browser without scripts gets the text.
-    let conclusion = report.conclusion();
+    let conclusion = &report.conclusion;
     let mut text = NoColor::new(Vec::new());
-    swarms.write_text(&conclusion, WIDTH, &mut text, |planned, page| {
-        human::write_swarm(&planned.showing_nodes(), ShownSections::ALL, page)
-    })?;
+    human::write(report, ShownSections::ALL, WIDTH, &mut text)?;
 
     let rejections = swarms.rejections().filter_map(|it| it.errors.first());
     let summary = json!({
         "verdict": verdict_word(conclusion.status.into()),
         "text": conclusion.verdict,
         "rejections": rejections.map(finding_json).collect::<Value>(),
-        "origin": report.origin,
+        "origin": origin,
     });
 
     // Escape `<`, so that a name cannot close the enclosing script element.
@@ -126,61 +132,68 @@ fn fill_template(
 }
 
 /// Returns the name, the verdict and the answer of each swarm as a JSON array.
-fn answers_json(report: &PlanReport) -> String {
+fn answers_json(report: &PlanSummary) -> String {
     let answers = report.swarms.0.iter().map(|swarm| {
         let planned = swarm.content.as_ref();
-        let status = planned.map_or(Sign::Fails, |it| it.status_with_rejected().into());
+        let status = planned.map_or(Sign::Fails, |it| it.planned.status_with_rejected().into());
         let answer = planned.map(|it| answer(it, ServiceMap::of(it).as_ref()));
         json!({ "name": swarm.name, "verdict": verdict_word(status), "answer": answer })
     });
     answers.collect::<Value>().to_string()
 }
 
-/// Returns the problems, the service table and the map for the page's script, worded as in the terminal.
-fn answer(planned: &SwarmPlan, map: Option<&ServiceMap>) -> Value {
-    let plan = planned.plan;
-    let findings = planned.other_findings().into_iter().map(|it| finding(it, planned));
-
-    let services = human::services(planned);
-    let cell = |it: &TableCell| json!({ "text": it.text, "verdict": it.status.map(verdict_word) });
-    let row = |it: &Vec<TableCell>| it.iter().map(cell).collect::<Value>();
-
-    let has_risks = plan.succeeds() && plan.what_if.is_none() && planned.assumed_nodes.is_none();
-    let about_nodes =
-        planned.assumed_nodes.map(|it| format!("Not checked: {}.", words::unknown_nodes(it)));
+/// Returns the findings, the tables and the map for the page's script, worded as in the terminal.
+fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
+    let SwarmSummary { planned, services, .. } = swarm;
+    // The script shows one stack at a time, so it needs the full names.
+    let (heads, rows) = match planned.plan.what_if.as_ref().map(|it| table_after(services, it)) {
+        Some(table) => (json!(table.heads), table.rows),
+        None => (
+            json!(services.heads()),
+            services.rows().map(|it| services.cells(it.service.name, it)).collect(),
+        ),
+    };
 
     json!({
         "fault": verdict_word(planned.fault()),
+        "hides_nodes": planned.hides_nodes(),
         "assumed_nodes": words::assumed_nodes(planned),
-        "result": {
-            "verdict": verdict_word(planned.status.into()),
-            "text": words::swarm_result(planned),
-        },
-        "problems": words::problems(planned).iter().map(finding_json).collect::<Value>(),
-        "findings": findings.collect::<Value>(),
+        "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned) },
+        "findings": findings(planned),
         "map": map,
-        "heads": services.heads,
-        "rows": services.rows.iter().map(row).collect::<Value>(),
-        "advice": planned.advice,
-        "order": words::no_waiting(planned),
-        "risks": if has_risks { words::unrecovered(plan, true) } else { Vec::new() },
-        "after_deploy": words::after_deploy(plan),
-        "about_nodes": about_nodes.or_else(|| words::about_nodes(planned)),
+        "heads": heads,
+        "rows": rows_json(&rows),
+        "notes": swarm.service_notes,
+        "nodes": swarm.nodes.as_ref().map(|it| json!({ "heads": it.heads, "rows": rows_json(&it.rows) })),
+        "advice": swarm.advice(),
+        "after_deploy": words::after_deploy(planned.plan),
+        "about_nodes": planned.assumed_nodes.map(|it| format!("Not checked: {}.", words::unknown_nodes(it))),
     })
 }
 
-/// Returns a finding for the page's script, with the names of the `stacks` that have it.
-fn finding(reported: &ReportedFinding, planned: &SwarmPlan) -> Value {
-    let is_same = |other: &ReportedFinding| {
-        (other.line, other.column, other.rule, &other.path)
-            == (reported.line, reported.column, reported.rule, &reported.path)
+fn rows_json(rows: &[Vec<TableCell>]) -> Value {
+    let cell = |cell: &TableCell| {
+        let mark = cell
+            .mark
+            .as_ref()
+            .map(|(status, text)| json!({ "text": text, "verdict": verdict_word(*status) }));
+        json!({ "text": cell.text_with_detail(), "verdict": cell.status.map(verdict_word), "mark": mark })
     };
-    let stacks = planned.findings_by_stack.iter();
-    let stacks = stacks.filter(|(_, own)| own.iter().any(is_same));
-    let mut value = finding_json(&reported.block());
-    value["breaks"] = reported.breaks.into();
-    value["stacks"] = stacks.map(|(name, _)| *name).collect();
-    value
+    rows.iter().map(|row| row.iter().map(cell).collect::<Value>()).collect()
+}
+
+/// Returns the findings of a swarm in the same blocks as in the terminal, each with the names of the `stacks` that have it.
+fn findings(planned: &SwarmPlan) -> Value {
+    let mut findings = Vec::from_iter(planned.status_findings);
+    findings.sort_by_key(|it| (!it.breaks, std::cmp::Reverse(it.severity)));
+    let blocks = findings.into_iter().map(|finding| FindingBlock {
+        stacks: planned
+            .deploys_with(finding)
+            .map(|it| planned.findings_by_stack[it].0.to_owned())
+            .collect(),
+        ..finding.block()
+    });
+    group_by_remedy(blocks, false).iter().map(finding_json).collect()
 }
 
 /// Returns the lines of a finding, worded as in the terminal.
@@ -194,6 +207,7 @@ fn finding_json(finding: &FindingBlock) -> Value {
         "message": finding.message,
         "location": finding.location_text().map(|it| it + &finding.context()),
         "rule": finding.rule,
+        "stacks": finding.stacks,
         "remarks": remarks.collect::<Value>(),
     })
 }

@@ -10,9 +10,9 @@ function buildSections(view, choose, select) {
   const updates = buildUpdates(view);
   const [figures, services] = [tiles(view, null), servicesSection(view, null)];
   const first = view.isOverview ? [figures, problemsSection(view), stacksSection(view, select), nodes?.element, map?.element, services]
-    : [figures, map?.element, problemsSection(view), services, nodes?.element];
+    : [figures, problemsSection(view), map?.element, services, nodes?.element];
   return {
-    elements: [...first, pendingSection(view), failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
+    elements: [...first, loadSection(view), pendingSection(view), failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
       updates.element, placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)].filter(Boolean),
     show(lost) {
       figures?.replaceChildren(...tiles(view, lost).children);

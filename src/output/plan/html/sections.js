@@ -6,8 +6,10 @@ const verdictCard = (verdict, ...children) => make("header", { class: `card verd
 
 /** A finding, with the same text as in the terminal. */
 function findingCard(it) {
-  const remark = ({ label, text, commands }) => [make("p", null, make("b", null, label === "help" ? "Help: " : "Note: "), withCode(text)),
-    commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null];
+  const remark = ({ label, text, commands }) => (label === "also"
+    ? [make("p", null, make("b", null, "Also:")), make("ul", null, [text, ...commands].map((place) => make("li", null, withCode(place))))]
+    : [make("p", null, make("b", null, label === "help" ? "Help: " : "Note: "), withCode(text)),
+      commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null]);
   return make("div", { class: "card certain finding" },
     make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), ": ", withCode(it.message)),
     it.location && make("p", { class: "soft" }, breakable(`${it.location} ${it.rule}`)), it.remarks.map(remark));
@@ -27,26 +29,21 @@ function headline(view, lost, heading) {
       text: `${text} without ${lost.lost}${remains ? `. With all nodes, ${summary.text}` : ""}`,
     };
   }
-  const count = answer.problems.length + answer.findings.length;
-  const toProblems = make("button", { class: "link", type: "button", onclick: () => reveal(document.getElementById("problems")) },
-    count === 1 ? "Go to the problem" : `Go to the ${count} problems`);
   const header = verdictCard(summary.verdict,
     make(heading, null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
     answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
-    answer.after_deploy ? make("p", null, answer.after_deploy) : null, answer.map && count ? make("p", null, toProblems) : null);
+    answer.after_deploy ? make("p", null, answer.after_deploy) : null);
   header.id = "result";
   return header;
 }
 
 /** Returns the `name` and the number of `services` of each stack, sorted by name. Its `verdict` is that of its worst row or finding, if it has one. */
 function stacksOf({ plan, answer, service }) {
-  /** This column is about a node failure, so its color says nothing about the deploy. */
-  const FAILURE_COLUMN = 4;
   const rows = grouped(answer.rows, ([name]) => service(name.text).stack);
   return [...plan.stacks].sort().map((name) => {
     const own = rows.get(name) || [];
     const findings = answer.findings.filter((it) => it.stacks.includes(name));
-    const verdicts = [...own.flatMap((row) => row.slice(0, FAILURE_COLUMN)).map((it) => it.verdict), ...findings.map((it) => (it.breaks ? "bad" : "doubtful"))];
+    const verdicts = [...own.flat().flatMap((it) => [it.verdict, it.mark?.verdict]), ...findings.map((it) => (it.severity === "error" ? "bad" : "doubtful"))];
     return { name, services: own.length, verdict: ["bad", "doubtful"].find((it) => verdicts.includes(it)) };
   });
 }
@@ -82,36 +79,43 @@ function stacksSection(view, select) {
 /** The problems of the swarm, with the same text as in the terminal. The findings of other stacks, and the end of a long list, are folded. */
 function problemsSection({ answer, stack }) {
   const MOST = 5;
-  const worstFirst = [...answer.findings].sort((one, other) => other.breaks - one.breaks);
-  const byOwner = grouped(worstFirst, (it) => stack === null || it.stacks.includes(stack));
-  const [own, others] = [true, false].map((it) => (byOwner.get(it) || []).map(findingCard));
-  const cards = stack === null ? [...answer.problems.map(findingCard), ...own] : [...own, ...answer.problems.map(findingCard)];
+  const byOwner = grouped(answer.findings, (it) => stack === null || it.stacks.includes(stack));
+  const [cards, others] = [true, false].map((it) => (byOwner.get(it) || []).map(findingCard));
   const folded = (them, label) => (them.length ? make("details", { class: "folded" }, make("summary", null, label), them) : null);
   const count = cards.length + others.length;
   return count ? section({ id: "problems", title: count === 1 ? "Problem" : "Problems", hint: stack && "of the whole swarm", isOpen: true }, cards.slice(0, MOST),
     folded(cards.slice(MOST), plural(cards.length - MOST, "more problem")), folded(others, `${plural(others.length, "finding")} in other stacks`)) : null;
 }
 
+/** A cell of a table from the terminal, with the problem that marks it. */
+const reportCell = ({ text, verdict, mark }) => make("span", null, make("span", { class: verdict && `certain ${verdict}` }, withCode(text)),
+  mark && make("div", { class: `certain ${mark.verdict}` }, withCode(mark.text)));
+
 /** The table of the terminal. Its notes are about the whole swarm, so a single stack does not get them. */
 function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
-  const cell = (it) => make("span", { class: it.verdict && `certain ${it.verdict}` }, breakable(it.text));
-  const notes = [answer.order && make("p", null, withCode(answer.order)), answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))];
+  const notes = answer.notes.map((it) => make("p", null, withCode(it)));
   const hits = new Map(lost?.services.map((it) => [it.service, it]));
   const after = (name) => {
     const hit = hits.get(name);
     return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} running`) : "unchanged");
   };
   const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
-  const risks = stack === null && answer.risks.length ? [", and ", make("b", { class: "doubtful" }, `${plural(answer.risks.length, "risk")} if a node fails`)] : null;
-  return section({ id: "services", title: "Services", hint: isLarge && [`all ${rows.length} in one table`, risks], isOpen: !isLarge },
-    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(cell)])), stack === null ? notes : null));
+  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge },
+    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)])), stack === null ? notes : null));
 }
 
-/** The main figures of the whole swarm, after the failure `lost` if there is one. */
+/** The terminal's table of nodes, which is about the whole swarm. */
+function loadSection({ answer: { nodes }, stack, isLarge }) {
+  if (!nodes || stack !== null) return null;
+  return section({ id: "load", title: "Load and risks", hint: "how full each node is, and what happens if it fails", isOpen: !isLarge },
+    card(table(nodes.heads.map((it) => it.toLowerCase()), nodes.rows.map((row) => row.map(reportCell)))));
+}
+
+/** The main figures of the whole swarm, after the failure `lost` if there is one. Without an inventory, none is known. */
 function tiles({ plan, answer, stack, judgesFailures }, lost) {
-  if (stack !== null) return null;
+  if (stack !== null || answer.hides_nodes) return null;
   const singles = plan.failures.filter((it) => judgesFailures && it.kind === "node");
   const critical = singles.filter((it) => !it.survived).length;
   const finishing = plan.update.filter((it) => it.duration_ms !== null).length;
@@ -130,7 +134,7 @@ function tiles({ plan, answer, stack, judgesFailures }, lost) {
     judgesFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length - gone, "manager"),
       `the quorum tolerates ${quorum.spare ? plural(quorum.spare, "failure") : "no failure"}`, quorum.spare === 0 && "doubtful") : null,
     !plan.assumed_nodes && quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
-    plan.update.length && !answer.findings.some((it) => it.breaks) ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
+    plan.update.length && !answer.findings.some((it) => it.severity === "error") ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
 }
 
 /** The result of every filter on every node, for the tasks that stay pending. */

@@ -46,8 +46,10 @@ function ticks(end) {
   for (let it = 0; it < end * 0.88; it += step) at.push(it);
   return at;
 }
-/** Returns the `parts` of a timeline, and `jump`, which moves it to a time. `nodeOf` has the nodes of the tasks. */
-function course(update, nodeOf) {
+/** Returns a number as in "1st" or "22nd". */
+const ordinal = (number) => number + ({ one: "st", two: "nd", few: "rd" }[new Intl.PluralRules("en", { type: "ordinal" }).select(number)] ?? "th");
+/** Returns the `parts` of a timeline, and `jump`, which moves it to a time. */
+function course(update) {
   const last = update.steps.reduce((most, it) => Math.max(most, it.at_ms), 0);
   const end = Math.max(1, update.duration_ms === null ? Math.round(last * 1.15) + 5000 : Math.max(update.duration_ms, last));
   const percent = (at) => `${Math.max(0, Math.min(100, (at / end) * 100))}%`;
@@ -76,9 +78,11 @@ function course(update, nodeOf) {
     area("curve", make("svg", { viewBox: "0 0 1000 100", preserveAspectRatio: "none", "aria-hidden": "true" },
       make("path", { class: "fill", d: `${path}V100H0Z` }), make("path", { class: "edge", d: path }),
       make("line", { class: "all", x1: 0, x2: 1000, y1: height(update.running), y2: height(update.running) }))));
-  const all = [...lanes(update, end)].sort((one, other) => one[0].localeCompare(other[0], undefined, { numeric: true }));
+  // Swarm chooses the slots and the nodes at random, so a task is only named by its turn.
+  const all = [...lanes(update, end)];
+  const turns = new Map(all.map(([task], at) => [task, ordinal(at + 1)]));
   for (const [task, lane] of all.slice(0, 40)) {
-    grid.append(make("span", null, breakable(nodeOf.has(task) ? `${task} on ${nodeOf.get(task)}` : task)), area("lane", lane.spans.map(([kind, from, until]) =>
+    grid.append(make("span", null, turns.get(task)), area("lane", lane.spans.map(([kind, from, until]) =>
       make("i", { class: kind, style: `left:${percent(from)};width:${percent(until - from)}` }))));
   }
   grid.append(make("span"), slider, make("span"),
@@ -89,7 +93,7 @@ function course(update, nodeOf) {
     const now = past[past.length - 1];
     const running = now ? now.running : update.running;
     for (const it of cursors) it.style.left = percent(at);
-    const words = now ? `${now.task}: ${EVENTS[now.what]}` : "nothing has changed yet";
+    const words = now ? `${turns.get(now.task)}: ${EVENTS[now.what]}` : "nothing has changed yet";
     status.replaceChildren(make("b", null, `after ${time(at)}`), ": ", make("b", { class: running < update.running ? "doubtful" : "good" }, `${running} of ${update.running} running`), " · ", make("span", null, breakable(words)));
     slider.setAttribute("aria-valuetext", status.textContent);
   }
@@ -148,8 +152,6 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   const MOST = 300;
   const updates = own(plan.update);
   const stuck = updates.filter((it) => it.duration_ms === null).length;
-  const placed = plan.placement.filter((it) => plan.nodes.length > 1 && it.slot !== null && it.node !== null);
-  const nodeOf = new Map(placed.map((it) => [`${it.service}.${it.slot}`, it.node]));
   const cards = new Map(updates.slice(0, MOST).map((it) => {
     // A single update has no overview, and a stuck one needs attention.
     const isOpen = updates.length === 1 || it.duration_ms === null;
@@ -164,7 +166,7 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
     let timeline = null;
     const fill = () => {
       if (!timeline) {
-        timeline = course(it, nodeOf);
+        timeline = course(it);
         details.append(...timeline.parts.filter(Boolean), it.crash.text ? make("p", { class: "legend" }, make("span", null, withCode(it.crash.text))) : "");
       }
       return timeline;

@@ -10,9 +10,10 @@ use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words::{self, FailureRow};
 use crate::output::status_symbols::Sign;
+use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{either, few};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::advice::dependents::Dependents;
@@ -243,9 +244,11 @@ fn part(
     let mut table = ColumnTable::new(&heads, &[]);
 
     for (name, line) in rows.iter().take(MOST) {
-        let cell = |it: &words::FailureCell| TableCell {
-            status: it.status,
-            ..TableCell::from(it.text.as_str())
+        let cell = |it: &words::FailureCell| {
+            it.status.map_or_else(
+                || it.text.as_str().into(),
+                |status| TableCell::with_status(&it.text, status),
+            )
         };
         let mut row = vec![TableCell::from(name.as_str())];
         row.extend(line.cells[from..from + services.len()].iter().map(cell));

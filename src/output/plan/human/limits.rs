@@ -4,9 +4,10 @@ use std::io;
 
 use swarm_plan_core::plan::Plan;
 
-use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
 use crate::output::status_symbols::Sign;
+use crate::output::table::{ColumnTable, TableCell};
 
 /// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;

@@ -1,18 +1,19 @@
 //! The `nodes` section of a plan: the load of each node, the reasons for the placement, and
 //! Docker's messages for pending tasks.
 
+use std::collections::BTreeMap;
 use std::io;
 
 use swarm_plan_core::amount::{cpus, memory_next_to};
-use swarm_plan_core::cluster::{Availability, Node, NodeStatus};
 use swarm_plan_core::plan::{Load, Plan, Share};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::value::constraint::Role;
 
-use crate::output::plan::page::{ColumnTable, TableCell, TerminalPage};
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
 use crate::output::status_symbols::Sign;
-use crate::output::text::{column, few};
+use crate::output::table::{ColumnTable, TableCell};
+use crate::output::text::few;
 
 /// The maximum number of rows.
 const SHOWN: usize = 60;
@@ -35,47 +36,36 @@ pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     write_messages(plan, page)
 }
 
-/// Returns the table of nodes, with equal nodes in one row, and the number of nodes left out.
+/// Returns the table that names the tasks on each node, and the number of nodes that it leaves out.
 pub(in crate::output::plan) fn nodes(plan: &Plan) -> (ColumnTable, usize) {
-    let heads = ["NODE", "ROLE", "STATE", "TASKS", "CPUS RESERVED", "MEMORY RESERVED"];
-    let mut table = ColumnTable::new(&heads, &[3]);
-    let mut rows: Vec<(Vec<&str>, [String; 5])> = Vec::new();
-    for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads) {
-        let cells = cells(node, load);
-        match rows.iter_mut().find(|(_, known)| *known == cells) {
-            Some((names, _)) => names.push(&node.name.value),
-            None => rows.push((vec![&node.name.value], cells)),
+    let mut tasks: BTreeMap<u32, BTreeMap<&str, usize>> = BTreeMap::new();
+    for service in &plan.services {
+        for node in words::nodes_of(service).filter(|it| (*it as usize) < SHOWN) {
+            *tasks.entry(node).or_default().entry(service.name).or_default() += 1;
         }
     }
 
-    for (names, cells) in rows.iter().take(SHOWN) {
+    let mut table = ColumnTable::new(&["NODE", "ROLE", "RESERVED", "TASKS"], &[]);
+    for ((index, node), load) in (0..).zip(&plan.cluster.nodes).zip(&plan.loads).take(SHOWN) {
+        let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
+        let names =
+            tasks.get(&index).into_iter().flatten().map(|(name, tasks)| words::times(name, *tasks));
+        let names =
+            names.reduce(|all, next| all + ", " + &next).unwrap_or_else(|| "none".to_owned());
         table.rows.push(
-            [column(names)].iter().chain(cells).map(|it| TableCell::from(it.as_str())).collect(),
+            [node.name.value.as_str(), role, &reserved(load), &names].map(TableCell::from).into(),
         );
     }
-    (table, rows.iter().skip(SHOWN).map(|(names, _)| names.len()).sum())
+    (table, plan.cluster.nodes.len().saturating_sub(SHOWN))
 }
 
-fn cells(node: &Node, load: &Load) -> [String; 5] {
+/// Returns the reservations on a node, such as `1.5 of 4 CPUs, 2 of 8 GiB`.
+fn reserved(load: &Load) -> String {
     let share = |it: Share, unit: fn(i64, i64) -> String| match it.total {
         Some(total) => part_of(&unit(it.reserved, total), &unit(total, it.reserved)),
         None => unit(it.reserved, it.reserved),
     };
-    let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
-    let state = match (node.state.value, node.availability.value) {
-        (NodeStatus::Ready, Availability::Active) => "active",
-        (NodeStatus::Ready, Availability::Drain) => "drained",
-        (NodeStatus::Ready, Availability::Pause) => "paused",
-        (state, _) => state.as_str(),
-    };
-
-    [
-        role.to_owned(),
-        state.to_owned(),
-        load.tasks.to_string(),
-        share(load.cpus, |it, _| cpus(it)),
-        share(load.memory, memory_next_to),
-    ]
+    format!("{} CPUs, {}", share(load.cpus, |it, _| cpus(it)), share(load.memory, memory_next_to))
 }
 
 /// Formats a share such as `4 of 8 GiB`. Omits the unit of `part` if it is the same or if `part` is
@@ -150,8 +140,7 @@ fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 fn write_messages(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     for pending in &plan.pending {
         page.blank()?;
-        let (tasks, ..) = words::waiting(plan, pending);
-        let who = few(&tasks);
+        let who = plan.services[pending.service].name;
         for (message, _) in pending.messages() {
             page.entry(0, &format!("Docker reports for {who}: {message}"))?;
         }

@@ -19,10 +19,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     let (drawn, later): (Vec<_>, Vec<_>) =
         working.into_iter().partition(|it| it.is_deploy == is_deploy);
 
-    if let Some(mut chart) = UpdateChart::new(plan, planned.entrances, &drawn) {
-        if planned.hides_nodes() {
-            chart.hide_nodes();
-        }
+    if let Some(chart) = UpdateChart::new(plan, planned.entrances, &drawn) {
         chart.write(page.width, page.out)?;
     }
 
@@ -30,8 +27,11 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         Some(format!("{}: {}", name(update), words::change(&plan.services[update.service])?))
     });
     write_list("This deploy changes:", changes, page)?;
-    let errors = broken.iter().map(|it| format!("{}: {}", name(it), words::SEE_ERROR));
-    write_list("Not simulated:", errors, page)?;
+    write_list(
+        "Not simulated, because of an error:",
+        broken.iter().map(|it| name(it).to_owned()),
+        page,
+    )?;
     write_list("In a later update:", later.iter().map(|it| update_title(plan, it)), page)?;
     let jobs = plan
         .jobs
@@ -46,9 +46,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         }
     }
 
-    let Some(advice) = planned.advice else { return Ok(()) };
-    page.blank()?;
-    advice.lines().try_for_each(|action| page.entry(0, &format!("help: {action}")))
+    Ok(())
 }
 
 /// Writes indented `items` below a heading, or nothing if there are none.

@@ -27,6 +27,7 @@ use crate::output::plan::{SwarmPlan, words};
 use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
+use crate::rules::advice::RemedyWriter;
 use swarm_plan_core::plan::{self, Plan};
 
 use crate::masking::escape::write_json;
@@ -226,6 +227,7 @@ fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
     let order = plan.order.as_ref()?;
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
 
+    let waiting = order.waiting.first().map_or(0, |(service, _)| *service);
     Some(Order {
         better: names(&order.better),
         better_pending: order.better_pending,
@@ -236,7 +238,11 @@ fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
         failing: order.failing,
         luck: order.is_luck,
         text: words::order(plan, order),
-        remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, swarm, it)).collect(),
+        remedies: plan
+            .order_remedies
+            .iter()
+            .map(|it| RemedyWriter { plan, swarm, service: &plan.services[waiting] }.line(it))
+            .collect(),
     })
 }
 

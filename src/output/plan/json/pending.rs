@@ -6,6 +6,7 @@ use swarm_plan_core::sentence::Sentence;
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::plan::words;
+use crate::rules::advice::RemedyWriter;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -75,7 +76,11 @@ impl<'a> PendingJson<'a> {
             messages: pending.messages().map(message).collect(),
             reasons: pending.reasons.iter().map(reason).collect(),
             remedies: (pending.remedies.iter())
-                .map(|it| Remedy { text: words::remedy(plan, swarm, it), leaves: it.leaves })
+                .map(|it| Remedy {
+                    text: RemedyWriter { plan, swarm, service: &plan.services[pending.service] }
+                        .line(it),
+                    leaves: it.leaves,
+                })
                 .collect(),
         }
     }

@@ -8,6 +8,7 @@ use swarm_plan_core::sentence::Sentence;
 use crate::analysis::requests::{Entrances, RequestPath};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::plan::words;
+use crate::rules::advice::RemedyWriter;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -73,7 +74,7 @@ fn requests(plan: &Plan, entrances: &Entrances, update: &plan::Update) -> Option
 
     let (all_fail_ms, some_fail_ms) =
         entrance.outage(update, plan.assumptions).map(|it| (it.all, it.some)).unzip();
-    let text = entrances.lost_requests(plan, update);
+    let text = entrances.downtime(plan, update).map(|it| it.to_string());
     Some(Requests { way, all_fail_ms, some_fail_ms, health_check: entrance.has_health_check, text })
 }
 
@@ -179,13 +180,19 @@ pub(super) fn update<'p>(
             .collect(),
         steps: update.steps.iter().map(step).collect(),
         crash: Crash {
-            text: words::crash(update),
+            text: words::crash(plan, update, entrances),
             state: UpdateState::to_string(&update.crash.state),
             message: update.crash.message(),
             min_running: update.crash.min_running,
             old_running: update.crash.old_running,
         },
-        remedies: update.remedies.iter().map(|it| words::remedy(plan, swarm, it)).collect(),
+        remedies: update
+            .remedies
+            .iter()
+            .map(|it| {
+                RemedyWriter { plan, swarm, service: &plan.services[update.service] }.line(it)
+            })
+            .collect(),
         less_is_no_help: update.less_is_no_help,
     }
 }

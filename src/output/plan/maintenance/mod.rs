@@ -19,9 +19,9 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
-use crate::output::plan::page::ColumnTable;
 use crate::output::plan::{PlanFormat, SwarmPlan, words};
 use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
+use crate::output::table::ColumnTable;
 use crate::output::text::{column, either, few};
 use crate::rules::advice::SuggestedAction;
 

@@ -17,6 +17,7 @@ use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};
 use crate::rules::advice::dependents::Dependents;
+use crate::rules::advice::known_as;
 use crate::rules::advice::{self, ActionCost, Drain};
 
 /// The maintenance of one node.
@@ -142,7 +143,7 @@ pub(super) fn set_availability(
 ) -> SuggestedCommand {
     let update =
         SuggestedCommand::docker(swarm, "node update --availability").text(availability.as_str());
-    update.argument(words::known_as(plan, node))
+    update.argument(known_as(plan, node))
 }
 
 /// Returns the services that call one which is down until the node is back. Their new tasks may not start before that.
@@ -253,8 +254,7 @@ fn actions(
         actions.push(set(Availability::Drain));
     }
     if !services.is_empty() {
-        let tasks =
-            SuggestedCommand::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
+        let tasks = SuggestedCommand::docker(swarm, "node ps").argument(known_as(plan, step.node));
         let moving = awaited().filter(|it| while_drained(it) > it.at_once);
         let moved = shows(swarm, moving.map(|it| (it.service, it.drained)));
         let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();

@@ -66,7 +66,7 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
         (true, _) => format!("{text}; new tasks will start with an empty volume"),
     };
 
-    let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it, 1)).collect();
+    let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it)).collect();
     match reasons.len() {
         0 => text,
         _ => format!("{text}: {}", reasons.into_iter().collect::<Vec<_>>().join("; ")),
@@ -109,24 +109,6 @@ pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
 pub(in crate::output::plan) fn breach(plan: &Plan, breach: &Breach) -> String {
     let text = BreachText::of(plan, breach);
     format!("{}: {}", text.rule, text.sentence())
-}
-
-/// Returns each violated setting with a description. Failures with the same result share an entry.
-pub(in crate::output::plan) fn breaches(plan: &Plan) -> Vec<(String, String)> {
-    let mut found: Vec<BreachText> = Vec::new();
-    for breach in &plan.breaches {
-        let text = BreachText::of(plan, breach);
-        match found.iter_mut().find(|it| it.has_same_result(&text)) {
-            Some(same) if !text.failures.is_empty() => same.failures.extend(text.failures),
-            _ => found.push(text),
-        }
-    }
-
-    let entries = found.into_iter().map(|text| {
-        let sentence = text.sentence();
-        (text.rule, sentence)
-    });
-    entries.collect()
 }
 
 /// The parts of the text about a violated setting.
@@ -175,10 +157,6 @@ impl BreachText {
                 failures: Vec::new(),
             },
         }
-    }
-
-    fn has_same_result(&self, other: &Self) -> bool {
-        self.rule == other.rule && self.result == other.result && self.duration == other.duration
     }
 
     /// Joins the result, the failures that cause it, and its duration.

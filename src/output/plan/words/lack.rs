@@ -6,6 +6,7 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::scheduler::{HostPort, Lack};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::models::constraints::with_spaces;
 use crate::output::plan::words::holder::port_users;
 use crate::output::text::{listed, shortened};
 
@@ -43,7 +44,7 @@ fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
             format!("{} not have the {kind} plugin `{name}`", verb("does", "do"))
         }
         Lack::Constraint { text } => {
-            format!("{} not match `{}`", verb("does", "do"), constraint(text))
+            format!("{} not match `{}`", verb("does", "do"), with_spaces(text))
         }
         Lack::Platform { os, arch } => {
             format!("{is} {os}/{arch}, which is not a platform of the image")
@@ -80,7 +81,7 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     let mut constraints: Vec<String> = Vec::new();
     for lack in reason.refusals.iter().flat_map(|it| &it.lacks) {
         match lack {
-            Lack::Constraint { text } => constraints.push(format!("`{}`", constraint(text))),
+            Lack::Constraint { text } => constraints.push(format!("`{}`", with_spaces(text))),
             Lack::HostPort(port) => parts.push(words(lack, is_one, &users(port))),
             other => parts.push(words(other, is_one, &[])),
         }
@@ -95,16 +96,6 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
         return if is_one { "is suitable" } else { "are suitable" }.to_owned();
     }
     listed(&parts)
-}
-
-/// Formats a constraint with spaces around its operator, such as `node.role == worker`.
-pub(in crate::output) fn constraint(text: &str) -> String {
-    for operator in ["==", "!="] {
-        if let Some((key, value)) = text.split_once(operator) {
-            return format!("{} {operator} {}", key.trim(), value.trim());
-        }
-    }
-    text.to_owned()
 }
 
 /// Describes the reservations of a task, such as `1 CPU and 512 MiB of memory`. Returns `None` if
@@ -123,7 +114,7 @@ mod tests {
     use swarm_plan_core::plan::Reason;
     use swarm_plan_core::scheduler::{Lack, Refusal};
 
-    use super::{constraint, joined, lack};
+    use super::{joined, lack, with_spaces};
 
     #[test]
     fn several_reasons_form_one_sentence() {
@@ -146,6 +137,6 @@ mod tests {
         assert_eq!(lack(&none), "has 0 CPUs free (1 CPU needed)");
         let some = Lack::Memory { wanted: 4 << 30, free: 2 << 30 };
         assert_eq!(lack(&some), "has only 2 GiB of memory free (4 GiB needed)");
-        assert_eq!(constraint("node.id!=x"), "node.id != x");
+        assert_eq!(with_spaces("node.id!=x"), "node.id != x");
     }
 }

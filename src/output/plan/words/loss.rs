@@ -6,8 +6,9 @@ use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::models::constraints::with_spaces;
 use crate::output::plan::words::address::moved_ports;
-use crate::output::plan::words::{constraint, needs};
+use crate::output::plan::words::needs;
 use crate::output::text::listed;
 
 /// Returns whether a failure is worth listing. A worker without tasks is not.
@@ -39,9 +40,8 @@ pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
 }
 
 /// Explains why a task does not fully recover, such as `its data is on w1, and no other node
-/// matches …`. Returns `None` if it recovers, or if the quorum is lost. The text is about a number of `services`.
-pub(in crate::output::plan) fn reason(plan: &Plan, task: &Move, services: usize) -> Option<String> {
-    let (its, them) = if services == 1 { ("its", "it") } else { ("their", "them") };
+/// matches …`. Returns `None` if it recovers, or if the quorum is lost.
+pub(in crate::output::plan) fn reason(plan: &Plan, task: &Move) -> Option<String> {
     let from = plan.node(task.from);
     let home = plan.node(node_with_data(plan, task));
     let volumes: Vec<String> = task.left_behind.iter().map(|name| format!("`{name}`")).collect();
@@ -54,18 +54,18 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &Move, services: usize)
         )),
         Outcome::To(_) => Some(format!("{} stays on {home}", listed(&volumes))),
         Outcome::Pending(.., is_full) => {
-            let others = others(plan, task, *is_full, them);
+            let others = others(plan, task, *is_full);
             let data = if volumes.is_empty() {
                 String::new()
             } else {
-                format!("{its} data is on {home}, and ")
+                format!("its data is on {home}, and ")
             };
             Some(format!("{data}{others}"))
         }
         Outcome::NotMoved => Some(format!(
             "Swarm does not move the tasks of a job, so it waits until {from} returns"
         )),
-        Outcome::NotRestarted => Some(format!("{its} restart policy does not start a new task")),
+        Outcome::NotRestarted => Some("its restart policy does not start a new task".to_owned()),
         Outcome::NoQuorum | Outcome::Gone => None,
     }
 }
@@ -86,18 +86,18 @@ fn node_with_data(plan: &Plan, task: &Move) -> u32 {
     earlier.and_then(|it| it.node_index).map_or(task.from, |it| it as u32)
 }
 
-/// Explains why no other node can run the task. `them` is the pronoun for its services.
-fn others(plan: &Plan, task: &Move, is_full: bool, them: &str) -> String {
+/// Explains why no other node can run the task.
+fn others(plan: &Plan, task: &Move, is_full: bool) -> String {
     let service = &plan.services[task.service];
     if is_full {
         let needs = needs(service.spec).map(|it| format!("{it} free"));
-        let needs = needs.unwrap_or_else(|| format!("room for {them}"));
+        let needs = needs.unwrap_or_else(|| "room for it".to_owned());
         return format!("no other node has {needs}");
     }
 
     let constraints = service.why.iter().flat_map(|it| &it.constraints);
     let constraints: Vec<String> =
-        constraints.map(|(text, _)| format!("`{}`", constraint(text))).collect();
+        constraints.map(|(text, _)| format!("`{}`", with_spaces(text))).collect();
     if constraints.is_empty() {
         return "no other node is suitable".to_owned();
     }

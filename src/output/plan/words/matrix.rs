@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::plan::{Failure, Plan};
 
 use crate::output::plan::words::is_harmless;
-use crate::output::plan::words::row::loses_data;
+use crate::output::plan::words::loses_data;
 use crate::output::status_symbols::Sign;
 
 /// A table of failures and services.

@@ -5,7 +5,8 @@ use swarm_plan_core::plan::{Pending, Plan, Reason};
 use swarm_plan_core::scheduler::Lack;
 use swarm_plan_core::value::constraint::{Key, Operator, read};
 
-use crate::output::plan::words::{constraint, lacks, nodes};
+use crate::models::constraints::with_spaces;
+use crate::output::plan::words::{lacks, nodes};
 
 /// Returns the reason that all nodes have in common. For a global service, describes its first
 /// group of nodes.
@@ -46,7 +47,7 @@ fn none_has(lack: &Lack) -> String {
                 Some((Key::NodeLabel(name) | Key::EngineLabel(name), value)) => {
                     format!("no node has {name}={value}")
                 }
-                _ => format!("no node matches `{}`", constraint(text)),
+                _ => format!("no node matches `{}`", with_spaces(text)),
             }
         }
         Lack::Cpus { wanted, .. } => format!("no node has {} free", cpus_named(*wanted)),

@@ -24,12 +24,3 @@ pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> Strin
         few(&names)
     )
 }
-
-/// Describes an order that leaves tasks pending, such as `shop_api and shop_jobs come first`.
-pub(in crate::output::plan) fn example(plan: &Plan, order: &OrderMatters) -> Option<String> {
-    let waits = |at: &&usize| order.waiting.iter().any(|(service, ..)| service == *at);
-    let before = order.worse.iter().take_while(|it| !waits(it));
-    let names: Vec<&str> = before.map(|it| plan.services[*it].name).collect();
-    let come = if names.len() == 1 { "comes" } else { "come" };
-    (!names.is_empty()).then(|| format!("{} {come} first", few(&names)))
-}

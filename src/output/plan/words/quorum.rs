@@ -42,31 +42,11 @@ pub(in crate::output::plan) fn unknown_nodes(assumed: AssumedNodes) -> String {
     format!("placement, because your nodes are not known (use --live, or {advice})")
 }
 
-/// Returns the line about the nodes that ends the plan of a swarm: the quorum, or why there is none to speak of.
-pub(in crate::output::plan) fn about_nodes(planned: &SwarmPlan) -> Option<String> {
-    let plan = planned.plan;
-    if planned.hides_nodes() {
-        None
-    } else if let Some(assumption) = assumed_nodes(planned) {
-        Some(assumption)
-    } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
-        Some(format!("{} is the only node. If it fails, every service will be down.", plan.node(0)))
-    } else if plan.quorum.is_kept()
-        && let Some(failure) = &plan.what_if
-    {
-        quorum_after(&plan.quorum, failure)
-    } else if plan.quorum.is_kept() && plan.quorum.spare() == 0 {
-        quorum(&plan.quorum).map(|it| format!("{it} {NO_QUORUM}"))
-    } else {
-        quorum(&plan.quorum)
-    }
-}
-
 const NO_QUORUM: &str =
     "Without a quorum, tasks keep running, but Swarm cannot replace them and rejects every deploy.";
 
 /// Says what is left of the quorum after a failure. Returns `None` if no manager is lost.
-fn quorum_after(quorum: &Quorum, failure: &Failure) -> Option<String> {
+pub(in crate::output::plan) fn quorum_after(quorum: &Quorum, failure: &Failure) -> Option<String> {
     let left = failure.managers;
     let needed = quorum.needed();
     let result = match left.checked_sub(needed) {

@@ -1,5 +1,7 @@
 //! The wording of the order of updates across services.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -12,42 +14,21 @@ use crate::rules::shared::order::Dependencies;
 const MAX_STEPS: usize = 12;
 const MAX_NAMES: usize = 4;
 
-/// An order of more services than this is shown only on request. That of several stacks mixes unrelated services.
-const MAX_SERVICES: usize = 8;
-const MAX_SERVICES_OF_SEVERAL_STACKS: usize = 3;
-
-/// Returns a safe order for the update that the plan shows, or nothing if no order is needed.
+/// Returns a safe order for the whole swarm, or nothing if no order is needed.
 pub(in crate::output::plan) fn safe_order<'a>(planned: &SwarmPlan<'a>) -> Vec<Vec<&'a str>> {
-    let plan = planned.plan;
-    let is_next = !replaces(plan);
+    let steps = planned.connections.dependencies.steps(&updated_services(planned));
+    if steps.len() > 1 { steps } else { Vec::new() }
+}
+
+/// Returns the full names of the services that get new tasks in the update that the plan shows.
+pub(in crate::output::plan) fn updated_services<'a>(planned: &SwarmPlan<'a>) -> BTreeSet<&'a str> {
+    let is_next = !replaces(planned.plan);
     let is_updated = |service: &&Service| {
         let starts =
             service.spec.mode.is_job() || service.change.as_ref().is_none_or(|it| it.replaced > 0);
         service.key.is_some() && service.wanted() > 0 && (is_next || starts)
     };
-
-    let updated = plan.services.iter().filter(is_updated).map(|it| it.name).collect();
-    let steps = planned.connections.dependencies.steps(&updated);
-    if steps.len() > 1 { steps } else { Vec::new() }
-}
-
-/// Suggests an order, if the updated services depend on each other.
-pub(in crate::output::plan) fn no_waiting(planned: &SwarmPlan) -> Option<String> {
-    let SwarmPlan { plan, connections, .. } = planned;
-    order_sentence(&safe_order(planned), &connections.dependencies, plan.stack, replaces(plan))
-}
-
-/// Like [`no_waiting`], unless the user has asked about a node. A long order for a later deploy needs `shows_updates`.
-pub(in crate::output::plan) fn suggested_order(
-    planned: &SwarmPlan,
-    shows_updates: bool,
-) -> Option<String> {
-    let steps = planned.connections.dependencies.without_independent(&safe_order(planned));
-    let most =
-        if planned.stacks.is_empty() { MAX_SERVICES } else { MAX_SERVICES_OF_SEVERAL_STACKS };
-    let is_short = steps.iter().flatten().count() <= most;
-    let is_wanted = is_short || shows_updates || replaces(planned.plan);
-    if is_wanted && planned.plan.what_if.is_none() { no_waiting(planned) } else { None }
+    planned.plan.services.iter().filter(is_updated).map(|it| it.name).collect()
 }
 
 /// Suggests an order for the services that depend on each other, without the name of the `stack`.

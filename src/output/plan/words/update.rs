@@ -7,6 +7,7 @@ use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateStat
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
+use crate::analysis::requests::Entrances;
 use crate::output::text::listed;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
@@ -143,40 +144,85 @@ pub(in crate::output) fn assumed(assumptions: Assumptions) -> String {
     )
 }
 
-/// Describes how an update ends if the new tasks crash. Returns an empty string if that is unknown.
-pub(in crate::output::plan) fn crash(update: &Update) -> String {
-    crash_result(update).map(|it| format!("If the new version crashes, {it}.")).unwrap_or_default()
+/// Describes how an update ends if its new tasks do not work. Returns an empty string if that is unknown.
+pub(in crate::output::plan) fn crash(
+    plan: &Plan,
+    update: &Update,
+    entrances: &Entrances,
+) -> String {
+    let spec = plan.services[update.service].spec;
+    let unhealthy = unhealthy_result(spec, update, entrances)
+        .map(|it| format!("If the new version never becomes healthy, {it}."));
+    let moment = if entrances.of(spec).has_health_check == Some(true) {
+        "passing its health check"
+    } else {
+        "it starts"
+    };
+    let crashed = crash_result(spec, update)
+        .map(|it| format!("If the new version crashes just after {moment}, {it}."));
+    unhealthy.into_iter().chain(crashed).collect::<Vec<_>>().join(" ")
 }
 
-/// Like [`crash`], as a clause without the condition.
-pub(in crate::output::plan) fn crash_result(update: &Update) -> Option<String> {
+/// Says what happens if no new task ever passes its health check. That differs from a crash only with `start-first`,
+/// where Swarm stops an old task once its successor is healthy.
+pub(in crate::output::plan) fn unhealthy_result(
+    spec: &ServiceSpec,
+    update: &Update,
+    entrances: &Entrances,
+) -> Option<String> {
+    if !update.start_first
+        || update.never_ends()
+        || entrances.of(spec).has_health_check != Some(true)
+    {
+        return None;
+    }
+
+    let action = match spec.update_config.as_ref().map(|it| it.failure_action.as_str()) {
+        Some("rollback") => "Swarm will roll back",
+        Some("continue") => "Swarm will keep trying",
+        _ => "the update will pause",
+    };
+    // Any change to a node makes Swarm replace an outdated global task there at once, even in a paused update.
+    let old_tasks = if spec.mode.is_per_node() {
+        "but other changes to a node can still stop its old task"
+    } else {
+        "and the old version will keep running"
+    };
+    Some(format!("{action}, {old_tasks}"))
+}
+
+/// Says how an update ends if each new task crashes one second after Swarm counts it as running.
+pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update) -> Option<String> {
     let crash = &update.crash;
     let all = update.course.initial_running;
-    let run = |tasks: u64| match tasks {
-        0 => "the service will be down".to_owned(),
-        more => format!("{more} of {all} tasks will run the old version"),
+    // Without a `delay`, Swarm goes on to the next batch before the first has crashed, so what is left depends on timing.
+    // A global service also loses old tasks whenever their nodes change.
+    let is_race =
+        spec.mode.is_per_node() || spec.update_config.as_ref().is_none_or(|it| it.delay == 0);
+    let old_tasks = match crash.old_running {
+        0 if !is_race || update.at_once >= all || crash.state == UpdateState::Completed => {
+            "and the service will be down".to_owned()
+        }
+        _ if is_race => "but by then the service might be down".to_owned(),
+        left => format!("and {left} of {all} tasks will run the old version"),
     };
 
-    let end = match crash.state {
-        UpdateState::Paused => format!("the update will pause, and {}", run(crash.old_running)),
-        UpdateState::RollbackCompleted | UpdateState::RollbackStarted if crash.min_running == 0 => {
+    Some(match crash.state {
+        UpdateState::Paused => format!("the update will pause, {old_tasks}"),
+        UpdateState::Completed => format!("the update will continue, {old_tasks}"),
+        UpdateState::RollbackCompleted | UpdateState::RollbackStarted
+            if is_race || crash.min_running == 0 =>
+        {
             "Swarm will roll back, and the service might be down meanwhile".to_owned()
         }
-        UpdateState::RollbackCompleted | UpdateState::RollbackStarted => {
-            format!(
-                "Swarm will roll back, with at least {} of {all} tasks running",
-                crash.min_running
-            )
-        }
+        UpdateState::RollbackCompleted | UpdateState::RollbackStarted => format!(
+            "Swarm will roll back, with at least {} of {all} tasks running",
+            crash.min_running
+        ),
         UpdateState::RollbackPaused => "the rollback will also fail, and will pause".to_owned(),
-        UpdateState::Completed => {
-            format!("the update will continue, and {}", run(crash.old_running))
-        }
-        UpdateState::Updating if update.never_ends() => return None,
-        UpdateState::Updating => "the update will never finish".to_owned(),
-        UpdateState::None => return None,
-    };
-    Some(end)
+        UpdateState::Updating if !update.never_ends() => "the update will never finish".to_owned(),
+        UpdateState::Updating | UpdateState::None => return None,
+    })
 }
 
 /// Lists the changes that replace the tasks of a running service, such as `image 1.4 → 1.5`.

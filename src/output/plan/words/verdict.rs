@@ -3,13 +3,13 @@
 use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
 use swarm_plan_core::plural::{count, plural};
 
+use crate::analysis::not_checked::GapKind;
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::ReportedFinding;
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::words::address::dead_address_clause;
 use crate::output::plan::words::loss::starts_with_empty_volume;
-use crate::output::plan::words::needs::updatable;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::status_symbols::Sign;
 use crate::output::text::few;
@@ -32,7 +32,7 @@ pub(in crate::output::plan) fn verdict(planned: &SwarmPlan) -> PlanConclusion {
 }
 
 /// Adds the nodes that are down to a headline.
-pub(super) fn with_down_nodes(plan: &Plan, text: String) -> String {
+pub(in crate::output::plan) fn with_down_nodes(plan: &Plan, text: String) -> String {
     // Without a quorum, the problem itself names the managers.
     match lost_nodes(plan).filter(|_| plan.quorum.is_kept()) {
         Some(nodes) => format!("{text}; {nodes}"),
@@ -73,7 +73,7 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
 }
 
 /// Returns the clauses for the problems that are not findings of the rules.
-pub(super) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
+pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     let plan = planned.plan;
     let mut all = Vec::new();
 
@@ -100,7 +100,6 @@ pub(super) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
         all.push((if is_guess { Cause::OrderMatters } else { cause }, text));
     }
 
-    all.extend(planned.closed_ports.map(|it| (Cause::NotRunning, it.clause.clone())));
     all
 }
 
@@ -117,6 +116,9 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
         return match status {
             DeployStatus::Fails => stops(),
             DeployStatus::Works => what_works,
+            DeployStatus::Unknown if planned.has_gap(GapKind::NodeSizes) => {
+                format!("{what_works}, provided that the nodes are large enough")
+            }
             _ if plan.cluster.down_nodes().next().is_some() => what_works,
             _ => format!("{what_works}, but `{}` shows a risk", diff_command(selection)),
         };
@@ -143,13 +145,13 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
 }
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
-pub(super) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
+pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
     finding.stops != Stops::Nothing || rules::definition(finding.rule).loses_variable
 }
 
 /// Returns the headline of plans without a fatal problem. With `--down` or `--drain`, it answers
 /// that question.
-pub(super) fn success(swarms: &[&SwarmPlan]) -> String {
+pub(in crate::output::plan) fn success(swarms: &[&SwarmPlan]) -> String {
     let plans = || swarms.iter().map(|it| it.plan);
     let answers: Vec<_> =
         plans().filter_map(|it| Some(recovery(it, it.what_if.as_ref()?))).collect();
@@ -165,6 +167,19 @@ pub(super) fn success(swarms: &[&SwarmPlan]) -> String {
         1 => "the only task can run".to_owned(),
         2 => "both tasks can run".to_owned(),
         more => format!("all {more} tasks can run"),
+    }
+}
+
+/// Returns the headline of plans without nodes, such as `all 3 services can be updated`.
+fn updatable(swarms: &[&SwarmPlan]) -> String {
+    match swarms.iter().flat_map(|it| &it.plan.services).filter(|it| it.key.is_some()).count() {
+        0 if swarms.iter().any(|it| it.has_gap(GapKind::PartialStack)) => {
+            "nothing was planned, because only parts of the services are known".to_owned()
+        }
+        0 => "no services to update".to_owned(),
+        1 => "the only service can be updated".to_owned(),
+        2 => "both services can be updated".to_owned(),
+        more => format!("all {more} services can be updated"),
     }
 }
 
@@ -256,7 +271,12 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
         Cause::Refused => format!("the deploy will stop at {}", services()),
         Cause::Rejected => format!("no task of {} can start", services()),
         Cause::Pending => {
-            format!("{} of {} cannot run", plan.waiting(), count(tasks(plan), "task"))
+            format!(
+                "{} of {} cannot run ({})",
+                plan.waiting(),
+                count(tasks(plan), "task"),
+                services()
+            )
         }
         Cause::UpdateStuck => format!("the {update} of {} cannot finish", services()),
         Cause::NextUpdateStuck => format!("the next {update} of {} cannot finish", services()),

@@ -4,6 +4,7 @@ use swarm_plan_core::plan::{Plan, Service, Spread, Why};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::scheduler::Lack;
 
+use crate::models::constraints::with_spaces;
 use crate::output::plan::words;
 use crate::output::text::listed;
 
@@ -77,8 +78,7 @@ fn conditions(why: &Why, nodes: usize) -> String {
         push("accept", "accepts", "new tasks");
     }
     if !why.constraints.is_empty() {
-        let texts =
-            why.constraints.iter().map(|(text, _)| format!("`{}`", words::constraint(text)));
+        let texts = why.constraints.iter().map(|(text, _)| format!("`{}`", with_spaces(text)));
         push("match", "matches", &listed(&texts.collect::<Vec<_>>()));
     }
     for (lack, _) in &why.lacks {

@@ -63,6 +63,8 @@ pub(crate) struct NeighborCandidate {
     pub(crate) evidence: DeployEvidence,
     /// Whether it is in a list with `discover = false`.
     pub(crate) is_declared: bool,
+    /// Whether the settings have an entry for it.
+    pub(crate) is_listed: bool,
     /// Whether it runs on a developer's machine.
     pub(crate) is_for_development: bool,
     /// The file and the line of the evidence.
@@ -102,6 +104,7 @@ pub fn neighbors(
         may_share_network: false,
         evidence: DeployEvidence::Deployed,
         is_declared: false,
+        is_listed: false,
         is_for_development: false,
         place: None,
     };
@@ -267,17 +270,24 @@ impl Ties {
             return None;
         }
 
-        let is_certain = one.evidence.min(other.evidence) == self.strongest
+        let is_certain = !is_copy
+            && one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
         Some(NeighborRelation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
     }
 
-    /// A guess that two stacks are variants of one counts only if no command says otherwise.
+    /// Whether two stacks are environments or copies of one stack, which usually run on different swarms.
+    ///
+    /// An inventory that applies to both does not disprove that: `-n nodes.yml` describes production, and says nothing
+    /// about staging. Only a run that deploys both does, or settings that list both with the same nodes.
     fn are_variants(&self, own: usize, at: usize, tie: Tie) -> bool {
-        let are_deployed = [own, at].iter().all(|it| self.members[*it].home.by.is_some());
+        let (one, other) = (&self.members[own], &self.members[at]);
+        let are_deployed = one.home.by.is_some() && other.home.by.is_some();
+        let are_together = are_deployed && one.site().is_in_run_of(other.site())
+            || tie == Tie::Nodes && one.is_listed && other.is_listed;
+
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
-        !(tie > Tie::Named && are_deployed)
-            && traits.is_some_and(|(one, other)| one.is_variant_of(other, tie))
+        !are_together && traits.is_some_and(|(one, other)| one.is_variant_of(other))
     }
 
     /// Whether two members are planned on one swarm.

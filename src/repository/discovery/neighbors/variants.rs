@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::image;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::neighbors::Home;
@@ -48,8 +48,6 @@ pub(super) struct StackTraits {
     files: Vec<usize>,
     /// The script that deploys it.
     by: Option<usize>,
-    /// The directory of its first file.
-    folder: Option<usize>,
     /// Whether neither a script nor the user says that it is deployed.
     is_guessed: bool,
     /// The environments that its name and path mention.
@@ -119,10 +117,6 @@ impl StackTraits {
             name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
             files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
             by: home.by.as_ref().map(|it| numbers.of(&it.to_string_lossy())),
-            folder: home
-                .files
-                .first()
-                .and_then(|it| Some(numbers.of(&it.parent()?.to_string_lossy()))),
             is_guessed: home.by.is_none() && !home.is_named,
             environments,
             words: all_words,
@@ -141,7 +135,7 @@ impl StackTraits {
 
     /// Returns whether the two are the same stack for different environments, or alternatives of
     /// which only one is deployed.
-    pub(super) fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
+    pub(super) fn is_variant_of(&self, other: &Self) -> bool {
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
         self.name.is_some() && self.name == other.name
             || self.files.iter().any(|it| other.files.contains(it))
@@ -149,9 +143,9 @@ impl StackTraits {
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path
-            || (tie != Tie::Nodes || self.folder == other.folder) && self.is_draft_of(other)
-            || self.is_like(other, tie)
-            || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
+            || self.is_draft_of(other)
+            || self.is_like(other)
+            || self.namesakes.iter().any(|it| other.namesakes.contains(it))
     }
 
     /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.
@@ -197,14 +191,12 @@ impl StackTraits {
 
     /// Returns whether the two run the same programs, and so are probably the same stack.
     ///
-    /// Every service of the smaller stack must match by name and image. With a shared inventory, there must
-    /// be several of them. Otherwise, they must be most of the larger stack too.
-    fn is_like(&self, other: &Self, tie: Tie) -> bool {
+    /// Every service of the smaller stack must match by name and image, and they must be most of the larger stack.
+    fn is_like(&self, other: &Self) -> bool {
         let own = &self.services;
         let others = &other.services;
         let same = own.iter().filter(|it| others.binary_search(it).is_ok()).count();
-        same == own.len().min(others.len())
-            && if tie == Tie::Nodes { same > 1 } else { 2 * same > own.len().max(others.len()) }
+        same == own.len().min(others.len()) && 2 * same > own.len().max(others.len())
     }
 }
 
@@ -243,7 +235,7 @@ mod tests {
             let folder = Path::new("/srv/live");
             let mut numbers = Numbering::default();
             let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
-            let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);
+            let found = traits(&first).is_variant_of(&traits(&second));
             assert_eq!(found, expected, "{one:?} {other:?}");
         }
     }

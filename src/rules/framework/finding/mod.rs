@@ -61,6 +61,8 @@ pub(crate) struct FindingCause {
     pub shared: Option<SharedCause>,
     /// The faults of the routing table that it reports, or that cause the loss which it reports.
     pub route_faults: Vec<RouteFault>,
+    /// The stacks that do not fit together, if it is one side of such a shortage.
+    pub shortage: Option<FindingSubject>,
     /// Whether it is a misspelled word.
     pub is_typo: bool,
     /// Whether it is wrong indentation, so that the structure of the file is not what its author meant.

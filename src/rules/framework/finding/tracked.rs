@@ -47,7 +47,8 @@ impl TrackedFinding {
     pub(crate) fn copies(&self, sources: &Sources) -> CopyKeys {
         let rule = self.rule;
         let severity = self.severity;
-        let conflict = self.conflict().map(|it| (rule, severity, it.clone()));
+        let conflict =
+            self.conflict().or(self.cause.shortage.as_ref()).map(|it| (rule, severity, it.clone()));
         let subject = self.subjects.first().map(FindingSubject::without_stacks);
         let file = sources.get(self.span.source).name.clone();
         CopyKeys {

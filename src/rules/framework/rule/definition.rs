@@ -44,6 +44,8 @@ pub(crate) struct Rule {
     pub can_rise_to: Option<Severity>,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
     pub is_in_plan: bool,
+    /// The words that mark a service in the table of a plan, if the `summary` is too long for a cell.
+    pub in_table: Option<&'static str>,
     /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
     pub loses_variable: bool,
     /// Whether the findings are about tasks that find no node. Old tasks may make room for them during
@@ -95,6 +97,7 @@ impl Rule {
         can_be_info: false,
         can_rise_to: None,
         is_in_plan: false,
+        in_table: None,
         loses_variable: false,
         is_of_pending: false,
         has_one_cause: false,
@@ -129,6 +132,16 @@ impl Rule {
             | Group::Variables => true,
             _ => self.checks().iter().any(|it| matches!(it, Check::Exposure(_))),
         }
+    }
+
+    /// Whether a plan shows the rule's warnings even if they stop nothing, because they concern placement, updates or
+    /// data. A lost variable counts too, since the simulation has a value for it.
+    pub(crate) fn concerns_plan(&self) -> bool {
+        let is_topic = matches!(
+            self.group,
+            Group::Placement | Group::Rollout | Group::Storage | Group::Inventory
+        );
+        is_topic && self.impact == RuleImpact::Breaks || self.loses_variable
     }
 
     /// Whether the rule reports something missing that another file could provide.

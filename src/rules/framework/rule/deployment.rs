@@ -4,7 +4,9 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::AddressUsage;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::Policy;
+use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::rollout::DeadEnd;
 use swarm_plan_core::scheduler::PlacementSearch;
 use swarm_plan_core::scheduler::{NetworkDrivers, Schedule, Scheduled};
 use swarm_plan_core::source::Named;
@@ -58,6 +60,12 @@ pub(crate) trait SimulationView: std::fmt::Debug + Sync {
 
     /// A copy of the plan without those services. Only the services of the stack have keys.
     fn plan(&self) -> Option<Plan<'_>>;
+
+    /// The plan of the swarm with the remedies for a shortage, unless the swarm is too large to try any.
+    fn remedies(&self, shortage: Shortage) -> Option<Plan<'_>>;
+
+    /// Why the update that this deploy starts for the service with this full name cannot finish.
+    fn stuck_update(&self, service: &str) -> Option<DeadEnd>;
 
     /// The addresses that the tasks of the swarm use.
     fn addresses(&self) -> &AddressUsage;

@@ -101,6 +101,7 @@ mod label;
 mod nodes;
 mod pattern;
 mod role;
+mod unknown_value;
 
 use swarm_plan_core::cluster::inventory::reported_architecture;
 use swarm_plan_core::value::constraint::Key;
@@ -126,6 +127,7 @@ pub(crate) const RULE: Rule = Rule {
         Check::Placement(id::check_on_nodes),
         Check::Placement(label::check),
         Check::Placement(nodes::check),
+        Check::Placement(unknown_value::check),
     ]),
     formerly: &[
         "constraint-arch-alias",
@@ -137,6 +139,7 @@ pub(crate) const RULE: Rule = Rule {
         "constraint-unknown-key",
     ],
     suggests_spelling: true,
+    in_table: Some("no node matches"),
     ..Rule::DEFAULT
 };
 

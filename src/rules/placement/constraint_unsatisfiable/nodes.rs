@@ -3,19 +3,25 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::plan::{Fix, Shortage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::{Key, Operator, Role};
 
-use crate::deploy_tools::command::SwarmSelection;
+use crate::models::constraints::with_spaces;
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::services::may_be_global;
+use crate::models::words::together;
 use crate::models::words::{change_to, code, guess, listed, nearest};
+use crate::rules::advice::RemedyWriter;
 use crate::rules::advice::{Workload, label_command, misspelled_label};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
 use crate::rules::shared::amounts::nodes_named;
 
@@ -80,28 +86,38 @@ fn report(
     let correction = correction(culprit.parsed, &culprit.values, deployment.cluster);
     let meant = correction.map(|(_, meant)| meant);
     let patch = correction.and_then(|(written, meant)| patch(culprit, written, meant, found));
-    let swarm = found.swarm();
+    let help = advice(culprit, service, deployment, found);
 
-    let finding = found
-        .draft()
+    let mut draft = found.draft();
+    if culprit.fails_alone {
+        // One missing label is one mistake, however many services need it.
+        let constraint = with_spaces(&culprit.parsed.text.value);
+        draft = draft.caused_by(SharedCause {
+            key: constraint.clone(),
+            affected: constraint,
+            message: no_node_matches,
+        });
+    }
+    let finding = draft
         .milder_if(may_be_global(service), Severity::Warning)
         .report(culprit.parsed.text.place, message(culprit));
     add_notes(finding, service, culprit);
 
-    if let Some(node) = culprit.unavailable.first() {
-        let name = code(node);
-        finding.help(format!("make {name} available again\nor correct the constraint"));
-    } else if let Some(spelling) = meant {
+    if let Some(spelling) = meant.filter(|_| culprit.unavailable.is_empty()) {
         finding.help(guess(spelling)).fix(Patch::risky(patch, change_to(meant)));
     } else {
-        finding.help(advice(&swarm, culprit, &Workload::of(service, deployment.stack)));
+        finding.help(help);
     }
+}
+
+fn no_node_matches(constraint: &str) -> String {
+    format!("no available node matches {constraint}")
 }
 
 fn message(culprit: &Culprit) -> String {
     let text = code(&culprit.parsed.text.value);
     if culprit.fails_alone {
-        format!("no available node matches {text}")
+        no_node_matches(&text)
     } else {
         format!("no available node matches {text} and the constraints before it")
     }
@@ -167,22 +183,111 @@ fn correction<'a>(
     }
 }
 
-fn advice(swarm: &SwarmSelection, culprit: &Culprit, service: &Workload) -> String {
-    let parsed = culprit.parsed;
-    match (&parsed.constraint.key, parsed.constraint.operator) {
-        (Key::NodeLabel(name), Operator::Equal) => {
-            let update =
-                label_command(swarm, &[(name.clone(), parsed.constraint.value.text.clone())]);
-            let node = service.node_with_data().map(|it| format!(" for {it}")).unwrap_or_default();
-            // If the label is in use, the command can overwrite a value that other services rely on.
-            if culprit.values.is_empty() {
-                format!("run `{update} NODE`{node}\nor correct the constraint")
-            } else {
-                format!("correct the constraint\nor run `{update} NODE`{node}")
-            }
-        }
-        _ => "correct the constraint\nor add a node that matches it".to_owned(),
+/// Returns the help for a constraint that is not misspelled.
+fn advice(
+    culprit: &Culprit,
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &Findings,
+) -> Help {
+    let constraint = culprit.parsed.constraint;
+    if let Some(node) = culprit.unavailable.first() {
+        let activation = activation(service, deployment, found)
+            .map(|it| format!(" with `{it}`"))
+            .unwrap_or_default();
+        let help = Help::from(format!("make {} available again{activation}", code(node)));
+        // A database that is moved off a dead node starts empty.
+        let has_data = Workload::of(service, deployment.stack).node_with_data().is_some();
+        return if has_data {
+            help.with_caveat(format!(
+                "Its data is on {}, so it would start empty on another node.",
+                code(node)
+            ))
+        } else {
+            help.or("correct the constraint")
+        };
     }
+
+    let (Key::NodeLabel(name), Operator::Equal) = (&constraint.key, constraint.operator) else {
+        return Help::from("correct the constraint").or("add a node that matches it");
+    };
+    let labeling =
+        labeling(&(name.clone(), constraint.value.text.clone()), culprit, deployment, found);
+    // If the label is in use, the command can overwrite a value that other services rely on.
+    if culprit.values.is_empty() {
+        labeling.or("correct the constraint")
+    } else {
+        labeling.map(|it| format!("correct the constraint\nor {it}"))
+    }
+}
+
+/// Returns the command that makes the drained or paused nodes of a service active, if its tasks then run.
+fn activation(
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &Findings,
+) -> Option<String> {
+    let plan = &found.simulation?.remedies(Shortage::Now)?;
+    let index = plan.place_of(&deployment.spec(service)?.name)?;
+    let remedy = plan
+        .pending_of(index)?
+        .remedies
+        .iter()
+        .find(|it| matches!(it.fix, Fix::Activate { .. }))?;
+    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[index] }
+        .command(&remedy.fix)
+}
+
+/// Returns the help that adds a `label`. It is the same for all services of the swarm that need the label, so that they
+/// share one block in a report.
+fn labeling(
+    label: &(String, String),
+    culprit: &Culprit,
+    deployment: &Deployment,
+    found: &Findings,
+) -> Help {
+    let constraint = with_spaces(&culprit.parsed.text.value);
+    let needs_label = |spec: &&ServiceSpec| {
+        let mut constraints = spec.task_template.placement.iter().flat_map(|it| &it.constraints);
+        constraints.any(|it| with_spaces(it) == constraint)
+    };
+    let specs = deployment
+        .schedule
+        .iter()
+        .flat_map(|it| &it.services)
+        .map(|it| it.spec)
+        .filter(needs_label);
+    let with_data: Vec<_> =
+        specs.filter(|it| Workload::of_spec(it).node_with_data().is_some()).collect();
+
+    let general =
+        format!("run `{} NODE`", label_command(&found.swarm(), std::slice::from_ref(label)));
+    // Only the owner knows which node has the data.
+    if !with_data.is_empty() && deployment.cluster.nodes.len() > 1 {
+        let services = together(with_data.iter().map(|it| it.name.as_str()));
+        return format!(
+            "{general} for the node that has the data of {services}, if there is any yet"
+        )
+        .into();
+    }
+    tried_labeling(label, found).map_or(general, |it| format!("run `{it}`")).into()
+}
+
+/// Returns the command that gives a `label` to enough nodes for the service that needs the most.
+fn tried_labeling(label: &(String, String), found: &Findings) -> Option<String> {
+    let plan = &found.simulation?.remedies(Shortage::Now)?;
+    let remedies = plan
+        .pending
+        .iter()
+        .flat_map(|pending| pending.remedies.iter().map(|it| (pending.service, it)));
+    let labelings = remedies.filter_map(|(service, remedy)| match &remedy.fix {
+        Fix::Label { nodes, labels } if remedy.leaves == 0 && labels.contains(label) => {
+            Some((nodes.len(), service, &remedy.fix))
+        }
+        _ => None,
+    });
+    let (_, service, fix) = labelings.max_by_key(|(nodes, ..)| *nodes)?;
+    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[service] }.command(fix)
 }
 
 /// Returns the values that the nodes have for the key of a constraint.

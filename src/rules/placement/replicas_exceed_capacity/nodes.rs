@@ -1,5 +1,6 @@
 //! A service has more replicas than its nodes can run.
 
+use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
@@ -9,6 +10,7 @@ use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::{
     Obstacle, ReplicaLimit, eligible, is_blocked_by, replica_limit,
 };
+use crate::rules::placement::tried_help::tried_help;
 use crate::rules::shared::amounts::count;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
@@ -28,11 +30,11 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
     let nodes = count(nodes.len() as u64, "node");
     let message = format!("{name} has {desired} replicas, but {nodes} can run only {allowed}");
 
+    let help = tried_help(Shortage::Now, service, deployment, found);
     let finding = found.report(place, message);
-    finding.help(format!(
-        "run at most {}, increase `max_replicas_per_node`, or allow more nodes",
-        count(allowed, "replica")
-    ));
+    finding.help(help.unwrap_or_else(|| {
+        format!("run at most {}\nor increase `max_replicas_per_node`", count(allowed, "replica"))
+    }));
     if let Some(limit) = limit {
         finding.related(limit.place.span, "the limit for each node");
     }

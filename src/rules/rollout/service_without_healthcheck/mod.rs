@@ -45,10 +45,9 @@
 //!
 //! ## Details
 //!
-//! The finding is normally info-level, because the image might have its own health check.
-//!
 //! `diff` and the Git hook warn about a change that leaves a service relying on a health check that it doesn't have.
-//! They only do so if the image's Dockerfile or registry confirms that it has none.
+//! They only do so if the image's Dockerfile or registry confirms that it has none. In all other cases, the finding is
+//! info-level, because the image might have its own health check.
 //!
 //! ## Source
 //!

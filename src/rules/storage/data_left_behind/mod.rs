@@ -86,6 +86,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Change(check), Check::Placement(restart::of_listed_tasks)]),
     can_be_info: true,
     can_be_planned: true,
+    in_table: Some("might start without its data"),
     ..Rule::DEFAULT
 };
 

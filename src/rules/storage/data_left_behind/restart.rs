@@ -15,7 +15,6 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::shared::data::is_scratch;
 
 /// Checks a service whose change is known. `old` is the spec that runs.
 pub(super) fn of_change(
@@ -63,9 +62,8 @@ fn check(
         return;
     }
 
-    let mut kept = local_volumes(new).filter(|mount| {
-        !is_scratch(&mount.target) && local_volumes(old).any(|old| old.source == mount.source)
-    });
+    let mut kept =
+        local_volumes(new).filter(|mount| local_volumes(old).any(|old| old.source == mount.source));
     let Some(volume) = kept.next() else { return };
     let homes = nodes_with_tasks(&old.name, deployment);
     let can_move = can_move(service, &homes, deployment);

@@ -1,35 +1,54 @@
-//! The verdict of a report for people, on the stacks that Docker accepts. It counts the findings instead of quoting them.
+//! The last line of a plan. It gives the worst outcome for the stacks that Docker accepts, and names up to three services.
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
-use crate::output::plan::SwarmPlan;
-use crate::output::plan::words::verdict::{
+use crate::output::plan::report::SwarmSummary;
+use crate::output::plan::words::{
     might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
 };
+use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
 use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::{few, listed};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::{Group, Stops};
+
+/// The most characters of a verdict, which then fits in two lines of 80 columns.
+const MAX_LENGTH: usize = 140;
 
 /// Returns the result of the swarm with the worst problem, or else that of all swarms together. Returns `None` if the
 /// rejected stacks are all that the verdict has to mention.
-pub(in crate::output::plan) fn result(swarms: &Swarms<SwarmPlan>) -> Option<SwarmResult> {
-    let all: Vec<_> = swarms.contents().collect();
+pub(super) fn result(
+    swarms: &Swarms<SwarmSummary>,
+    sections: ShownSections,
+) -> Option<SwarmResult> {
+    let all: Vec<_> = swarms.contents().map(|it| &it.planned).collect();
     let all_work = all.iter().all(|it| it.status == DeployStatus::Works);
     let has_rejections = swarms.rejections().next().is_some();
-    if all_work && has_rejections && all.iter().all(|it| it.plan.what_if.is_none()) {
+    let asks_about_failure = all.iter().any(|it| it.plan.what_if.is_some());
+    if all_work && has_rejections && !asks_about_failure {
         return None;
     }
-    if all_work && all.len() > 1 {
-        let subject = (!has_rejections).then(|| count(all.len(), "swarm"));
-        return Some(SwarmResult { subject, text: success(&all) });
-    }
 
-    let results = swarms.named().map(|(name, planned)| {
+    let mut result = if all_work && all.len() > 1 {
+        SwarmResult {
+            subject: (!has_rejections).then(|| count(all.len(), "swarm")),
+            text: success(&all),
+        }
+    } else {
+        worst_result(swarms)?
+    };
+    if all_work && !asks_about_failure {
+        add_interruptions(&mut result, swarms, sections);
+    }
+    Some(result)
+}
+
+fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
+    let results = swarms.named().map(|(name, SwarmSummary { planned, .. })| {
         let subject = match planned.labels {
             // Without nodes, every problem is a finding, which has its own location.
             [_, _, ..] if swarms.are_several() && planned.hides_nodes() => None,
@@ -41,6 +60,31 @@ pub(in crate::output::plan) fn result(swarms: &Swarms<SwarmPlan>) -> Option<Swar
         (planned.status, SwarmResult { subject, text: swarm_result(planned) })
     });
     SwarmResult::worst(results.collect())
+}
+
+/// Names the services whose updates lose requests. Most small swarms accept that, so it leaves the status alone.
+fn add_interruptions(
+    result: &mut SwarmResult,
+    swarms: &Swarms<SwarmSummary>,
+    sections: ShownSections,
+) {
+    let names = swarms.contents().flat_map(|swarm| {
+        swarm
+            .services
+            .rows()
+            .filter(|it| it.downtime.is_some())
+            .map(|it| swarm.planned.name_of(it.service))
+    });
+    let names = Vec::from_iter(names.collect::<IndexSet<_>>());
+    if names.is_empty() {
+        return;
+    }
+
+    let option = if sections.shows(PlanSection::Updates) { "" } else { " (--show updates)" };
+    let with = |services: String| format!("{}; updates interrupt {services}{option}", result.text);
+    let named = with(few(&names));
+    let fits = named.len() + result.subject.as_ref().map_or(0, String::len) <= MAX_LENGTH;
+    result.text = if fits { named } else { with(count(names.len(), "service")) };
 }
 
 /// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`.
@@ -98,7 +142,7 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
     }
 
     let result = success(&[planned]);
-    let risks: Vec<_> = others.into_iter().filter(|it| might_stop_tasks(it)).collect();
+    let risks: Vec<_> = others.iter().filter(|it| might_stop_tasks(it)).collect();
     Some(if !risks.is_empty() {
         let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
         match planned.plan.what_if {
@@ -107,10 +151,24 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
             None => format!("the tasks of {} might not start", few(&Vec::from_iter(services))),
         }
     } else if missing.is_empty() {
-        result
+        result + &data_at_risk(&others)
     } else if let [only] = planned.missing_objects {
         format!("once the {} exists, {result}", only.word())
     } else {
         format!("once these external objects exist, {result}")
     })
+}
+
+/// Returns a clause such as `, but the data of db is at risk`, or an empty string.
+fn data_at_risk(findings: &[&ReportedFinding]) -> String {
+    let about_data = findings.iter().filter(|it| {
+        rules::definition(it.rule).group == Group::Storage
+            || it.rule == rules::id::LOCAL_VOLUME_ON_SEVERAL_NODES
+    });
+    let services: IndexSet<_> = about_data.filter_map(|it| it.service.as_deref()).collect();
+    if services.is_empty() {
+        String::new()
+    } else {
+        format!(", but the data of {} is at risk", few(&Vec::from_iter(services)))
+    }
 }

@@ -1,0 +1,162 @@
+//! Which requests an update loses, and how to avoid that. Times are in milliseconds.
+
+use std::fmt;
+
+use swarm_plan_core::amount::time;
+use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::analysis::requests::{
+    Entrance, Entrances, Outage, OutageEdit, OutageRemedy, RequestPath,
+};
+use crate::output::text::few;
+
+/// The requests that an update loses. A length is `None` if the update was not simulated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Downtime {
+    /// Without a health check, a new task gets requests before it listens.
+    Unready,
+    /// Traefik sends requests to stopped tasks until its next `refresh`.
+    StaleRoutes { refresh: u64, length: Option<u64> },
+    /// Some requests fail for this long, for another reason.
+    Partial(u64),
+    /// A port in host mode closes on one node after the other.
+    OnEachNode(Option<u64>),
+    /// The new task needs the same port in host mode while the old one still runs.
+    PortMoves,
+    /// No task answers.
+    Whole(Option<u64>),
+    /// No task answers for at most this long. It ends when Traefik finds the new task.
+    UntilRefresh(u64),
+    /// This proxy keeps the addresses of the old tasks until it restarts.
+    UntilRestartOf(String),
+}
+
+impl Downtime {
+    /// Whether all requests fail for some time.
+    pub(crate) fn is_whole(&self) -> bool {
+        matches!(self, Self::Whole(_) | Self::UntilRefresh(_) | Self::UntilRestartOf(_))
+    }
+
+    /// Returns what follows from the files alone. The update `stops_all` tasks before it starts one, or keeps some.
+    pub(super) fn without_simulation(
+        spec: &ServiceSpec,
+        entrance: &Entrance,
+        stops_all: bool,
+    ) -> Option<Self> {
+        Some(match &entrance.way {
+            RequestPath::ResolvedOnce(proxy) => Self::UntilRestartOf(proxy.clone()),
+            _ if stops_all => Self::Whole(None),
+            RequestPath::None => return None,
+            RequestPath::HostPort if spec.starts_first() => Self::PortMoves,
+            RequestPath::HostPort => Self::OnEachNode(None),
+            RequestPath::Traefik { refresh, .. } if entrance.lag().is_some() => {
+                Self::StaleRoutes { refresh: *refresh, length: None }
+            }
+            _ if entrance.has_health_check == Some(false) => Self::Unready,
+            _ => return None,
+        })
+    }
+}
+
+impl fmt::Display for Downtime {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Unready => f.write_str(
+                "requests can fail until the new task is ready, because there is no health check",
+            ),
+            Self::StaleRoutes { length: Some(length), .. } => write!(
+                f,
+                "requests can fail for up to {} while Traefik switches tasks",
+                time(*length)
+            ),
+            Self::StaleRoutes { length: None, .. } => {
+                f.write_str("requests can fail while Traefik switches tasks")
+            }
+            Self::Partial(length) => write!(f, "requests can fail for {}", time(*length)),
+            Self::OnEachNode(Some(length)) => write!(f, "down for {} on each node", time(*length)),
+            Self::OnEachNode(None) => f.write_str("down on each node in turn"),
+            Self::PortMoves => f.write_str("its port moves to another node"),
+            Self::Whole(Some(length)) => write!(f, "down for {}", time(*length)),
+            Self::Whole(None) => f.write_str("down while it restarts"),
+            Self::UntilRefresh(length) => {
+                write!(f, "down for up to {} while Traefik switches tasks", time(*length))
+            }
+            Self::UntilRestartOf(proxy) => write!(f, "down until {proxy} restarts"),
+        }
+    }
+}
+
+impl Entrances {
+    /// Returns how long requests fail during a simulated update, given the way in which they reach the service.
+    pub(crate) fn downtime(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
+        let service = &plan.services[update.service];
+        let course = &update.course;
+        if course.initial_running == 0
+            || service.wanted() == 0
+            || service.one_shot(&plan.services).is_some()
+        {
+            return None;
+        }
+        if update.never_ends() {
+            return (course.min_running == 0).then_some(Downtime::Whole(None));
+        }
+
+        let entrance = self.of(service.spec);
+        let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
+            // The outage outlasts the update, so its timeline does not matter.
+            return Downtime::without_simulation(service.spec, &entrance, false);
+        };
+        if some == 0 {
+            return (course.min_running == 0).then(|| Downtime::Whole(update.below(1)));
+        }
+
+        // If some of several tasks always run, to call the service down would contradict its number of running tasks.
+        let keeps_task = course.min_running > 0;
+        let is_down = all > 0 && !(keeps_task && course.initial_running > 1);
+        let lags = entrance.lag().is_some();
+        Some(match entrance.way {
+            RequestPath::HostPort if keeps_task => Downtime::OnEachNode(Some(all)),
+            _ if keeps_task && !lags && entrance.has_health_check == Some(false) => {
+                Downtime::Unready
+            }
+            RequestPath::Traefik { .. } if is_down => Downtime::UntilRefresh(all),
+            RequestPath::Traefik { refresh, .. } => {
+                Downtime::StaleRoutes { refresh, length: Some(some) }
+            }
+            _ if is_down => Downtime::Whole(Some(all)),
+            _ => Downtime::Partial(some),
+        })
+    }
+
+    /// Returns help on how the updates of these services stop losing requests, with one action per line.
+    pub(in crate::output) fn advice<'a>(
+        &self,
+        services: impl IntoIterator<Item = &'a ServiceSpec>,
+    ) -> Option<String> {
+        let OutageRemedy { edits, is_partial } = self.remedy(services);
+        let clause = |(edit, names): (&OutageEdit, &Vec<&str>)| match edit {
+            OutageEdit::Refresh { proxy, option } => {
+                format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
+            }
+            OutageEdit::VirtualAddress { provider } => {
+                format!(
+                    "add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {}",
+                    few(names)
+                )
+            }
+            OutageEdit::HealthCheck => format!("add a health check to {}", few(names)),
+            OutageEdit::StartFirst => {
+                format!(
+                    "use `order: start-first` for {}, in `update_config` and `rollback_config`",
+                    few(names)
+                )
+            }
+        };
+
+        let clauses: Vec<String> = edits.iter().map(clause).collect();
+        let goal = if is_partial { "reduce failed requests" } else { "avoid failed requests" };
+        (!clauses.is_empty())
+            .then(|| format!("to {goal} during an update, {}", clauses.join("\nalso ")))
+    }
+}

@@ -1,0 +1,205 @@
+//! What an update of a service does, and how it proceeds. `plan`, `diff` and the editor all describe this one value.
+//!
+//! Start with [`UpdateForecast`]. `downtime` works out which requests fail.
+
+mod downtime;
+
+pub(crate) use downtime::Downtime;
+
+use swarm_plan_core::amount::time;
+use swarm_plan_core::plan::{OneShot, Plan, Update};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::analysis::requests::Entrances;
+
+/// An update that takes longer than this many milliseconds surprises whoever waits for the deploy.
+const SLOW_UPDATE: u64 = 5 * 60 * 1000;
+
+/// The course of an update whose new tasks work.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct UpdateForecast {
+    pub effect: UpdateEffect,
+    pub starts_first: bool,
+    /// `None` if the image decides, and is not known.
+    has_health_check: Option<bool>,
+    /// The number of tasks that are replaced together, or 0 for all.
+    batch: u64,
+    tasks: UpdatedTasks,
+    length: UpdateLength,
+}
+
+/// What the clients of a service notice of its update.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum UpdateEffect {
+    /// It has no clients, and only runs again.
+    Reruns(OneShot),
+    /// Every request gets an answer.
+    Seamless,
+    /// Some tasks always run, but a new one might get requests before it is ready.
+    Rolling,
+    Loses(Downtime),
+}
+
+/// The numbers of tasks in an update. They are `None` for a global service on unknown nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct UpdatedTasks {
+    pub replaced: Option<u64>,
+    pub all: Option<u64>,
+}
+
+/// What is known about the duration of an update, in milliseconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum UpdateLength {
+    Simulated(u64),
+    /// The sum of the delays between its batches.
+    AtLeast(u64),
+    /// The delay after each of an unknown number of batches.
+    PerBatch(u64),
+}
+
+impl UpdateForecast {
+    /// Describes an update that was simulated on known nodes.
+    pub(crate) fn simulated(plan: &Plan, update: &Update, entrances: &Entrances) -> Self {
+        let service = &plan.services[update.service];
+        // Tasks that the deploy adds or removes do not count.
+        let all = update.course.initial_running.min(service.wanted());
+        let change = service.change.as_ref().filter(|_| update.is_deploy);
+        let tasks = UpdatedTasks {
+            replaced: Some(change.map_or(all, |it| it.replaced as u64)),
+            all: Some(all),
+        };
+
+        let one_shot = service.one_shot(&plan.services);
+        let mut forecast = Self::configured(service.spec, tasks, one_shot, entrances);
+        forecast.effect = forecast.effect_with(one_shot, entrances.downtime(plan, update));
+        if let Some(length) = update.course.done_at {
+            forecast.length = UpdateLength::Simulated(length);
+        }
+        forecast
+    }
+
+    /// Describes an update from its `update_config` alone.
+    pub(crate) fn configured(
+        spec: &ServiceSpec,
+        tasks: UpdatedTasks,
+        one_shot: Option<OneShot>,
+        entrances: &Entrances,
+    ) -> Self {
+        let config = spec.update_config.as_ref();
+        let batch = config.map_or(1, |it| it.parallelism);
+        let delay =
+            config.and_then(|it| u64::try_from(it.delay / 1_000_000).ok()).unwrap_or_default();
+        let length = match tasks.replaced {
+            _ if batch == 0 => UpdateLength::AtLeast(0),
+            Some(tasks) => {
+                UpdateLength::AtLeast(delay.saturating_mul(tasks.saturating_sub(1) / batch))
+            }
+            None => UpdateLength::PerBatch(delay),
+        };
+
+        let entrance = entrances.of(spec);
+        let mut forecast = Self {
+            effect: UpdateEffect::Rolling,
+            starts_first: spec.starts_first(),
+            has_health_check: entrance.has_health_check,
+            batch,
+            tasks,
+            length,
+        };
+        let keeps_some = tasks.replaced.zip(tasks.all).is_some_and(|(some, all)| some < all);
+        let stops_all = !forecast.starts_first && !keeps_some && forecast.is_one_batch();
+        forecast.effect = forecast
+            .effect_with(one_shot, Downtime::without_simulation(spec, &entrance, stops_all));
+        forecast
+    }
+
+    fn effect_with(&self, one_shot: Option<OneShot>, downtime: Option<Downtime>) -> UpdateEffect {
+        match (one_shot, downtime) {
+            (Some(kind), _) => UpdateEffect::Reruns(kind),
+            (None, Some(downtime)) => UpdateEffect::Loses(downtime),
+            // On unknown nodes, a global service might have only one task.
+            _ if self.has_health_check == Some(true)
+                && (self.tasks.all.is_some() || self.starts_first) =>
+            {
+                UpdateEffect::Seamless
+            }
+            _ => UpdateEffect::Rolling,
+        }
+    }
+
+    fn is_one_batch(&self) -> bool {
+        self.batch == 0 || self.tasks.replaced.is_some_and(|it| self.batch >= it)
+    }
+
+    /// Returns the requests that are known to fail.
+    pub(crate) fn downtime(&self) -> Option<&Downtime> {
+        if let UpdateEffect::Loses(downtime) = &self.effect { Some(downtime) } else { None }
+    }
+
+    /// Whether it takes more than five minutes until the last task is replaced.
+    pub(crate) fn is_slow(&self) -> bool {
+        let (UpdateLength::Simulated(length)
+        | UpdateLength::AtLeast(length)
+        | UpdateLength::PerBatch(length)) = self.length;
+        length > SLOW_UPDATE && !self.is_one_batch()
+    }
+
+    /// Returns the effect in a few words, such as `down for 15s`.
+    pub(crate) fn summary(&self) -> String {
+        let fixed = match &self.effect {
+            UpdateEffect::Reruns(OneShot::Job) => "runs as a job",
+            UpdateEffect::Reruns(OneShot::Once) => "runs once",
+            UpdateEffect::Reruns(OneShot::Scheduled) => "runs on a schedule",
+            UpdateEffect::Seamless => "no downtime",
+            UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),
+            UpdateEffect::Rolling if self.has_health_check.is_none() => {
+                "no downtime if the image has a health check"
+            }
+            UpdateEffect::Rolling => "no downtime if it starts instantly",
+            UpdateEffect::Loses(Downtime::Unready) => "requests fail: no health check",
+            UpdateEffect::Loses(Downtime::StaleRoutes { .. }) => {
+                "requests fail until Traefik refreshes"
+            }
+            UpdateEffect::Loses(Downtime::UntilRefresh(length)) => {
+                return format!("down for up to {}", time(*length));
+            }
+            UpdateEffect::Loses(downtime) => return downtime.to_string(),
+        };
+        fixed.to_owned()
+    }
+
+    fn tasks_that_stay(&self) -> String {
+        let Some((replaced, all)) = self.tasks.replaced.zip(self.tasks.all) else {
+            return "stays up on the other nodes".to_owned();
+        };
+        match all.saturating_sub(if self.is_one_batch() { replaced } else { self.batch }) {
+            1 => format!("1 of {all} stays up"),
+            left => format!("{left} of {all} stay up"),
+        }
+    }
+
+    /// Returns the batch size, the order and the duration, such as `2 at a time, start-first, takes 2m`. A single task has
+    /// only an order.
+    pub(crate) fn method(&self) -> String {
+        let order = if self.starts_first { "start-first" } else { "stop-first" };
+        if self.tasks.all == Some(1) {
+            return order.to_owned();
+        }
+
+        let batch = if self.is_one_batch() && self.batch != 1 {
+            "all at once".to_owned()
+        } else {
+            format!("{} at a time", self.batch)
+        };
+        match self.length {
+            UpdateLength::Simulated(length) => format!("{batch}, {order}, takes {}", time(length)),
+            UpdateLength::AtLeast(length) if self.is_slow() => {
+                format!("{batch}, {order}, takes over {}", time(length))
+            }
+            UpdateLength::PerBatch(delay) if self.is_slow() => {
+                format!("{batch}, {order}, {} apart", time(delay))
+            }
+            _ => format!("{batch}, {order}"),
+        }
+    }
+}

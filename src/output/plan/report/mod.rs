@@ -1,0 +1,137 @@
+//! The report of `plan` as one value, [`PlanSummary`]. The terminal and Markdown print it, and the page takes its words
+//! from it.
+//!
+//! `rows` says where each service runs and how it is updated, and `services` arranges these rows by stack and order.
+//! `nodes` has the second table, `sentences` the text around both, and `verdict` the last line. Findings come from the rules.
+
+mod needs;
+mod nodes;
+mod rows;
+mod sentences;
+mod services;
+mod verdict;
+
+pub(super) use rows::ServiceRow;
+pub(super) use services::{ServiceTable, table_after};
+pub(super) use verdict::swarm_result;
+
+use std::io;
+
+use indexmap::IndexSet;
+use termcolor::WriteColor;
+
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::outcome::DeployStatus;
+use crate::output::finding::FindingBlock;
+use crate::output::plan::{
+    PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, words,
+};
+use crate::output::swarm_report::{Conclusion, Swarms};
+use crate::output::table::ColumnTable;
+
+/// The limits of running offline that a report without nodes lists only on request. It predicts too little for them to
+/// matter, and `check` lists them.
+const OFFLINE_LIMITS: [GapKind; 7] = [
+    GapKind::ExternalNetworks,
+    GapKind::ExternalSecrets,
+    GapKind::ExternalConfigs,
+    GapKind::Images,
+    GapKind::Variables,
+    GapKind::Files,
+    GapKind::StackName,
+];
+
+/// The plans of all swarms of a run.
+pub(crate) struct PlanReport<'a> {
+    pub swarms: Swarms<SwarmPlan<'a>>,
+    /// The status of the command.
+    pub status: DeployStatus,
+    pub sections: ShownSections<'a>,
+    /// The maximum line width.
+    pub width: usize,
+    /// The commit and the date of the plan, for a page that can be read long after it was made.
+    pub origin: Option<String>,
+}
+
+/// All that a report for people says, apart from the sections of `--show`.
+pub(super) struct PlanSummary<'a> {
+    pub swarms: Swarms<SwarmSummary<'a>>,
+    /// The findings, the closing paragraph and the verdict.
+    pub conclusion: Conclusion,
+}
+
+/// The tables of one swarm.
+pub(super) struct SwarmSummary<'a> {
+    pub planned: SwarmPlan<'a>,
+    pub services: ServiceTable<'a>,
+    /// The sentences that explain the order and the placement in that table.
+    pub service_notes: Vec<String>,
+    /// `None` if the nodes are not known, or if the user has asked about the failure of certain ones.
+    pub nodes: Option<ColumnTable>,
+    /// The sentences about the swarm as a whole, and about the limits of the simulation.
+    pub remarks: Vec<String>,
+}
+
+impl<'a> PlanReport<'a> {
+    pub(crate) fn write(&self, format: PlanFormat, out: &mut dyn WriteColor) -> io::Result<()> {
+        match format {
+            PlanFormat::Human => human::write(&self.summary(), self.sections, self.width, out),
+            PlanFormat::Json => self.swarms.write_json(out, json::write),
+            PlanFormat::Markdown => markdown::write(&self.summary(), self.sections, out),
+            PlanFormat::Html => html::write(&self.summary(), self.origin.as_deref(), out),
+        }
+    }
+
+    fn summary(&self) -> PlanSummary<'a> {
+        let swarms = self.swarms.map(SwarmSummary::new);
+        let advice: IndexSet<_> = swarms.contents().filter_map(SwarmSummary::advice).collect();
+        let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
+
+        let conclusion = Conclusion {
+            findings: self.swarms.findings(self.sections.is_whole(), findings),
+            closing: advice.into_iter().chain(swarms.check_advice()).collect(),
+            main_limit: assumed.map(words::unknown_nodes),
+            gaps: self.swarms.contents().map(gaps).collect::<Vec<_>>().iter().collect(),
+            status: self.status,
+            verdict: swarms.verdict(verdict::result(&swarms, self.sections)),
+        };
+        PlanSummary { swarms, conclusion }
+    }
+}
+
+impl<'a> SwarmSummary<'a> {
+    pub(super) fn new(planned: &SwarmPlan<'a>) -> Self {
+        let services = ServiceTable::new(planned);
+        let has_nodes = !planned.hides_nodes()
+            && planned.plan.what_if.is_none()
+            && !planned.plan.loads.is_empty();
+        Self {
+            planned: *planned,
+            service_notes: sentences::about_services(planned, &services),
+            nodes: has_nodes.then(|| nodes::table(planned)),
+            remarks: sentences::about_swarm(planned),
+            services,
+        }
+    }
+}
+
+/// Returns the findings of the rules, starting with those that fail the deploy.
+fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
+    let mut findings = Vec::from_iter(planned.status_findings);
+    findings.sort_by_key(|it| !it.breaks);
+    let blocks = findings.into_iter().map(|finding| FindingBlock {
+        stacks: planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect(),
+        ..finding.block()
+    });
+    blocks.collect()
+}
+
+fn gaps(planned: &SwarmPlan) -> NotChecked {
+    let mut gaps = planned.not_checked.cloned().unwrap_or_default();
+    if planned.hides_nodes() {
+        for kind in OFFLINE_LIMITS {
+            gaps.remove(kind);
+        }
+    }
+    gaps
+}

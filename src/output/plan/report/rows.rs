@@ -1,0 +1,304 @@
+//! The row of one service: how many tasks run, where, and what its update does. A problem is marked with its cause.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::plan::{Service, Update};
+use swarm_plan_core::rollout::DeadEndKind;
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::models::constraints::with_spaces;
+use crate::output::ReportedFinding;
+use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
+use crate::output::plan::report::needs::node_needs;
+use crate::output::plan::{SwarmPlan, words};
+use crate::output::reported_finding::DisprovedPart;
+use crate::output::status_symbols::Sign;
+use crate::output::table::TableCell;
+use crate::output::text::few;
+use crate::rules;
+use crate::rules::framework::rule::{Group, Stops};
+
+/// One service of a planned stack.
+pub(in crate::output::plan) struct ServiceRow<'a> {
+    /// Its index in the plan.
+    pub index: usize,
+    pub service: &'a Service<'a>,
+    /// The running and the desired number of tasks, such as `2/4`. Without nodes, only the desired number.
+    pub tasks: TableCell,
+    /// The nodes of its tasks, or else what it needs from a node.
+    pub nodes: TableCell,
+    /// Its step in a safe update of its stack, from 1. `None` if it can be updated at any time.
+    pub order: Option<usize>,
+    pub update: TableCell,
+    /// The requests that the update in the table loses.
+    pub downtime: Option<Downtime>,
+}
+
+impl<'a> ServiceRow<'a> {
+    /// Returns the name of its stack.
+    pub(super) fn stack(&self) -> &'a str {
+        let Service { name, key, .. } = self.service;
+        key.and_then(|key| name.strip_suffix(key)?.strip_suffix('_')).unwrap_or_default()
+    }
+
+    pub(super) fn has_problem(&self) -> bool {
+        self.nodes.problem().or(self.update.problem()).is_some()
+    }
+}
+
+/// Returns a row for each service of the planned stacks, without its order.
+pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
+    let mut findings: BTreeMap<String, Vec<&ReportedFinding>> = BTreeMap::new();
+    for (stack, own) in planned.findings_by_stack {
+        for (key, finding) in own.iter().filter_map(|it| Some((it.service.as_ref()?, it))) {
+            findings.entry(Namespace(stack).name_of(key)).or_default().push(finding);
+        }
+    }
+
+    let replaces_tasks = words::replaces(planned.plan);
+    let services = planned.plan.services.iter().enumerate().filter(|(_, it)| it.key.is_some());
+    let rows = services.map(|(index, service)| {
+        let builder = RowBuilder { planned, index, service, replaces_tasks };
+        builder.row(findings.get(service.name).map_or(&[], Vec::as_slice))
+    });
+    rows.collect()
+}
+
+struct RowBuilder<'p, 'a> {
+    planned: &'p SwarmPlan<'a>,
+    index: usize,
+    service: &'a Service<'a>,
+    /// Whether the deploy updates any running service.
+    replaces_tasks: bool,
+}
+
+impl<'a> RowBuilder<'_, 'a> {
+    fn row(&self, findings: &[&ReportedFinding]) -> ServiceRow<'a> {
+        let (tasks, nodes) =
+            if self.planned.hides_nodes() { self.needs() } else { self.placement() };
+        let (mut update, downtime) = self.update();
+
+        // A finding about placement says the same as a problem that the simulation has put into the row.
+        let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
+        let is_news = |it: &&&ReportedFinding| {
+            let is_of_placement =
+                it.is_of_placement() || rules::definition(it.rule).group == Group::Placement;
+            !(has_simulated_problem && is_of_placement && it.stops != Stops::Nothing)
+        };
+        if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.breaks) {
+            let rule = rules::definition(worst.rule);
+            let cause = rule.in_table.unwrap_or(rule.summary);
+            let status = if worst.breaks { Sign::Fails } else { Sign::Risk };
+            // A forecast such as "no downtime" assumes that the new tasks work.
+            update = if worst.stops == Stops::Tasks && update.status.is_none() {
+                TableCell::of_problem(status, cause).with_detail(&self.configured().method())
+            } else {
+                update.with_mark(status, cause)
+            };
+        } else if self.planned.broken.contains_key(self.service.name) && update.status.is_none() {
+            update = TableCell::of_problem(Sign::Fails, "will fail");
+        }
+
+        ServiceRow {
+            index: self.index,
+            service: self.service,
+            tasks,
+            nodes,
+            order: None,
+            update,
+            downtime,
+        }
+    }
+
+    /// Returns the number of tasks and their nodes.
+    fn placement(&self) -> (TableCell, TableCell) {
+        let Self { planned, service, .. } = *self;
+        let plan = planned.plan;
+        let count = format!("{}/{}", words::running(service), service.wanted());
+
+        let unknown = planned.unknown_placement.get(service.name);
+        let constraints: Vec<_> =
+            unknown.iter().flat_map(|it| it.constraints()).map(with_spaces).collect();
+        let nodes = if constraints.is_empty() {
+            TableCell::from(words::placement(plan, words::nodes_of(service)))
+        } else {
+            // The simulation has ignored these constraints, so the nodes that it has chosen mean nothing.
+            TableCell::from(constraints.join(", "))
+        };
+
+        if let Some(problem) = self.missing_tasks() {
+            let fault = planned.fault();
+            return (TableCell::with_status(&count, fault), nodes.with_mark(fault, &problem));
+        }
+        let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks);
+        match service.wanted() {
+            0 if service.spec.mode.is_per_node() => {
+                (count.into(), TableCell::of_problem(Sign::Risk, "no node matches"))
+            }
+            0 => (count.into(), "none".into()),
+            wanted if might_not_work => (format!("?/{wanted}").into(), nodes),
+            _ if service.down.is_some() => {
+                (count.into(), nodes.with_mark(Sign::Risk, "not all running now"))
+            }
+            _ => (count.into(), nodes),
+        }
+    }
+
+    /// Says why tasks will not run, if some will not.
+    fn missing_tasks(&self) -> Option<String> {
+        let plan = self.planned.plan;
+        if self.service.is_rejected() {
+            let cause = if self.service.lacks_image() {
+                "its image does not exist"
+            } else {
+                "the nodes reject its tasks"
+            };
+            return Some(cause.to_owned());
+        }
+
+        // The pending tasks of a job that finishes are only queued.
+        let is_queued = plan.job_of(self.index).is_some_and(|it| it.done_at.is_some());
+        let missing = self.service.missing();
+        let pending = plan.pending_of(self.index).filter(|_| missing > 0 && !is_queued)?;
+        Some(format!("{missing} pending: {}", words::nowhere(plan, pending)))
+    }
+
+    /// Like [`Self::placement`], for nodes that are not known.
+    fn needs(&self) -> (TableCell, TableCell) {
+        let service = self.service;
+        let mut needs = node_needs(service.spec);
+        if let Some(unknown) = self.planned.unknown_placement.get(service.name) {
+            needs.push(format!("depends on {}", few(&unknown.names_of_placement())));
+        }
+
+        let mut cell = TableCell::from(if needs.is_empty() {
+            "any node".to_owned()
+        } else {
+            needs.join(", ")
+        });
+        if service.is_rejected() {
+            cell = cell.with_mark(Sign::Risk, "the nodes reject its tasks");
+        } else if self.missing_tasks().is_some() {
+            cell = cell.with_mark(Sign::Risk, "pending unless enough nodes are suitable");
+        }
+        let tasks = if service.spec.mode.is_per_node() {
+            "per node".to_owned()
+        } else {
+            service.wanted().to_string()
+        };
+        (tasks.into(), cell)
+    }
+
+    /// Describes what this deploy does to the service if the swarm runs, and otherwise any update of it.
+    fn update(&self) -> (TableCell, Option<Downtime>) {
+        let planned = self.planned;
+        let plan = planned.plan;
+        let simulated = plan.update_of(self.index);
+        if let Some(problem) = self.failed_update(simulated) {
+            return (problem, None);
+        }
+
+        let forecast = match simulated {
+            Some(update) if !planned.hides_nodes() && !update.never_ends() => {
+                UpdateForecast::simulated(plan, update, planned.entrances)
+            }
+            _ => self.configured(),
+        };
+        let is_one_shot = matches!(forecast.effect, UpdateEffect::Reruns(_));
+        if let Some(fate) = self.fate_without_update() {
+            // If the deploy updates nothing, the column has room for the next update.
+            let next = format!("next update: {}, {}", forecast.summary(), forecast.method());
+            let cell = TableCell::from(fate);
+            return (
+                if self.replaces_tasks || is_one_shot { cell } else { cell.with_detail(&next) },
+                None,
+            );
+        }
+
+        let cell = TableCell::from(forecast.summary());
+        if is_one_shot {
+            (cell, None)
+        } else if self.task_count() == Some(0) {
+            ("no tasks to update".into(), None)
+        } else {
+            (cell.with_detail(&forecast.method()), forecast.downtime().cloned())
+        }
+    }
+
+    /// Says what a deploy to a running swarm does to the service, unless it replaces its tasks.
+    fn fate_without_update(&self) -> Option<&'static str> {
+        let knows_swarm = self.replaces_tasks || self.planned.plan.cluster.running.is_some();
+        if !knows_swarm || self.service.spec.mode.is_job() {
+            return None;
+        }
+        match &self.service.change {
+            None => Some("new"),
+            Some(change) if change.replaced > 0 => None,
+            Some(change) if change.fields.is_empty() => Some("unchanged"),
+            Some(_) => Some("no task restarts"),
+        }
+    }
+
+    /// Returns the cell for an update or a job that does not finish.
+    fn failed_update(&self, simulated: Option<&Update>) -> Option<TableCell> {
+        let Self { planned, service, .. } = *self;
+        let fault = planned.fault();
+        if service.is_refused() {
+            return Some(TableCell::of_problem(fault, "Swarm rejects the change"));
+        }
+        if let Some(job) = planned
+            .plan
+            .job_of(self.index)
+            .filter(|it| it.done_at.is_none() && !planned.hides_nodes())
+        {
+            return Some(TableCell::of_problem(
+                fault,
+                &format!("only {} of {} tasks of the job can finish", job.completed, job.total),
+            ));
+        }
+
+        let update = simulated.filter(|it| it.never_ends() && service.missing() == 0)?;
+        let result = if planned.hides_nodes() && !service.spec.mode.is_per_node() {
+            "needs a spare node"
+        } else if self.replaces_tasks && !update.is_deploy {
+            "next update cannot finish"
+        } else {
+            "cannot finish"
+        };
+        let problem = format!("{result}: {}", why_stuck(service, update));
+        Some(TableCell::of_problem(fault, &problem).with_detail(&self.configured().method()))
+    }
+
+    fn configured(&self) -> UpdateForecast {
+        let all = self.task_count();
+        let one_shot = self.service.one_shot(&self.planned.plan.services);
+        UpdateForecast::configured(
+            self.service.spec,
+            UpdatedTasks { replaced: all, all },
+            one_shot,
+            self.planned.entrances,
+        )
+    }
+
+    fn task_count(&self) -> Option<u64> {
+        let is_unknown = self.planned.hides_nodes() && self.service.spec.mode.is_per_node();
+        (!is_unknown).then(|| self.service.wanted())
+    }
+}
+
+/// Says why the new task of an update does not start.
+fn why_stuck(service: &Service, update: &Update) -> String {
+    let cause =
+        match update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap) {
+            Some(DeadEndKind::StartFirstHostPort) => {
+                let mut ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+                let port = ports.find(|it| !it.is_ingress() && it.published_port > 0);
+                return format!("port {} is in use", port.map_or(0, |it| it.published_port));
+            }
+            Some(DeadEndKind::StartFirstNoRoom) => "no room for an extra task",
+            Some(DeadEndKind::StartFirstMaxReplicas) => "`max_replicas_per_node` is reached",
+            Some(DeadEndKind::Silent) => "the new task neither starts nor fails",
+            _ => "no node for the new task",
+        };
+    cause.to_owned()
+}

@@ -1,0 +1,133 @@
+//! The sentences around the tables. Each says once what applies to several rows.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::outcome::DeployStatus;
+use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
+use crate::output::doubts::sentence;
+use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
+use crate::output::plan::{SwarmPlan, words};
+use crate::output::text::few;
+
+/// The most stacks of which a report says that they come before others.
+const MAX_EARLIER_STACKS: usize = 3;
+
+/// Explains the columns ORDER and NODES.
+pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Vec<String> {
+    let mut sentences = Vec::new();
+    if services.has_order {
+        sentences.push(
+            "Swarm updates all services at once. If several change, deploy them by ORDER."
+                .to_owned(),
+        );
+    }
+    sentences.extend(order_of_stacks(planned, services));
+
+    let varying: Vec<_> = services
+        .rows()
+        .filter(|it| it.service.varies)
+        .map(|it| planned.name_of(it.service))
+        .collect();
+    if !varying.is_empty() && !planned.hides_nodes() {
+        let subject = if varying.len() > 2 { "some tasks".to_owned() } else { few(&varying) };
+        sentences.push(format!(
+            "Swarm chooses at random among equal nodes, so {subject} might run elsewhere."
+        ));
+    }
+    sentences
+}
+
+/// Says which stacks come before others, because those use their networks or connect to their services.
+fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<String> {
+    let stack_of: BTreeMap<_, _> =
+        services.rows().map(|it| (it.service.name, it.stack())).collect();
+    let calls = stack_of.iter().flat_map(|(service, user)| {
+        planned
+            .connections
+            .dependencies
+            .needs_of(service)
+            .filter_map(|it| Some((*stack_of.get(it)?, *user)))
+    });
+    let calls: BTreeSet<_> = calls.collect();
+    let networks: BTreeSet<_> = planned.network_users.iter().copied().collect();
+
+    // A proxy calls the stacks that need its network. Docker insists on the network, so that decides.
+    let one_way = calls.iter().filter(|(first, user)| {
+        !calls.contains(&(user, first)) && !networks.contains(&(user, first))
+    });
+    let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for (first, user) in networks.iter().chain(one_way).filter(|(first, user)| first != user) {
+        users.entry(first).or_default().insert(user);
+    }
+
+    let mut users = Vec::from_iter(users);
+    users.sort_by_key(|(_, users)| std::cmp::Reverse(users.len()));
+    let clauses = users
+        .iter()
+        .take(MAX_EARLIER_STACKS)
+        .map(|(first, users)| format!("{first} before {}", few(&Vec::from_iter(users))));
+    let clauses = clauses.reduce(|all, next| format!("{all}; {next}"))?;
+    let rest = if users.len() > MAX_EARLIER_STACKS {
+        " (--format json has the order of all services)"
+    } else {
+        ""
+    };
+    Some(format!("Deploy the stack {clauses}{rest}."))
+}
+
+/// Returns the risks that belong to no single node, and the limits of the simulation.
+pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
+    let plan = planned.plan;
+    let mut sentences = Vec::new();
+    if planned.assumed_nodes.is_none() && plan.quorum.is_kept() {
+        if let Some(failure) = &plan.what_if {
+            sentences.extend(words::quorum_after(&plan.quorum, failure));
+        } else {
+            let weak_spots =
+                words::shared(plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
+            sentences.extend(weak_spots.map(|(_, text)| sentence(&text)));
+        }
+    }
+
+    sentences.extend(words::after_deploy(plan));
+    sentences.extend(words::resumed(plan));
+    if planned.can_run() {
+        sentences.extend(words::partly_known(plan));
+    }
+    if !planned.hides_nodes() {
+        sentences.extend(words::left_out(plan).map(|it| it + "."));
+    }
+    sentences
+}
+
+impl SwarmSummary<'_> {
+    /// Says how the updates in the table stop losing requests. An error matters more, so a failing plan gets no advice.
+    pub(in crate::output::plan) fn advice(&self) -> Option<String> {
+        let planned = &self.planned;
+        if planned.status_with_rejected() == DeployStatus::Fails || planned.plan.what_if.is_some() {
+            return None;
+        }
+
+        let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());
+        if let Some(edits) = planned.entrances.advice(interrupted().map(|it| it.service.spec)) {
+            return Some(edits.lines().map(sentence).collect::<Vec<_>>().join(" "));
+        }
+
+        // A service without clients can be a worker or a scheduler, which must not run twice.
+        let dependents = planned.connections.dependents();
+        let can_start_first = |ServiceRow { service, .. }: &&ServiceRow| {
+            stops_all_tasks(service.spec)
+                && can_overlap(service.spec)
+                && (planned.entrances.of(service.spec).way != RequestPath::None
+                    || dependents.of(service.name).sentence().is_some())
+        };
+        let names: Vec<_> =
+            interrupted().filter(can_start_first).map(|it| planned.name_of(it.service)).collect();
+        (!names.is_empty() && planned.status_findings.is_empty()).then(|| {
+            format!(
+                "To reduce the downtime of {}, use `order: start-first` and a health check.",
+                few(&names)
+            )
+        })
+    }
+}

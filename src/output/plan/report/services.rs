@@ -1,0 +1,204 @@
+//! The table of services: their rows, grouped by stack and sorted by the order in which to update them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use indexmap::IndexMap;
+use swarm_plan_core::plan::{Failure, Hit, Outcome, Service};
+use swarm_plan_core::plural::count;
+
+use crate::output::plan::report::rows::{ServiceRow, rows};
+use crate::output::plan::words::{loses_data, running};
+use crate::output::plan::{SwarmPlan, words};
+use crate::output::status_symbols::Sign;
+use crate::output::table::{ColumnTable, TableCell};
+use crate::output::text::few;
+
+/// With more services than this in several stacks, a stack without a finding shrinks to one row.
+const MANY_SERVICES: usize = 40;
+
+/// The services of one swarm.
+pub(in crate::output::plan) struct ServiceTable<'a> {
+    planned: SwarmPlan<'a>,
+    /// The rows of each stack, in the order of the deploys.
+    stacks: IndexMap<&'a str, Vec<ServiceRow<'a>>>,
+    /// Whether the order matters for any service.
+    pub(super) has_order: bool,
+}
+
+impl<'a> ServiceTable<'a> {
+    pub(in crate::output::plan) fn new(planned: &SwarmPlan<'a>) -> Self {
+        let mut stacks: IndexMap<_, Vec<_>> =
+            planned.stacks.iter().map(|it| (*it, Vec::new())).collect();
+        for row in rows(planned) {
+            stacks.entry(row.stack()).or_default().push(row);
+        }
+        stacks.retain(|_, rows| !rows.is_empty());
+
+        let updated = words::updated_services(planned);
+        for rows in stacks.values_mut().filter(|it| it.len() > 1) {
+            sort_by_order(rows, &updated, planned);
+        }
+        let has_order = stacks.values().flatten().any(|it| it.order.is_some());
+        Self { planned: *planned, stacks, has_order }
+    }
+
+    pub(in crate::output::plan) fn rows(&self) -> impl Iterator<Item = &ServiceRow<'a>> {
+        self.stacks.values().flatten()
+    }
+
+    /// Returns the headings of the columns.
+    pub(in crate::output::plan) fn heads(&self) -> Vec<&'static str> {
+        let nodes = if self.planned.hides_nodes() { "NEEDS" } else { "NODES" };
+        let order = self.has_order.then_some("ORDER");
+        ["SERVICE", "TASKS", nodes].into_iter().chain(order).chain(["ROLLING UPDATE"]).collect()
+    }
+
+    /// Returns the cells of a service under this `name`.
+    pub(in crate::output::plan) fn cells(&self, name: &str, row: &ServiceRow) -> Vec<TableCell> {
+        let order = row.order.map_or("any".to_owned(), |it| it.to_string());
+        self.without_unused_order([
+            name.into(),
+            row.tasks.clone(),
+            row.nodes.clone(),
+            order.into(),
+            row.update.clone(),
+        ])
+    }
+
+    fn without_unused_order(
+        &self,
+        [name, tasks, nodes, order, update]: [TableCell; 5],
+    ) -> Vec<TableCell> {
+        [name, tasks, nodes]
+            .into_iter()
+            .chain(self.has_order.then_some(order))
+            .chain([update])
+            .collect()
+    }
+
+    /// Returns the table, and a sentence if some stacks have only one row. If it `is_whole`, every service has its own.
+    pub(in crate::output::plan) fn layout(&self, is_whole: bool) -> (ColumnTable, Option<String>) {
+        let has_several_stacks = self.stacks.len() + self.planned.rejected.len() > 1;
+        let is_long = !is_whole && self.stacks.len() > 1 && self.rows().count() > MANY_SERVICES;
+
+        let mut table = ColumnTable::new(&self.heads(), &[]);
+        let mut first_shrunk = None;
+        for (stack, rows) in &self.stacks {
+            table.start_group("");
+            if let ([only], true) = (&rows[..], has_several_stacks) {
+                table.rows.push(self.cells(only.service.name, only));
+            } else if is_long && !rows.iter().any(ServiceRow::has_problem) {
+                table.rows.push(self.stack_row(stack, rows));
+                first_shrunk.get_or_insert(stack);
+            } else {
+                if has_several_stacks {
+                    table.start_group(stack);
+                }
+                table.rows.extend(rows.iter().map(|it| self.cells(it.service.short_name(), it)));
+            }
+        }
+
+        for label in self.planned.rejected {
+            table.start_group("");
+            let problem = TableCell::of_problem(Sign::Fails, "Docker rejects this stack");
+            table.rows.push(self.without_unused_order([
+                (*label).into(),
+                "".into(),
+                "".into(),
+                "".into(),
+                problem,
+            ]));
+        }
+        (
+            table,
+            first_shrunk.map(|it| {
+                format!("To see each service of a stack, name it, as in `swarm-plan plan {it}`.")
+            }),
+        )
+    }
+
+    /// Returns one row for all services of a stack.
+    fn stack_row(&self, stack: &str, rows: &[ServiceRow]) -> Vec<TableCell> {
+        let services = || rows.iter().map(|it| it.service);
+        let (tasks, nodes) = if self.planned.hides_nodes() {
+            let needs: BTreeSet<_> = rows.iter().map(|it| it.nodes.text.as_str()).collect();
+            (String::new(), Vec::from_iter(needs).join("; "))
+        } else {
+            let tasks = format!(
+                "{}/{}",
+                services().map(running).sum::<usize>(),
+                services().map(Service::wanted).sum::<u64>()
+            );
+            (tasks, words::placement(self.planned.plan, services().flat_map(words::nodes_of)))
+        };
+
+        let interrupted: Vec<_> = rows
+            .iter()
+            .filter(|it| it.downtime.is_some())
+            .map(|it| it.service.short_name())
+            .collect();
+        let update = if interrupted.is_empty() {
+            "interrupts no service".to_owned()
+        } else {
+            format!("interrupts {}", few(&interrupted))
+        };
+        let name = TableCell::from(stack).with_detail(&count(rows.len(), "service"));
+        self.without_unused_order([name, tasks.into(), nodes.into(), "".into(), update.into()])
+    }
+}
+
+/// Numbers the steps of one stack, and sorts its rows by them. The order is per stack, because people deploy stacks.
+fn sort_by_order(rows: &mut [ServiceRow], updated: &BTreeSet<&str>, planned: &SwarmPlan) {
+    let dependencies = &planned.connections.dependencies;
+    let names = rows.iter().map(|it| it.service.name).filter(|it| updated.contains(it)).collect();
+    let steps = dependencies.without_independent(&dependencies.steps(&names));
+    if steps.len() < 2 {
+        return;
+    }
+
+    let numbered =
+        steps.iter().zip(1..).flat_map(|(names, number)| names.iter().map(move |it| (*it, number)));
+    let numbers: BTreeMap<_, _> = numbered.collect();
+    for row in &mut *rows {
+        row.order = numbers.get(row.service.name).copied();
+    }
+    rows.sort_by_key(|it| it.order.unwrap_or(usize::MAX));
+}
+
+/// Returns the tasks of each service before and after the `failure` of `--down` or `--drain`.
+pub(in crate::output::plan) fn table_after(
+    services: &ServiceTable,
+    failure: &Failure,
+) -> ColumnTable {
+    let planned = &services.planned;
+    let mut table = ColumnTable::new(&["SERVICE", "BEFORE", "AFTER", "NODES AFTER"], &[]);
+    for ServiceRow { index, service, tasks, .. } in services.rows() {
+        let hit = failure.hit_of(*index);
+        let after = hit.map_or_else(
+            || tasks.clone(),
+            |it| task_count_after(service, failure, it, planned.fault()),
+        );
+
+        let moves = if service.is_rejected() { &[] } else { failure.moves_of(*index) };
+        let kept = words::nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
+        let nodes = words::placement(planned.plan, kept.chain(words::targets(moves)));
+        table.rows.push(vec![service.name.into(), tasks.clone(), after, nodes.into()]);
+    }
+    table
+}
+
+/// Returns the running and the desired tasks after the recovery from a failure. Missing tasks and lost data get the status `fault`.
+fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign) -> TableCell {
+    // A global service needs no task on a node that is gone.
+    let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
+    let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
+    let left = hit.after.min(running(service)) as u64;
+
+    if left < wanted {
+        TableCell::with_status(&format!("{left}/{wanted} {}", fault.sign()), fault)
+    } else if loses_data(failure, hit.service) {
+        TableCell::with_status(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
+    } else {
+        TableCell::from(format!("{left}/{wanted}"))
+    }
+}

@@ -1,0 +1,306 @@
+//! Tables that fit a terminal by wrapping their cells. They have the same columns and the same words at every width.
+
+use std::collections::BTreeMap;
+use std::io;
+
+use termcolor::WriteColor;
+use unicode_width::UnicodeWidthStr;
+
+use crate::output::escaped;
+use crate::output::status_symbols::Sign;
+use crate::output::style::Style;
+
+/// The number of spaces between two columns.
+const GAP: usize = 2;
+
+/// The width of a table in a file or a pipe.
+const PIPED_WIDTH: usize = 100;
+
+/// A column of sentences is hard to read if it is narrower than this.
+const NARROWEST_PROSE: usize = 18;
+
+/// A table with column headings. Its texts are escaped.
+#[derive(Clone)]
+pub(crate) struct ColumnTable {
+    pub(in crate::output) heads: Vec<String>,
+    /// The indexes of the right-aligned columns.
+    right: Vec<usize>,
+    pub(in crate::output) rows: Vec<Vec<TableCell>>,
+    /// The title of each group of rows, by the index of its first row. An empty title only ends the previous group.
+    pub(in crate::output) groups: BTreeMap<usize, String>,
+}
+
+/// A cell, optionally in the color of a status.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(in crate::output) struct TableCell {
+    pub text: String,
+    pub status: Option<Sign>,
+    /// A dimmed remark. It follows the text in parentheses, or else takes the next line.
+    detail: Option<String>,
+    /// A line that starts with this status, and is in its color.
+    pub mark: Option<(Sign, String)>,
+}
+
+/// One line of a cell: its text with a style, and a dimmed rest.
+#[derive(Clone)]
+struct CellLine {
+    text: String,
+    style: Style,
+    dimmed: String,
+}
+
+impl From<&str> for TableCell {
+    fn from(text: &str) -> Self {
+        Self { text: escaped(text).into_owned(), ..Self::default() }
+    }
+}
+
+impl From<String> for TableCell {
+    fn from(text: String) -> Self {
+        Self::from(text.as_str())
+    }
+}
+
+impl TableCell {
+    /// Creates a cell in the color of `status`. The status itself is not added to the text.
+    pub(in crate::output) fn with_status(text: &str, status: Sign) -> Self {
+        Self { status: Some(status), ..Self::from(text) }
+    }
+
+    /// Creates a cell with only a problem, such as `✗ 2 pending`.
+    pub(in crate::output) fn of_problem(status: Sign, problem: &str) -> Self {
+        Self::with_status(&format!("{} {problem}", status.sign()), status)
+    }
+
+    pub(in crate::output) fn with_detail(self, detail: &str) -> Self {
+        Self { detail: Some(escaped(detail).into_owned()), ..self }
+    }
+
+    /// Adds a line with a problem.
+    pub(in crate::output) fn with_mark(self, status: Sign, problem: &str) -> Self {
+        Self { mark: Some((status, Self::of_problem(status, problem).text)), ..self }
+    }
+
+    /// Returns the text followed by its detail.
+    pub(in crate::output) fn text_with_detail(&self) -> String {
+        self.detail.as_ref().map_or_else(|| self.text.clone(), |it| format!("{} ({it})", self.text))
+    }
+
+    /// Returns the status of its problem, if it has one.
+    pub(in crate::output) fn problem(&self) -> Option<Sign> {
+        self.status.or(self.mark.as_ref().map(|(status, _)| *status))
+    }
+
+    fn lines(&self, width: usize, usual: Style) -> Vec<CellLine> {
+        let style = self.status.map_or(usual, Style::Sign);
+        let styled = |text: &str, style| {
+            wrap(text, width).into_iter().map(move |text| CellLine {
+                text,
+                style,
+                dimmed: String::new(),
+            })
+        };
+
+        let mut lines: Vec<_> = styled(&self.text, style).collect();
+        if let Some(detail) = &self.detail {
+            let in_parentheses = format!(" ({detail})");
+            match lines.last_mut() {
+                Some(last) if last.width() + in_parentheses.width() <= width => {
+                    last.dimmed = in_parentheses
+                }
+                _ => lines.extend(styled(detail, Style::Dim)),
+            }
+        }
+        if let Some((status, problem)) = &self.mark {
+            lines.extend(styled(problem, Style::Sign(*status)));
+        }
+        lines
+    }
+}
+
+impl CellLine {
+    fn width(&self) -> usize {
+        self.text.width() + self.dimmed.width()
+    }
+}
+
+impl ColumnTable {
+    pub(in crate::output) fn new(heads: &[impl AsRef<str>], right: &[usize]) -> Self {
+        let heads = heads.iter().map(|it| escaped(it.as_ref()).into_owned()).collect();
+        Self { heads, right: right.to_vec(), rows: Vec::new(), groups: BTreeMap::new() }
+    }
+
+    /// Starts a group with the next row.
+    pub(in crate::output) fn start_group(&mut self, title: &str) {
+        self.groups.insert(self.rows.len(), escaped(title).into_owned());
+    }
+
+    /// Returns the width of the table if no cell is wrapped.
+    pub(in crate::output) fn width(&self) -> usize {
+        (0..self.heads.len())
+            .map(|column| self.used_width(column, usize::MAX) + GAP)
+            .sum::<usize>()
+            .saturating_sub(GAP)
+    }
+
+    /// Writes the table in at most `width` columns. `usize::MAX` stands for output that is not a terminal.
+    pub(in crate::output) fn write(
+        &self,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let widths = self.fitting_widths(if width == usize::MAX { PIPED_WIDTH } else { width });
+        let heads: Vec<_> = self
+            .heads
+            .iter()
+            .map(|it| TableCell { text: it.clone(), ..TableCell::default() })
+            .collect();
+        self.write_row(&heads, &widths, 0, [Style::Dim; 2], out)?;
+
+        let mut indent = 0;
+        for (index, row) in self.rows.iter().enumerate() {
+            if let Some(title) = self.groups.get(&index) {
+                indent = if title.is_empty() { 0 } else { GAP };
+                wrap(title, width).iter().try_for_each(|it| Style::Strong.write_line(it, out))?;
+            }
+            let name_style = if indent == 0 { Style::Strong } else { Style::Plain };
+            self.write_row(row, &widths, indent, [name_style, Style::Plain], out)?;
+        }
+        Ok(())
+    }
+
+    /// Writes the lines of one row. `styles` are those of its first cell, and of the others.
+    fn write_row(
+        &self,
+        row: &[TableCell],
+        widths: &[usize],
+        indent: usize,
+        styles: [Style; 2],
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let room =
+            |column: usize| widths[column].saturating_sub(if column == 0 { indent } else { 0 });
+        let cells: Vec<_> = row
+            .iter()
+            .enumerate()
+            .map(|(column, it)| it.lines(room(column), styles[column.min(1)]))
+            .collect();
+
+        for number in 0..cells.iter().map(Vec::len).max().unwrap_or_default() {
+            // Padding is only written before more text, so that no line ends with spaces.
+            let mut padding = indent;
+            for (column, lines) in cells.iter().enumerate() {
+                let Some(line) = lines.get(number) else {
+                    padding += room(column) + GAP;
+                    continue;
+                };
+                let spare = room(column).saturating_sub(line.width());
+                let (before, after) =
+                    if self.right.contains(&column) { (spare, 0) } else { (0, spare) };
+                write!(out, "{}", " ".repeat(padding + before))?;
+                line.style.write(&line.text, out)?;
+                if !line.dimmed.is_empty() {
+                    Style::Dim.write(&line.dimmed, out)?;
+                }
+                padding = after + GAP;
+            }
+            writeln!(out)?;
+        }
+        Ok(())
+    }
+
+    /// Divides a width among the columns. The widest give way first, and names are split only as a last resort.
+    fn fitting_widths(&self, width: usize) -> Vec<usize> {
+        let columns = 0..self.heads.len();
+        let room = width.saturating_sub(GAP * columns.len().saturating_sub(1));
+        let mut widths: Vec<_> =
+            columns.clone().map(|it| self.used_width(it, usize::MAX).min(room.max(1))).collect();
+        if widths.iter().sum::<usize>() <= room {
+            return widths;
+        }
+
+        // The last column has the sentences, so it may stay half as wide again as the others.
+        let last = columns.len() - 1;
+        let whole_words: Vec<_> =
+            columns.map(|it| self.longest_word(it).max(NARROWEST_PROSE.min(widths[it]))).collect();
+        for least in [whole_words, vec![GAP + 1; widths.len()]] {
+            while widths.iter().sum::<usize>() > room {
+                let reducible = (0..=last).filter(|it| widths[*it] > least[*it]);
+                let Some(widest) =
+                    reducible.max_by_key(|it| widths[*it] * if *it == last { 2 } else { 3 })
+                else {
+                    break;
+                };
+                widths[widest] -= 1;
+            }
+        }
+
+        // A list of long names can leave much of its column empty.
+        for column in 0..last {
+            let spare = widths[column].saturating_sub(self.used_width(column, widths[column]));
+            widths[column] -= spare;
+            widths[last] += spare;
+        }
+        widths
+    }
+
+    /// Returns the cells of a column, each with its indentation.
+    fn cells(&self, column: usize) -> impl Iterator<Item = (usize, &TableCell)> {
+        self.rows.iter().enumerate().filter_map(move |(index, row)| {
+            let is_in_group =
+                self.groups.range(..=index).next_back().is_some_and(|(_, title)| !title.is_empty());
+            Some((if column == 0 && is_in_group { GAP } else { 0 }, row.get(column)?))
+        })
+    }
+
+    /// Returns the width of the longest line in a column whose cells are wrapped at `most`.
+    fn used_width(&self, column: usize, most: usize) -> usize {
+        let lines = self.cells(column).flat_map(|(indent, cell)| {
+            cell.lines(most.saturating_sub(indent), Style::Plain)
+                .into_iter()
+                .map(move |it| indent + it.width())
+        });
+        lines.fold(self.heads[column].width(), usize::max)
+    }
+
+    fn longest_word(&self, column: usize) -> usize {
+        let words = self
+            .cells(column)
+            .flat_map(|(indent, it)| it.text.split(' ').map(move |word| indent + word.width()));
+        words.max().unwrap_or_default()
+    }
+}
+
+/// Wraps a text after its semicolons or commas if possible, or else between words, or else inside a long name.
+fn wrap(text: &str, width: usize) -> Vec<String> {
+    let mut lines = vec![String::new()];
+    add_wrapped(text, width, &["; ", ", ", " ", "_", "-", ".", ""], &mut lines);
+    lines.iter().map(|it| it.trim_end().to_owned()).filter(|it| !it.is_empty()).collect()
+}
+
+/// Appends `text` to the `lines`. If it is too long for a line of its own, it is split at the first of the `separators`.
+fn add_wrapped(text: &str, width: usize, separators: &[&str], lines: &mut Vec<String>) {
+    let needed = text.trim_end().width();
+    match (lines.last_mut(), separators) {
+        (Some(line), _) if line.width() + needed <= width => line.push_str(text),
+        (_, [separator, finer @ ..]) if needed > width => {
+            for piece in text.split_inclusive(separator) {
+                add_wrapped(piece, width, finer, lines);
+            }
+        }
+        _ => lines.push(text.to_owned()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::wrap;
+
+    #[test]
+    fn a_cell_is_wrapped_at_the_coarsest_separator_that_fits() {
+        assert_eq!(wrap("2 at a time, takes 2m", 19), ["2 at a time,", "takes 2m"]);
+        assert_eq!(wrap("down for 15s", 8), ["down for", "15s"]);
+        assert_eq!(wrap("swarm-worker-01", 10), ["swarm-", "worker-01"]);
+        assert_eq!(wrap("gateway", 4), ["gate", "way"]);
+    }
+}

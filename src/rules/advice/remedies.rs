@@ -1,0 +1,231 @@
+//! Puts the remedies that the simulation has tried into words, and chooses those that a finding offers.
+
+use swarm_plan_core::amount::{cpus, cpus_named, memory, memory_written};
+use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
+use swarm_plan_core::plural::count;
+
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::rules::advice::{
+    NodeChange, SuggestedAction, Workload, label_command, misspelled_label,
+};
+
+/// The most remedies in the help of one finding.
+const MAX_OFFERED: usize = 3;
+
+/// Describes the remedies for one shortage of a plan.
+#[derive(Clone, Copy)]
+pub(crate) struct RemedyWriter<'a> {
+    pub plan: &'a Plan<'a>,
+    pub swarm: &'a SwarmSelection,
+    /// The service whose tasks wait.
+    pub service: &'a Service<'a>,
+}
+
+impl RemedyWriter<'_> {
+    /// Returns a help with the best of the `remedies` that let all tasks run, or `None` if there is no such remedy.
+    pub(crate) fn help(self, remedies: &[Remedy]) -> Option<String> {
+        let mut working: Vec<_> =
+            remedies.iter().filter(|it| it.leaves == 0 && self.is_safe(&it.fix)).collect();
+        working.sort_by_key(|it| is_drastic(&it.fix));
+
+        let actions =
+            working.iter().take(MAX_OFFERED).map(|remedy| match self.command(&remedy.fix) {
+                Some(command) => format!("run `{command}`"),
+                None => self.action(&remedy.fix),
+            });
+        actions.reduce(|all, next| format!("{all}\nor {next}"))
+    }
+
+    /// Describes any remedy in one line for JSON, including the number of tasks that would still be pending.
+    pub(crate) fn line(self, remedy: &Remedy) -> String {
+        let text = self.command(&remedy.fix).unwrap_or_else(|| self.action(&remedy.fix));
+        match remedy.leaves {
+            0 => text,
+            tasks => format!("{text}; {} still cannot run", count(tasks, "task")),
+        }
+    }
+
+    /// Whether a fix neither moves data nor stops other tasks. The simulation only shows that the waiting tasks get nodes.
+    pub(crate) fn is_safe(self, fix: &Fix) -> bool {
+        let workload = Workload::of_spec(self.service.spec);
+        let has_data = workload.node_with_data().is_some();
+        match fix {
+            Fix::Label { nodes, labels } => {
+                let nodes_of_swarm = &self.plan.cluster.nodes;
+                let overwrites = |node: &u32| {
+                    labels
+                        .iter()
+                        .any(|(name, _)| nodes_of_swarm[*node as usize].labels.contains_key(name))
+                };
+                (!has_data || nodes_of_swarm.len() == 1)
+                    && !nodes.iter().any(overwrites)
+                    && labels.iter().all(|(name, value)| {
+                        misspelled_label(name, value, self.plan.cluster).is_none()
+                    })
+                    && self.labeling(nodes, labels).losses().is_empty()
+            }
+            Fix::Nodes { .. } => !has_data || workload.has_several_nodes,
+            _ => true,
+        }
+    }
+
+    /// Returns the command line that applies a fix, if it changes nodes and can be run as it is.
+    pub(crate) fn command(self, fix: &Fix) -> Option<String> {
+        match fix {
+            Fix::Activate { nodes } => Some(self.for_each_node(
+                nodes,
+                &SuggestedCommand::docker(self.swarm, "node update --availability active"),
+            )),
+            Fix::Label { nodes, labels } if self.is_safe(fix) => {
+                Some(self.for_each_node(nodes, &label_command(self.swarm, labels)))
+            }
+            _ => None,
+        }
+    }
+
+    fn for_each_node(self, nodes: &[u32], update: &SuggestedCommand) -> String {
+        let commands =
+            nodes.iter().map(|it| update.clone().argument(known_as(self.plan, *it)).to_string());
+        commands.collect::<Vec<_>>().join(" && ")
+    }
+
+    /// Returns a fix as an instruction, followed by what it costs.
+    fn action(self, fix: &Fix) -> String {
+        let plan = self.plan;
+        let name_of = |service: &usize| plan.services[*service].name;
+        match fix {
+            Fix::Activate { .. } => "make the nodes active again".to_owned(),
+            Fix::Label { nodes, labels } => self.risky_label(nodes, labels),
+            Fix::Cpus { now, most } => {
+                format!("reserve {} for each task instead of {}", cpus_named(*most), cpus(*now))
+            }
+            Fix::Memory { now, most } => format!(
+                "reserve {} of memory for each task instead of {}",
+                memory_written(*most),
+                memory_written(*now)
+            ),
+            Fix::MaxReplicas { now, least } => {
+                format!("set `deploy.placement.max_replicas_per_node` to {least} instead of {now}")
+            }
+            Fix::Nodes { count: number, like } => format!(
+                "add {} like {}{}",
+                count(*number, "node"),
+                plan.node(*like),
+                node_size(plan, *like)
+            ),
+            Fix::Replicas { now, most } => {
+                let text = format!("run {} instead of {now}", count(*most, "replica"));
+                // Tasks that are pending have nothing to lose.
+                if self.service.running() as u64 > *most {
+                    scale_down(self.service).advise(text)
+                } else {
+                    text
+                }
+            }
+            Fix::OtherReplicas { service, now, most } => scale_down(&plan.services[*service])
+                .advise(format!(
+                    "run {} of {} instead of {now}",
+                    count(*most, "replica"),
+                    name_of(service)
+                )),
+            Fix::StopFirst { least: 0, of: 1 } => {
+                "use `order: stop-first`; the service will be down while its task restarts"
+                    .to_owned()
+            }
+            Fix::StopFirst { least, of } => {
+                format!("use `order: stop-first`; {least} of {of} tasks will keep running")
+            }
+            Fix::OneAtATime => "set `deploy.update_config.parallelism: 1`".to_owned(),
+            Fix::KeepOff { service, node } => {
+                let host = &plan.cluster.nodes[*node as usize].hostname.value;
+                SuggestedAction::Move(Workload::of_spec(plan.services[*service].spec)).advise(
+                    format!("add the constraint `node.hostname != {host}` to {}", name_of(service)),
+                )
+            }
+            Fix::CpusOf { service, now, most } => format!(
+                "reserve {} for each task of {} instead of {}",
+                cpus_named(*most),
+                name_of(service),
+                cpus(*now)
+            ),
+            Fix::MemoryOf { service, now, most } => format!(
+                "reserve {} of memory for each task of {} instead of {}",
+                memory_written(*most),
+                name_of(service),
+                memory_written(*now)
+            ),
+            Fix::DeployFirst { service } => {
+                format!("deploy {} first, from a file without the other services", name_of(service))
+            }
+        }
+    }
+
+    /// Describes labels that should not simply be given to the `nodes` that have room.
+    fn risky_label(self, nodes: &[u32], labels: &[(String, String)]) -> String {
+        let meant = labels
+            .iter()
+            .find_map(|(name, value)| misspelled_label(name, value, self.plan.cluster));
+        let update = label_command(self.swarm, labels);
+        if let Some((name, value)) = meant {
+            format!("correct the constraint to `node.labels.{name} == {value}`")
+        } else if let Some(node) = Workload::of_spec(self.service.spec).node_with_data() {
+            format!("label {node}: {update} NODE")
+        } else {
+            let text = self
+                .labeling(nodes, labels)
+                .advise("correct the constraint, or else change the label");
+            format!("{text}: {}", self.for_each_node(nodes, &update))
+        }
+    }
+
+    fn labeling<'s>(
+        &'s self,
+        nodes: &'s [u32],
+        labels: &'s [(String, String)],
+    ) -> SuggestedAction<'s> {
+        let services = self.plan.services.iter().map(|it| it.spec).collect();
+        SuggestedAction::ChangeNodes {
+            change: NodeChange::Labels(labels),
+            nodes,
+            cluster: self.plan.cluster,
+            services,
+        }
+    }
+}
+
+/// Whether a fix takes more than half of what the service asked for. Its tasks would get nodes, but might not work there.
+fn is_drastic(fix: &Fix) -> bool {
+    match *fix {
+        Fix::Cpus { now, most }
+        | Fix::Memory { now, most }
+        | Fix::CpusOf { now, most, .. }
+        | Fix::MemoryOf { now, most, .. } => most < now / 2,
+        Fix::Replicas { now, most } => most < now / 2,
+        _ => false,
+    }
+}
+
+fn scale_down(service: &Service) -> SuggestedAction<'static> {
+    SuggestedAction::ScaleDown(Workload::of_spec(service.spec).on_several_nodes())
+}
+
+/// Returns a suffix such as ` (4 CPUs, 8 GiB)`, or an empty string if the size of the node is unknown.
+fn node_size(plan: &Plan, node: u32) -> String {
+    let node = &plan.cluster.nodes[node as usize];
+    let amounts = [
+        node.nano_cpus.as_ref().map(|it| cpus_named(it.value)),
+        node.memory_bytes.as_ref().map(|it| memory(it.value)),
+    ];
+
+    let amounts: Vec<String> = amounts.into_iter().flatten().collect();
+    if amounts.is_empty() { String::new() } else { format!(" ({})", amounts.join(", ")) }
+}
+
+/// Returns the name by which Docker knows a node. A node that has joined again is listed twice under its host
+/// name, and needs its id.
+pub(crate) fn known_as<'a>(plan: &'a Plan, index: u32) -> &'a str {
+    let node = &plan.cluster.nodes[index as usize];
+    let namesakes = plan.cluster.nodes.iter().filter(|it| it.hostname.value == node.hostname.value);
+    let is_unique = namesakes.count() == 1 && !node.hostname.value.is_empty();
+    if is_unique { &node.hostname.value } else { &node.id.value }
+}

@@ -1,0 +1,36 @@
+//! No node has the label that a constraint compares with an unknown value, as in `node.labels.tier == ${TIER}`.
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::known_start;
+
+use crate::models::services::may_be_global;
+use crate::models::words::code;
+use crate::rules::advice::{Workload, label_command};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Deployment, Findings};
+
+pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+    let nodes = &deployment.cluster.nodes;
+    for constraint in service.constraints() {
+        let Some((key, _)) = known_start(constraint).and_then(|it| it.split_once("==")) else {
+            continue;
+        };
+        let Some(label) = key.trim().strip_prefix("node.labels.") else { continue };
+        if nodes.is_empty() || nodes.iter().any(|it| it.labels.contains_key(label)) {
+            continue;
+        }
+
+        let update = label_command(&found.swarm(), &[(label.to_owned(), "VALUE".to_owned())]);
+        let node = Workload::of(service, deployment.stack).node_with_data();
+        let node = node.map(|it| format!(" for {it}")).unwrap_or_default();
+        found
+            .draft()
+            .milder_if(may_be_global(service), Severity::Warning)
+            .report_known_part(
+                constraint,
+                format!("no node has the label {}, so no value can match", code(label)),
+            )
+            .help(format!("run `{update} NODE`{node}\nor correct the constraint"));
+    }
+}
