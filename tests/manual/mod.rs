@@ -107,6 +107,18 @@ fn commands_in_the_readme_work() {
 }
 
 #[test]
+fn the_plan_in_the_readme_has_the_inventory_that_it_shows() {
+    let readme = read(&root().join("README.md"));
+    assert!(readme.contains(&read(&root().join("fixtures/readme/plan/nodes.yml"))));
+    let command = readme.lines().find(|it| it.starts_with("swarm-plan plan ")).unwrap();
+    let done = run(command, &root(), "");
+    assert!(
+        done.status.success() && String::from_utf8_lossy(&done.stdout).contains("w1"),
+        "{done:?}"
+    );
+}
+
+#[test]
 fn the_example_settings_are_accepted() {
     let page = read(&root().join("docs/settings.md"));
     let shop = shop();

@@ -97,6 +97,26 @@ fn fixtures_match_their_expected_output() {
 }
 
 #[test]
+fn a_wide_terminal_has_the_same_tables() {
+    for fixture in ["connected", "pending-by-memory", "long-names"] {
+        expect_file(&format!("fixtures/plan/{fixture}/plan-120.txt"), &shown(fixture, 120, &[]));
+    }
+}
+
+#[test]
+fn several_stacks_match_their_expected_output() {
+    let folder = copied("plan-of-stacks");
+    let expect = |name: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        command.current_dir(folder.path()).arg("plan").env_clear().env("COLUMNS", "80");
+        expect_file(&format!("fixtures/plan-of-stacks/{name}"), text(&command.output().unwrap()));
+    };
+    expect("plan.txt");
+    fs::remove_file(folder.path().join("nodes.yml")).unwrap();
+    expect("plan-without-nodes.txt");
+}
+
+#[test]
 fn markdown_matches_the_expected_output() {
     for fixture in ["fits", "pending-by-constraint", "deadlock"] {
         let markdown = run(fixture, &["--format", "markdown"]);

@@ -11,6 +11,7 @@ mod difference;
 mod docker;
 mod edits;
 mod explained;
+mod forecasts;
 mod halts;
 mod harm;
 mod hopeless;

@@ -1,10 +1,14 @@
 """Laws about placement, on which `plan` and the other commands must agree."""
 from __future__ import annotations
 
+import re
+from copy import deepcopy
+
 from support.full_swarms import release, tight
+from support.helps import follow
 from support.scenes import bare
 from support.trial import Broken, Redraw, Trial, rules_in
-from support.world import MIXED, NODES, Tree, commands, draw
+from support.world import MIXED, NODES, Tree, commands, draw, merged
 
 
 def check_knows_what_plan_knows(trial: Trial) -> None:
@@ -84,9 +88,36 @@ def errors_are_certain(trial: Trial) -> None:
         trial.expect(0, "diff HEAD")
 
 
+def first_help_works(trial: Trial) -> None:
+    """One service of a nearly full swarm asks for more. Each error goes away if the user follows its first help."""
+    world, _ = tight(trial.rng)
+    demands: list[Tree] = [
+        {"replicas": 7},
+        {"resources": {"reservations": {"memory": "8G"}}},
+        {"resources": {"reservations": {"cpus": "12"}}},
+        {"placement": {"constraints": ["node.labels.tier == front"]}},
+        {"update_config": {"order": "start-first"}},
+    ]
+    keys = trial.rng.choice([it for document in world.documents.values() for it in document["services"].values()])
+    keys["deploy"] = merged(keys["deploy"], trial.rng.choice(demands))
+    trial.commit(world)
+
+    errors = trial.findings("error")
+    if not errors:
+        raise Redraw
+    for error in errors:
+        action = re.split(r"\n|[;,] or ", error["help"])[0]
+        repaired = deepcopy(world)
+        follow(repaired, action, error["service"])
+        trial.show(repaired)
+        if any((it["rule"], it["service"]) == (error["rule"], error["service"]) for it in trial.findings("error")):
+            raise Broken(f"{error['rule']} remains for {error['service']} after its first help: {action}")
+
+
 LAWS = [
     check_knows_what_plan_knows,
     commands_agree,
     first_run_answers,
     errors_are_certain,
+    first_help_works,
 ]
