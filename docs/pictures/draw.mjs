@@ -101,6 +101,7 @@ async function terminal(name, directory, command, wanted = /^/) {
 
 const pictures = {
   check: () => terminal("check", join(here, "../.."), "check fixtures/readme/first/stack.yml", /`front`|amd64|✗/),
+  plan: () => terminal("plan", join(here, "../.."), "plan -c fixtures/readme/plan/stack.yml shop"),
   diff: () => terminal("diff", upgrade(), "diff main"),
   async comment() {
     const { marked } = await import(load.resolve("marked"));
