@@ -36,7 +36,7 @@ pub(in crate::output) struct TableCell {
     pub text: String,
     pub status: Option<Sign>,
     /// A dimmed remark. It follows the text in parentheses, or else takes the next line.
-    detail: Option<String>,
+    pub detail: Option<String>,
     /// A line that starts with this status, and is in its color.
     pub mark: Option<(Sign, String)>,
 }

@@ -4,6 +4,9 @@ use crate::cluster::running::expectation::TaskExpectation;
 use crate::swarm::lifetime::{Lifetime, is_cron_job};
 use crate::swarm::spec::ServiceSpec;
 
+/// Servers also get restart delays of up to this many milliseconds, which only slow down a crash loop.
+const LONGEST_BACKOFF: u64 = 120_000;
+
 /// A service that does its work and ends. It has no downtime, and nothing waits for it to be running.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +31,12 @@ impl OneShot {
 
         // Searching for callers is slow, and can only disprove a one-shot, so it comes last.
         let expectation = TaskExpectation::of_spec(spec);
-        let kind = if is_cron_job(spec) || expectation.is_scheduled() {
+        let container = &spec.task_template.container_spec;
+        let might_be_script = !container.command.is_empty()
+            || container.args.first().is_some_and(|it| !it.starts_with('-'));
+        let repeats = expectation.is_scheduled()
+            && (might_be_script || expectation.restart_delay > LONGEST_BACKOFF);
+        let kind = if is_cron_job(spec) || repeats {
             Self::Scheduled
         } else if expectation.lifetime == Lifetime::OneShot {
             Self::Once

@@ -64,10 +64,19 @@ pub(crate) fn group_by_remedy(
     shows_all: bool,
 ) -> Vec<FindingBlock> {
     let mut conflict_keys = FxHashMap::default();
+    let mut keys_by_text = FxHashMap::default();
     let keyed = blocks.map(|block| {
         let own = (shows_all || block.rule.is_none())
             .then(|| (block.message.clone(), block.locations.clone()));
+        let can_share = own.is_none();
         let mut key = (block.is_existing, Remedy::of_block(&block), own);
+        if can_share {
+            // A help for a missing label names all its services, so taking out only the own name makes equal helps differ.
+            let help: String =
+                block.help.iter().map(|it| it.text.clone() + &it.commands.concat()).collect();
+            let text = (block.is_existing, block.rule, block.severity, block.message.clone(), help);
+            key = keys_by_text.entry(text).or_insert(key).clone();
+        }
         // All sides of a conflict join the group of the first.
         if let Some(conflict) = &block.conflict {
             key = conflict_keys.entry((conflict.clone(), block.severity)).or_insert(key).clone();

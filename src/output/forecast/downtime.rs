@@ -135,26 +135,22 @@ impl Entrances {
         services: impl IntoIterator<Item = &'a ServiceSpec>,
     ) -> Option<String> {
         let OutageRemedy { edits, is_partial } = self.remedy(services);
-        let clause = |(edit, names): (&OutageEdit, &Vec<&str>)| match edit {
-            OutageEdit::Refresh { proxy, option } => {
-                format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
-            }
-            OutageEdit::VirtualAddress { provider } => {
-                format!(
-                    "add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {}",
-                    few(names)
-                )
-            }
-            OutageEdit::HealthCheck => format!("add a health check to {}", few(names)),
-            OutageEdit::StartFirst => {
-                format!(
-                    "use `order: start-first` for {}, in `update_config` and `rollback_config`",
-                    few(names)
-                )
-            }
-        };
+        let mut previous = None;
+        let mut clauses = Vec::new();
+        for (edit, names) in &edits {
+            let is_repeated = previous.replace(names) == Some(names) && names.len() > 1;
+            let services = if is_repeated { "these services".to_owned() } else { few(names) };
+            clauses.push(match edit {
+                OutageEdit::Refresh { proxy, option } => {
+                    previous = None;
+                    format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
+                }
+                OutageEdit::VirtualAddress { provider } => format!("add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {services}"),
+                OutageEdit::HealthCheck => format!("add a health check to {services}"),
+                OutageEdit::StartFirst => format!("use `order: start-first` for {services}, in `update_config` and `rollback_config`"),
+            });
+        }
 
-        let clauses: Vec<String> = edits.iter().map(clause).collect();
         let goal = if is_partial { "reduce failed requests" } else { "avoid failed requests" };
         (!clauses.is_empty())
             .then(|| format!("to {goal} during an update, {}", clauses.join("\nalso ")))

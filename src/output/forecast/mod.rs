@@ -144,6 +144,11 @@ impl UpdateForecast {
         length > SLOW_UPDATE && !self.is_one_batch()
     }
 
+    /// Whether it stops the only task and then starts another, as Swarm does by default.
+    pub(crate) fn is_plain_restart(&self) -> bool {
+        self.tasks.all == Some(1) && !self.starts_first
+    }
+
     /// Returns the effect in a few words, such as `down for 15s`.
     pub(crate) fn summary(&self) -> String {
         let fixed = match &self.effect {
@@ -153,13 +158,11 @@ impl UpdateForecast {
             UpdateEffect::Seamless => "no downtime",
             UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),
             UpdateEffect::Rolling if self.has_health_check.is_none() => {
-                "no downtime if the image has a health check"
+                "no downtime, given a health check"
             }
             UpdateEffect::Rolling => "no downtime if it starts instantly",
             UpdateEffect::Loses(Downtime::Unready) => "requests fail: no health check",
-            UpdateEffect::Loses(Downtime::StaleRoutes { .. }) => {
-                "requests fail until Traefik refreshes"
-            }
+            UpdateEffect::Loses(Downtime::StaleRoutes { .. }) => "some requests fail (Traefik)",
             UpdateEffect::Loses(Downtime::UntilRefresh(length)) => {
                 return format!("down for up to {}", time(*length));
             }
@@ -178,7 +181,7 @@ impl UpdateForecast {
         }
     }
 
-    /// Returns the batch size, the order and the duration, such as `2 at a time, start-first, takes 2m`. A single task has
+    /// Returns the batch size, the order and the duration, such as `2 at a time, start-first, 2 min`. A single task has
     /// only an order.
     pub(crate) fn method(&self) -> String {
         let order = if self.starts_first { "start-first" } else { "stop-first" };
@@ -192,7 +195,10 @@ impl UpdateForecast {
             format!("{} at a time", self.batch)
         };
         match self.length {
-            UpdateLength::Simulated(length) => format!("{batch}, {order}, takes {}", time(length)),
+            UpdateLength::Simulated(length) if self.is_slow() => {
+                format!("{batch}, {order}, takes {}", rounded(length))
+            }
+            UpdateLength::Simulated(length) => format!("{batch}, {order}, {}", rounded(length)),
             UpdateLength::AtLeast(length) if self.is_slow() => {
                 format!("{batch}, {order}, takes over {}", time(length))
             }
@@ -201,5 +207,15 @@ impl UpdateForecast {
             }
             _ => format!("{batch}, {order}"),
         }
+    }
+}
+
+/// Returns an estimate in milliseconds without false precision, as in `86s`, `2 min` or `4h1m`.
+fn rounded(length: u64) -> String {
+    let seconds = length.saturating_add(500) / 1000;
+    match (seconds + 30) / 60 {
+        _ if seconds < 100 => format!("{seconds}s"),
+        minutes @ ..100 => format!("{minutes} min"),
+        minutes => time(minutes.saturating_mul(60_000)),
     }
 }

@@ -153,7 +153,11 @@ impl<'a> SwarmPlan<'a> {
 
     /// Returns the name of a service in a sentence. It needs the name of its stack only if there are several.
     pub(super) fn name_of(&self, service: &Service<'a>) -> &'a str {
-        if self.stacks.is_empty() { service.short_name() } else { service.name }
+        let key = service.short_name();
+        // `grafana_grafana` says no more than `grafana`.
+        let repeats_stack =
+            service.name.strip_prefix(key).and_then(|it| it.strip_prefix('_')) == Some(key);
+        if self.stacks.is_empty() || repeats_stack { key } else { service.name }
     }
 
     /// Returns the indexes of the deploys that have a finding, because they share its file.

@@ -57,6 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
+    in_table: Some("wrong data path"),
     ..Rule::DEFAULT
 };
 

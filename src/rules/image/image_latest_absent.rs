@@ -44,6 +44,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
+    in_table: Some("its tag does not exist"),
     ..Rule::DEFAULT
 };
 

@@ -1,9 +1,10 @@
 //! Gets the help of a placement finding from the simulation, so that following it is known to work.
 
-use swarm_plan_core::plan::Shortage;
+use swarm_plan_core::plan::{Fix, Shortage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::models::constraints::has_unknown_constraint;
 use crate::rules::advice::RemedyWriter;
 use crate::rules::framework::rule::{Deployment, Findings};
 
@@ -21,5 +22,11 @@ pub(super) fn tried_help(
         Shortage::InUpdate => &plan.update_of(index)?.remedies,
         Shortage::InSomeOrders => &plan.order_remedies,
     };
-    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[index] }.help(remedies)
+
+    // The simulation ignores a constraint with an unknown value, which a node with a new label might not meet.
+    let mut remedies = remedies.clone();
+    if has_unknown_constraint(service) {
+        remedies.retain(|it| !matches!(it.fix, Fix::Label { .. }));
+    }
+    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[index] }.help(&remedies)
 }

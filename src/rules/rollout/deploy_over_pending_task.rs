@@ -87,6 +87,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
+    in_table: Some("Swarm forgets its pending task"),
     ..Rule::DEFAULT
 };
 

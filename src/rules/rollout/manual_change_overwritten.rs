@@ -96,6 +96,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
     can_be_planned: true,
+    in_table: Some("undoes a manual change"),
     ..Rule::DEFAULT
 };
 

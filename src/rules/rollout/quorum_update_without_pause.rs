@@ -56,6 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
+    in_table: Some("can lose its quorum"),
     ..Rule::DEFAULT
 };
 

@@ -60,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
+    in_table: Some("SQLite on a network volume"),
     ..Rule::DEFAULT
 };
 

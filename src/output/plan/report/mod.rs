@@ -66,7 +66,7 @@ pub(super) struct SwarmSummary<'a> {
     pub services: ServiceTable<'a>,
     /// The sentences that explain the order and the placement in that table.
     pub service_notes: Vec<String>,
-    /// `None` if the nodes are not known, or if the user has asked about the failure of certain ones.
+    /// `None` if the nodes are not known or run nothing, or if the user has asked about the failure of certain ones.
     pub nodes: Option<ColumnTable>,
     /// The sentences about the swarm as a whole, and about the limits of the simulation.
     pub remarks: Vec<String>,
@@ -104,7 +104,7 @@ impl<'a> SwarmSummary<'a> {
         let services = ServiceTable::new(planned);
         let has_nodes = !planned.hides_nodes()
             && planned.plan.what_if.is_none()
-            && !planned.plan.loads.is_empty();
+            && planned.plan.loads.iter().any(|it| it.tasks > 0);
         Self {
             planned: *planned,
             service_notes: sentences::about_services(planned, &services),

@@ -6,6 +6,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::{Failure, Hit, Load, Lost, Outcome, Share};
 use swarm_plan_core::plural::count;
+use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::output::plan::{SwarmPlan, words};
 use crate::output::status_symbols::Sign;
@@ -205,6 +206,10 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
             }
         }
     }
+    // Beside lost data or a lasting outage, half a minute hardly matters.
+    if outages.len() > 1 {
+        outages.remove(&Outage::UntilReplaced);
+    }
     clauses.extend(
         outages
             .into_iter()
@@ -227,7 +232,7 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
         let has_unknown_node = planned
             .unknown_placement
             .get(service.name)
-            .is_some_and(|it| it.constraints().next().is_some());
+            .is_some_and(ServiceUnknowns::names_one_node);
         if has_unknown_node { format!("{name} (if it runs here)") } else { name.to_owned() }
     });
     let names: Vec<_> = names.collect();

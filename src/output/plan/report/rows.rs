@@ -32,6 +32,8 @@ pub(in crate::output::plan) struct ServiceRow<'a> {
     pub update: TableCell,
     /// The requests that the update in the table loses.
     pub downtime: Option<Downtime>,
+    /// Whether its update stops the only task first, which is too common to repeat in every row.
+    pub(super) is_plain_restart: bool,
 }
 
 impl<'a> ServiceRow<'a> {
@@ -58,10 +60,17 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
     let replaces_tasks = words::replaces(planned.plan);
     let services = planned.plan.services.iter().enumerate().filter(|(_, it)| it.key.is_some());
     let rows = services.map(|(index, service)| {
-        let builder = RowBuilder { planned, index, service, replaces_tasks };
-        builder.row(findings.get(service.name).map_or(&[], Vec::as_slice))
+        let findings = findings.get(service.name).map_or(&[][..], Vec::as_slice);
+        // An unknown value elsewhere makes the simulation a guess, but a rule can still be certain about this service.
+        let is_certain = findings.iter().any(|it| it.breaks && is_of_placement(it));
+        let fault = if is_certain { Sign::Fails } else { planned.fault() };
+        RowBuilder { planned, index, service, replaces_tasks, fault }.row(findings)
     });
     rows.collect()
+}
+
+fn is_of_placement(finding: &ReportedFinding) -> bool {
+    finding.is_of_placement() || rules::definition(finding.rule).group == Group::Placement
 }
 
 struct RowBuilder<'p, 'a> {
@@ -70,6 +79,8 @@ struct RowBuilder<'p, 'a> {
     service: &'a Service<'a>,
     /// Whether the deploy updates any running service.
     replaces_tasks: bool,
+    /// The status of a problem that the simulation finds for this service.
+    fault: Sign,
 }
 
 impl<'a> RowBuilder<'_, 'a> {
@@ -81,9 +92,7 @@ impl<'a> RowBuilder<'_, 'a> {
         // A finding about placement says the same as a problem that the simulation has put into the row.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let is_news = |it: &&&ReportedFinding| {
-            let is_of_placement =
-                it.is_of_placement() || rules::definition(it.rule).group == Group::Placement;
-            !(has_simulated_problem && is_of_placement && it.stops != Stops::Nothing)
+            !(has_simulated_problem && is_of_placement(it) && it.stops != Stops::Nothing)
         };
         if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.breaks) {
             let rule = rules::definition(worst.rule);
@@ -106,6 +115,7 @@ impl<'a> RowBuilder<'_, 'a> {
             nodes,
             order: None,
             update,
+            is_plain_restart: downtime.is_some() && self.configured().is_plain_restart(),
             downtime,
         }
     }
@@ -116,19 +126,33 @@ impl<'a> RowBuilder<'_, 'a> {
         let plan = planned.plan;
         let count = format!("{}/{}", words::running(service), service.wanted());
 
-        let unknown = planned.unknown_placement.get(service.name);
-        let constraints: Vec<_> =
-            unknown.iter().flat_map(|it| it.constraints()).map(with_spaces).collect();
-        let nodes = if constraints.is_empty() {
-            TableCell::from(words::placement(plan, words::nodes_of(service)))
-        } else {
-            // The simulation has ignored these constraints, so the nodes that it has chosen mean nothing.
-            TableCell::from(constraints.join(", "))
+        let placed = TableCell::from(words::placement(plan, words::nodes_of(service)));
+        let unknown = planned
+            .unknown_placement
+            .get(service.name)
+            .filter(|it| it.constraints().next().is_some());
+        let nodes = match unknown {
+            // The simulation has ignored the constraint, so the node that it has chosen means nothing.
+            Some(unknown) if unknown.names_one_node() => {
+                unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", ").into()
+            }
+            Some(unknown) => {
+                placed.with_detail(&format!("depends on {}", few(&unknown.names_of_placement())))
+            }
+            None => placed,
         };
 
-        if let Some(problem) = self.missing_tasks() {
-            let fault = planned.fault();
-            return (TableCell::with_status(&count, fault), nodes.with_mark(fault, &problem));
+        if let Some(cause) = self.missing_tasks() {
+            // If no task runs, there is nothing to update, and that column has room for the cause.
+            let problem = match words::running(service) {
+                _ if service.is_rejected() => "rejected".to_owned(),
+                0 => format!("{} pending", service.missing()),
+                _ => format!("{} pending: {cause}", service.missing()),
+            };
+            return (
+                TableCell::with_status(&count, self.fault),
+                nodes.with_mark(self.fault, &problem),
+            );
         }
         let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks);
         match service.wanted() {
@@ -160,7 +184,7 @@ impl<'a> RowBuilder<'_, 'a> {
         let is_queued = plan.job_of(self.index).is_some_and(|it| it.done_at.is_some());
         let missing = self.service.missing();
         let pending = plan.pending_of(self.index).filter(|_| missing > 0 && !is_queued)?;
-        Some(format!("{missing} pending: {}", words::nowhere(plan, pending)))
+        Some(words::nowhere(plan, pending))
     }
 
     /// Like [`Self::placement`], for nodes that are not known.
@@ -239,12 +263,17 @@ impl<'a> RowBuilder<'_, 'a> {
         }
     }
 
-    /// Returns the cell for an update or a job that does not finish.
+    /// Returns the cell for an update or a job that does not finish, or that cannot even start.
     fn failed_update(&self, simulated: Option<&Update>) -> Option<TableCell> {
-        let Self { planned, service, .. } = *self;
-        let fault = planned.fault();
+        let Self { planned, service, fault, .. } = *self;
         if service.is_refused() {
             return Some(TableCell::of_problem(fault, "Swarm rejects the change"));
+        }
+        if !planned.hides_nodes()
+            && words::running(service) == 0
+            && let Some(cause) = self.missing_tasks()
+        {
+            return Some(TableCell::with_status(&cause, fault));
         }
         if let Some(job) = planned
             .plan

@@ -2,9 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::plural::count;
+
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
 use crate::output::doubts::sentence;
+use crate::output::forecast::Downtime;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::{SwarmPlan, words};
 use crate::output::text::few;
@@ -12,9 +15,17 @@ use crate::output::text::few;
 /// The most stacks of which a report says that they come before others.
 const MAX_EARLIER_STACKS: usize = 3;
 
-/// Explains the columns ORDER and NODES.
+/// Explains the columns of the table of services.
 pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Vec<String> {
     let mut sentences = Vec::new();
+    if services.omits_default {
+        sentences.push(
+            "A single task is updated stop-first, unless its row says start-first.".to_owned(),
+        );
+    }
+    if services.rows().any(|it| matches!(it.downtime, Some(Downtime::UntilRefresh(_)))) {
+        sentences.push("\"Up to\" includes the time until Traefik finds the new task.".to_owned());
+    }
     if services.has_order {
         sentences.push(
             "Swarm updates all services at once. If several change, deploy them by ORDER."
@@ -28,7 +39,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
         .filter(|it| it.service.varies)
         .map(|it| planned.name_of(it.service))
         .collect();
-    if !varying.is_empty() && !planned.hides_nodes() {
+    if !varying.is_empty() && !planned.hides_nodes() && planned.plan.cluster.nodes.len() > 1 {
         let subject = if varying.len() > 2 { "some tasks".to_owned() } else { few(&varying) };
         sentences.push(format!(
             "Swarm chooses at random among equal nodes, so {subject} might run elsewhere."
@@ -62,10 +73,10 @@ fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<Strin
 
     let mut users = Vec::from_iter(users);
     users.sort_by_key(|(_, users)| std::cmp::Reverse(users.len()));
-    let clauses = users
-        .iter()
-        .take(MAX_EARLIER_STACKS)
-        .map(|(first, users)| format!("{first} before {}", few(&Vec::from_iter(users))));
+    let clauses = users.iter().take(MAX_EARLIER_STACKS).map(|(first, users)| match users.len() {
+        ..=3 => format!("{first} before {}", few(&Vec::from_iter(users))),
+        many => format!("{first} before the {many} stacks that use it"),
+    });
     let clauses = clauses.reduce(|all, next| format!("{all}; {next}"))?;
     let rest = if users.len() > MAX_EARLIER_STACKS {
         " (--format json has the order of all services)"
@@ -95,6 +106,12 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         sentences.extend(words::partly_known(plan));
     }
     if !planned.hides_nodes() {
+        let others: usize =
+            plan.services.iter().filter(|it| it.key.is_none()).map(words::running).sum();
+        if others > 0 && plan.what_if.is_none() {
+            sentences
+                .push(format!("The nodes also run {} of other stacks.", count(others, "task")));
+        }
         sentences.extend(words::left_out(plan).map(|it| it + "."));
     }
     sentences

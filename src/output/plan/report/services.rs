@@ -11,10 +11,12 @@ use crate::output::plan::words::{loses_data, running};
 use crate::output::plan::{SwarmPlan, words};
 use crate::output::status_symbols::Sign;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::few;
 
 /// With more services than this in several stacks, a stack without a finding shrinks to one row.
 const MANY_SERVICES: usize = 40;
+
+/// With more plain restarts than this, a sentence below the table gives their order.
+const MAX_PLAIN_RESTARTS: usize = 3;
 
 /// The services of one swarm.
 pub(in crate::output::plan) struct ServiceTable<'a> {
@@ -23,6 +25,8 @@ pub(in crate::output::plan) struct ServiceTable<'a> {
     stacks: IndexMap<&'a str, Vec<ServiceRow<'a>>>,
     /// Whether the order matters for any service.
     pub(super) has_order: bool,
+    /// Whether the rows of single tasks leave out `stop-first`.
+    pub(super) omits_default: bool,
 }
 
 impl<'a> ServiceTable<'a> {
@@ -39,7 +43,16 @@ impl<'a> ServiceTable<'a> {
             sort_by_order(rows, &updated, planned);
         }
         let has_order = stacks.values().flatten().any(|it| it.order.is_some());
-        Self { planned: *planned, stacks, has_order }
+
+        let plain_restarts: Vec<_> =
+            stacks.values_mut().flatten().filter(|it| it.is_plain_restart).collect();
+        let omits_default = plain_restarts.len() > MAX_PLAIN_RESTARTS;
+        if omits_default {
+            for row in plain_restarts {
+                row.update.detail = None;
+            }
+        }
+        Self { planned: *planned, stacks, has_order, omits_default }
     }
 
     pub(in crate::output::plan) fn rows(&self) -> impl Iterator<Item = &ServiceRow<'a>> {
@@ -86,7 +99,10 @@ impl<'a> ServiceTable<'a> {
         for (stack, rows) in &self.stacks {
             table.start_group("");
             if let ([only], true) = (&rows[..], has_several_stacks) {
-                table.rows.push(self.cells(only.service.name, only));
+                table.rows.push(self.cells(
+                    if only.service.short_name() == *stack { stack } else { only.service.name },
+                    only,
+                ));
             } else if is_long && !rows.iter().any(ServiceRow::has_problem) {
                 table.rows.push(self.stack_row(stack, rows));
                 first_shrunk.get_or_insert(stack);
@@ -139,8 +155,10 @@ impl<'a> ServiceTable<'a> {
             .collect();
         let update = if interrupted.is_empty() {
             "interrupts no service".to_owned()
+        } else if let [only] = interrupted[..] {
+            format!("interrupts {only}")
         } else {
-            format!("interrupts {}", few(&interrupted))
+            format!("interrupts {}", count(interrupted.len(), "service"))
         };
         let name = TableCell::from(stack).with_detail(&count(rows.len(), "service"));
         self.without_unused_order([name, tasks.into(), nodes.into(), "".into(), update.into()])

@@ -5,9 +5,9 @@ use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
-use crate::output::plan::report::SwarmSummary;
+use crate::output::plan::report::{ServiceRow, SwarmSummary};
 use crate::output::plan::words::{
-    might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
+    loses_data, might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
 };
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
 use crate::output::swarm_report::{SwarmResult, Swarms};
@@ -42,7 +42,7 @@ pub(super) fn result(
         worst_result(swarms)?
     };
     if all_work && !asks_about_failure {
-        add_interruptions(&mut result, swarms, sections);
+        add_accepted_risk(&mut result, swarms, sections);
     }
     Some(result)
 }
@@ -52,7 +52,7 @@ fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
         let subject = match planned.labels {
             // Without nodes, every problem is a finding, which has its own location.
             [_, _, ..] if swarms.are_several() && planned.hides_nodes() => None,
-            [_, _, ..] if swarms.are_several() => Some(name),
+            [_, _, ..] if swarms.are_several() && name.len() <= MAX_LENGTH / 3 => Some(name),
             [_, _, ..] if !planned.rejected.is_empty() => None,
             _ => Some(planned.title()),
         };
@@ -62,27 +62,36 @@ fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
     SwarmResult::worst(results.collect())
 }
 
-/// Names the services whose updates lose requests. Most small swarms accept that, so it leaves the status alone.
-fn add_interruptions(
+/// Adds the worst risk that leaves the status alone: data that `check` only mentions at the info level, or else updates
+/// that lose requests, which most small swarms accept.
+fn add_accepted_risk(
     result: &mut SwarmResult,
     swarms: &Swarms<SwarmSummary>,
     sections: ShownSections,
 ) {
-    let names = swarms.contents().flat_map(|swarm| {
-        swarm
-            .services
-            .rows()
-            .filter(|it| it.downtime.is_some())
-            .map(|it| swarm.planned.name_of(it.service))
+    let names_of = |is_meant: fn(&SwarmPlan, &ServiceRow) -> bool| {
+        let names = swarms.contents().flat_map(|SwarmSummary { planned, services, .. }| {
+            services
+                .rows()
+                .filter(move |it| is_meant(planned, it))
+                .map(move |it| planned.name_of(it.service))
+        });
+        Vec::from_iter(names.collect::<IndexSet<_>>())
+    };
+    let leaving_data = names_of(|planned, row| {
+        planned.assumed_nodes.is_none()
+            && planned.plan.failures.iter().any(|it| loses_data(it, row.index))
     });
-    let names = Vec::from_iter(names.collect::<IndexSet<_>>());
-    if names.is_empty() {
-        return;
-    }
-
+    let interrupted = names_of(|_, row| row.downtime.is_some());
     let option = if sections.shows(PlanSection::Updates) { "" } else { " (--show updates)" };
-    let with = |services: String| format!("{}; updates interrupt {services}{option}", result.text);
-    let named = with(few(&names));
+    let (start, names, end) = match (&leaving_data[..], &interrupted[..]) {
+        ([], []) => return,
+        ([], names) => ("updates interrupt", names, option),
+        (names, _) => ("to keep the data after a node failure, pin", names, ""),
+    };
+
+    let with = |services: String| format!("{}; {start} {services}{end}", result.text);
+    let named = with(few(names));
     let fits = named.len() + result.subject.as_ref().map_or(0, String::len) <= MAX_LENGTH;
     result.text = if fits { named } else { with(count(names.len(), "service")) };
 }
@@ -128,7 +137,14 @@ fn counted(findings: &[&ReportedFinding]) -> String {
     } else if services.is_empty() {
         format!("{errors} will break the stack")
     } else {
-        format!("{errors} will break {}", few(&Vec::from_iter(services)))
+        let causes: IndexSet<_> =
+            failing.iter().map(|it| rules::definition(it.rule).in_table).collect();
+        let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(" ({it})"));
+        format!(
+            "{errors} will break {}{}",
+            few(&Vec::from_iter(services)),
+            cause.unwrap_or_default()
+        )
     }
 }
 

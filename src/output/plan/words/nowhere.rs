@@ -13,12 +13,26 @@ use crate::output::plan::words::{lacks, nodes};
 pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     let spec = plan.services.get(pending.service).map(|it| it.spec);
     let Some(first) = pending.reasons.first() else { return "no node is suitable".to_owned() };
-    if spec.is_some_and(|it| it.mode.is_per_node()) {
+    if spec.is_some_and(|it| it.mode.is_per_node()) && first.nodes.len() < plan.cluster.nodes.len()
+    {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
     let of = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));
     let common = all(first).find(|lack| pending.reasons.iter().all(|it| of(it, lack)));
-    common.map_or_else(|| "no node is suitable".to_owned(), none_has)
+    if let Some(common) = common {
+        return none_has(common);
+    }
+
+    // The nodes that the constraints exclude were never meant to run the task.
+    let mut eligible = pending
+        .reasons
+        .iter()
+        .filter(|it| !all(it).any(|lack| matches!(lack, Lack::Constraint { .. })));
+    match (eligible.next(), eligible.next()) {
+        (Some(only), None) => format!("{} {}", nodes(plan, &only.nodes), lacks(plan, only)),
+        (Some(_), Some(_)) => "no matching node has room".to_owned(),
+        (None, _) => "no node matches all constraints".to_owned(),
+    }
 }
 
 fn all(reason: &Reason) -> impl Iterator<Item = &Lack> {

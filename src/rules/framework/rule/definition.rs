@@ -137,10 +137,12 @@ impl Rule {
     /// Whether a plan shows the rule's warnings even if they stop nothing, because they concern placement, updates or
     /// data. A lost variable counts too, since the simulation has a value for it.
     pub(crate) fn concerns_plan(&self) -> bool {
-        let is_topic = matches!(
-            self.group,
-            Group::Placement | Group::Rollout | Group::Storage | Group::Inventory
-        );
+        let is_topic = match self.group {
+            Group::Placement | Group::Storage | Group::Inventory => true,
+            // This group also has rules about restart policies and deploy scripts.
+            Group::Rollout => self.in_table.is_some(),
+            _ => false,
+        };
         is_topic && self.impact == RuleImpact::Breaks || self.loses_variable
     }
 

@@ -62,5 +62,6 @@ pub(crate) const RULE: Rule = Rule {
     ]),
     formerly: &["port-conflict-cross-stack"],
     can_be_info: true,
+    in_table: Some("its port is taken"),
     ..Rule::DEFAULT
 };
