@@ -73,6 +73,12 @@ impl ReportedFinding {
             }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_)))
     }
 
+    /// Returns the problem in a few words, for a cell of a table or for a verdict.
+    pub(super) fn short_cause(&self) -> &'static str {
+        let rule = rules::definition(self.rule);
+        rule.in_table.unwrap_or(rule.summary)
+    }
+
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
     /// or if the simulation already shows the failure.
     pub(super) fn broken(&self) -> Option<DisprovedPart> {

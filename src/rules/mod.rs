@@ -117,6 +117,7 @@ pub(crate) mod id {
     pub(crate) const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.id;
     pub(crate) const EMPTY_STACK: &str = compose::empty_stack::RULE.id;
     pub(crate) const REQUIRED_PORT_CLOSED: &str = inventory::required_port_closed::RULE.id;
+    pub(crate) const SERVICE_NOT_RUNNING: &str = rollout::service_not_running::RULE.id;
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;

@@ -107,8 +107,8 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["stack.yml"], 41),
     ("output/many", "check", &[], 45),
-    ("plan/healthy", "plan", SHOP, 12),
-    ("plan/blocked", "plan", SHOP, 25),
+    ("plan/healthy", "plan", SHOP, 13),
+    ("plan/blocked", "plan", SHOP, 27),
     ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 3),
     ("ports/published", "ports", SHOP, 14),
 ];

@@ -287,9 +287,9 @@ fn plan_names_the_nodes_at_80_columns() {
     plan.args(["plan", "-s", "warehouse", "stack.yml"]).current_dir(folder.path());
     let out = String::from_utf8(plan.env("COLUMNS", "80").output().unwrap().stdout).unwrap();
     assert!(out.lines().all(|it| it.chars().count() <= 80), "{out}");
-    let row = out.lines().find(|it| it.starts_with("warehouse_web")).unwrap();
-    assert!(row.contains("  all 3  "), "{out}");
-    assert!(out.lines().any(|it| it.starts_with("warehouse_db") && it.contains("app2")), "{out}");
+    let row = out.lines().find(|it| it.starts_with("web ")).unwrap();
+    assert!(row.contains("  every node  "), "{out}");
+    assert!(out.lines().any(|it| it.starts_with("db ") && it.contains("app2")), "{out}");
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn the_reason_for_a_pending_task_is_not_collapsed() {
 fn the_timeline_is_added_on_request() {
     let folder = stacks(1);
     folder.write("s0.yml", WEB.replace("1.4", "1.5"));
-    assert!(comment(&folder, " --show updates").0.contains("s0_web.1"));
+    assert!(comment(&folder, " --show updates").0.contains("1st"));
 }
 
 #[test]

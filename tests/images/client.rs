@@ -244,10 +244,10 @@ fn a_refusal_does_not_mean_that_the_image_is_missing() {
 fn an_update_waits_for_the_health_check_of_the_image() {
     let registry = public(None);
     for (image, healthcheck, downtime) in [
-        ("web:1", "{}", "down for 5s"),
-        ("health:1", "{}", "down for 30s"),
-        ("health:1", "{interval: 10s}", "down for 10s"),
-        ("health:1", "{disable: true}", "down for 5s"),
+        ("web:1", "{}", "down for 8s"),
+        ("health:1", "{}", "down for 33s"),
+        ("health:1", "{interval: 10s}", "down for 13s"),
+        ("health:1", "{disable: true}", "down for 8s"),
     ] {
         let stack = |value: &str| {
             let image = format!("image: '{}/{image}'", registry.address);

@@ -71,7 +71,7 @@ fn unselected_images_are_not_looked_up() {
     let (server, project) = deployed(Some("old"), current);
     for option in ["--resolve-image changed", "--resolve-image never", "--images=false"] {
         project.run(&format!("{DIFF} {option}")).exits(0);
-        project.run(&format!("{PLAN} {option}")).exits(0).lacks("THIS UPDATE");
+        project.run(&format!("{PLAN} {option}")).exits(0).says("unchanged");
     }
     assert!(server.requests().iter().all(|it| !it.path.contains("distribution")));
 }
@@ -124,7 +124,12 @@ fn an_outage_of_the_registry_gets_no_tick() {
 #[test]
 fn plan_updates_a_service_whose_tag_was_moved() {
     deployed(Some("current"), current).1.run(PLAN).exits(0).lacks("THIS UPDATE");
-    deployed(Some("old"), current).1.run(PLAN).exits(0).says("THIS UPDATE");
+    deployed(Some("old"), current)
+        .1
+        .run(PLAN)
+        .exits(0)
+        .says("updates interrupt web")
+        .lacks("unchanged");
 }
 
 #[test]
@@ -134,7 +139,7 @@ fn plan_finds_no_node_for_a_foreign_platform() {
         let descriptor = json!({ "digest": hashed(b"current") });
         Response::json(200, &json!({ "Descriptor": descriptor, "Platforms": platforms }))
     });
-    project.run(PLAN).exits(1).says("not a platform of the image");
+    project.run(PLAN).exits(1).says("no node has the platform of the image");
 }
 
 #[test]
@@ -150,7 +155,7 @@ fn no_task_starts_with_a_missing_tag() {
         .run(PLAN)
         .exits(1)
         .says("no task of shop_web can start")
-        .says("does not have its image");
+        .says("its image does not exist");
     project.run(DIFF).exits(1).says("error: the registry has no image").lacks("down for");
 }
 

@@ -221,7 +221,7 @@ fn sections_are_shown_on_request() {
     let heads = [
         ("updates", "Times assume"),
         ("failures", "IF THIS FAILS"),
-        ("nodes", "CPUS RESERVED"),
+        ("nodes", "RESERVED"),
         ("addresses", "ADDRESSES USED"),
         ("capacity", "MORE TASKS"),
     ];
@@ -239,7 +239,7 @@ fn sections_are_shown_on_request() {
 
 /// Of many services, only those with a problem have a row.
 #[test]
-fn large_stack_lists_only_services_with_problems() {
+fn a_large_stack_has_a_row_for_every_service() {
     let own = tempfile::tempdir().unwrap();
     let mut stack = "services:\n".to_owned();
     for at in 0..40 {
@@ -259,13 +259,9 @@ fn large_stack_lists_only_services_with_problems() {
             .unwrap();
         text(&output).to_owned()
     };
-    let short = plan(&[]);
-    assert!(
-        short.contains("and 40 more services without a problem (use --show all to list them)\n"),
-        "{short}"
-    );
-    assert!(short.contains("many_odd") && !short.contains("many_s7"), "{short}");
-    assert!(plan(&["--show", "all"]).contains("many_s7"));
+    let report = squeezed(&plan(&[]));
+    assert!(report.contains("odd 0/1 ✗ 1 pending"), "{report}");
+    assert!((0..40).all(|at| report.contains(&format!(" s{at} 1/1 m1 "))), "{report}");
 }
 
 #[test]
@@ -493,9 +489,7 @@ fn stuck_update_gets_fixes_that_work() {
         let update = with(&plan["update"], "service", "shop_api");
         let remedies: Vec<_> = list(&update["remedies"]).iter().collect();
         let least = if fixture == "deadlock" { 2 } else { 3 };
-        let stop = format!(
-            "set `deploy.update_config.order: stop-first`; {least} of 4 tasks will keep running"
-        );
+        let stop = format!("use `order: stop-first`; {least} of 4 tasks will keep running");
         // Before the first deploy, a smaller reservation also applies to the old tasks.
         let less =
             (fixture == "deadlock").then_some("reserve 0.66 CPUs for each task instead of 1");
@@ -795,8 +789,9 @@ fn headline_answers_down() {
             "✗ shop: not all tasks will recover if w1 fails",
         ),
     ] {
-        let stack =
-            format!("services: {{db: {{image: 'redis:7', {service}}}}}\nvolumes: {{data: {{}}}}\n");
+        let stack = format!(
+            "services: {{db: {{image: 'example/store:7', {service}}}}}\nvolumes: {{data: {{}}}}\n"
+        );
         let folder = Repository::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
         let output = folder.run(&format!("plan -s shop -c stack.yml --down {node}")).out;
         assert!(output.ends_with(&format!("{headline}\n")), "{output}");
@@ -832,8 +827,7 @@ services:
     let nodes = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
     let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml --down w1 -v").out);
-    let table = "SERVICE BEFORE AFTER NODES AFTER shop_db 1/1 0/1 ✗ - shop_agent 3/3 2/2 m1, w2 \
-                 shop_web 2/2 2/2 w2";
+    let table = "SERVICE BEFORE AFTER NODES AFTER shop_agent 3/3 2/2 m1, w2 shop_db 1/1 0/1 ✗ shop_web 2/2 2/2 w2";
     assert!(output.contains(table), "{output}");
 }
 
@@ -871,10 +865,10 @@ services:
 ";
     let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
-    assert!(output.contains("shop_migrate 1/1") && output.contains("shop_report 2/2"), "{output}");
+    assert!(output.contains("migrate 1/1") && output.contains("report 2/2"), "{output}");
     folder.write("stack.yml", stack.replace("'1'", "'4'"));
     let output = folder.run("plan -s shop -c stack.yml").out;
-    assert!(output.ends_with("✗ shop: 1 of 3 tasks cannot run\n"), "{output}");
+    assert!(output.contains("✗ shop: 1 of 3 tasks cannot run (shop_migrate)"), "{output}");
 }
 
 #[test]

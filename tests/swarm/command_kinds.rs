@@ -78,6 +78,7 @@ const FOR_ONE_ENGINE: &[&str] = &["plugin install"];
 const ONLY_NAMED: &[&str] = &[
     "network create",
     "service scale",
+    "service scale shop_web=5",
     "service update",
     "service update --env-add CHECKOUT=fallback shop_web",
 ];

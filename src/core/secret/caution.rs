@@ -61,8 +61,9 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     let least_level = if is_list { NameSensitivity::Password } else { NameSensitivity::Secret };
 
     let is_variable = text[..start].ends_with("${");
-    let is_error_message = is_variable && text[end..].trim_start_matches(':').starts_with('?');
-    if is_error_message || value.start == end + ":".len() && is_in_image(&text[..start]) {
+    if is_variable && is_error_message(&text[end..])
+        || value.start == end + ":".len() && is_in_image(&text[..start])
+    {
         return None;
     }
 
@@ -83,6 +84,13 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
 
     // Classifying the name is the slowest check, so it comes last.
     (level(name.trim_start_matches('-')) >= least_level).then_some(value)
+}
+
+/// Whether the text after the name of a variable is a message, as in `:?set it}`. Docker takes whatever follows a `-` in
+/// a message for a default, which can be a secret.
+fn is_error_message(after_name: &str) -> bool {
+    let message = after_name.trim_start_matches(':').strip_prefix('?');
+    message.is_some_and(|it| it.chars().find(|it| "-}\n".contains(*it)) != Some('-'))
 }
 
 /// Whether the text `before` a name makes it a part of an image, as in `image: example/reset-password:1.4`.
@@ -258,10 +266,10 @@ fn value_length(text: &str) -> usize {
 fn written_out(text: &str, value: Range<usize>) -> Range<usize> {
     let Some(rest) = text[value.clone()].strip_prefix("${") else { return value };
     let rest = rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
-    if rest.trim_start_matches(':').starts_with('?') {
+    if is_error_message(rest) {
         return value.end..value.end;
     }
-    let rest = rest.trim_start_matches([':', '-', '+']);
+    let rest = rest.trim_start_matches([':', '-', '?', '+']);
     suspicious_word(text, value.end - rest.len(), value.end)
 }
 

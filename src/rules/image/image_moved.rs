@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Deprecated,
     can_be_info: true,
     needs_registry: true,
-    in_table: Some("its image was withdrawn"),
+    in_table: Some("the image was withdrawn"),
     ..Rule::DEFAULT
 };
 

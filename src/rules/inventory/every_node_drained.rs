@@ -58,8 +58,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
 
-    let activate =
-        SuggestedCommand::docker(&found.swarm(), "node update --availability active NODE");
+    let activate = SuggestedCommand::docker(&found.swarm(), "node update --availability active")
+        .argument(&node.hostname.value);
     let help = if node_up.is_some() {
         format!("run `{activate}`")
     } else if node.availability.value == Availability::Active {

@@ -119,6 +119,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         format!("tasks of {name} might stay pending, depending on {reason}"),
     );
 
+    finding.service = Some(service.name.value.clone());
+
     let earlier = unlucky.earlier.iter().copied();
     let earlier: Vec<&str> = earlier.map(|index| key_of(index).unwrap_or(name_of(index))).collect();
     if !earlier.is_empty() {

@@ -72,6 +72,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
     depends_on_capacity: true,
+    in_table: Some("does not survive a failure"),
     ..Rule::DEFAULT
 };
 

@@ -15,6 +15,7 @@ use swarm_plan_core::value::keyword::UpdateOrder;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::tried_help::tried_help;
@@ -51,7 +52,12 @@ pub(super) fn report_blocked(
             } else {
                 help
             };
-            report(service, order, &end, why, tried.as_deref().unwrap_or(general), found);
+            // A help from the simulation already says what `stop-first` costs.
+            let help = tried.map_or_else(
+                || SuggestedAction::StopFirst(order.place, service).in_help(general),
+                Help::from,
+            );
+            report(service, order, &end, why, help, found);
         }
     }
 }
@@ -101,7 +107,7 @@ fn report(
     order: &Text,
     end: &DeadEnd,
     why: &str,
-    help: &str,
+    help: Help,
     found: &mut Findings,
 ) {
     let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
@@ -111,7 +117,7 @@ fn report(
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
     finding.service = Some(service.name.value.clone());
-    finding.help(SuggestedAction::StopFirst(order.place, service).in_help(help)).fix(fix).note(
+    finding.help(help).fix(fix).note(
         "`start-first` starts a new task before it stops an old one. Swarm will wait forever \
          and will not roll back.",
     );

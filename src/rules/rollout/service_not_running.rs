@@ -87,7 +87,6 @@ pub(crate) const RULE: Rule = Rule {
         super::failing_version_deployed::RULE.id,
     ],
     can_be_info: true,
-    in_table: Some("not running now"),
     ..Rule::DEFAULT
 };
 

@@ -78,7 +78,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Change(check_renamed)]),
-    in_table: Some("two copies share its data"),
+    in_table: Some("two copies share the data"),
     ..Rule::DEFAULT
 };
 

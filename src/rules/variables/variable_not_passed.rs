@@ -218,7 +218,7 @@ fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
             .report(Place { span: first.span, ..first.place }, message)
             .note("Another command for this stack loads an env file first.")
             .help(format!(
-                "export {name}{more} before each deploy, for example from that env file"
+                "export {name}{more} before each deploy, from the env file that the other deploy command loads"
             ));
     }
 }

@@ -9,7 +9,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use crate::analysis::requests::RequestPath;
 use crate::output::changes::restart::{RestartImpact, parallelism};
 use crate::output::changes::{ReviewedComparison, words};
-use crate::output::forecast::{Downtime, UpdateEffect};
+use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::Sign;
 use crate::output::text::either;
 use crate::rules::framework::rule::Stops;
@@ -270,7 +270,11 @@ impl ReviewedComparison<'_> {
         let finding = findings.next()?;
 
         if !finding.is_of_placement() {
-            return Some(Effect::new(EffectKind::Restarts, "{will} restart, and might fail"));
+            // Its callers notice the restart even if the new tasks work.
+            let forecast = self.forecast(change);
+            let downtime = forecast.as_ref().and_then(UpdateForecast::downtime);
+            let kind = downtime.map_or(EffectKind::Restarts, |it| lost_requests(it).kind);
+            return Some(Effect::new(kind, "{will} restart, and might fail"));
         }
         self.plan.is_none().then(|| stalled_update(finding.breaks))
     }

@@ -229,8 +229,8 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         let operator = &rest[..rest.len() - default.len()];
 
         let hide = |text: Value, name| mask.value("Env[", name, &text);
-        // The message in `${TOKEN:?set the token}` never becomes the value.
-        let is_message = operator.contains('?');
+        // The message in `${TOKEN:?set the token}` never becomes the value, unless it contains a `-`.
+        let is_message = operator.contains('?') && !default.contains('-');
         let default = if is_message {
             mask.prose(default).into()
         } else {

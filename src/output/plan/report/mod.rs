@@ -89,7 +89,12 @@ impl<'a> PlanReport<'a> {
 
         let conclusion = Conclusion {
             findings: self.swarms.findings(self.sections.is_whole(), findings),
-            closing: advice.into_iter().chain(swarms.check_advice()).collect(),
+            closing: advice
+                .iter()
+                .flat_map(|it| it.lines())
+                .map(str::to_owned)
+                .chain(swarms.check_advice())
+                .collect(),
             main_limit: assumed.map(words::unknown_nodes),
             gaps: self.swarms.contents().map(gaps).collect::<Vec<_>>().iter().collect(),
             status: self.status,

@@ -30,6 +30,8 @@ const RESOURCES: [Resource; 2] = [("CPU", |it| it.cpus), ("MEMORY", |it| it.memo
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Outage {
     WithoutData,
+    /// It leaves a directory behind, which might be on shared storage.
+    WithoutHostPath,
     NotRestarted,
     UntilNodeReturns,
     PortMoves,
@@ -172,7 +174,8 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     let moves = failure.moves_of(hit.service);
     let has_outcome = |outcome: Outcome| moves.iter().any(|it| it.outcome == outcome);
     Some(match hit.after {
-        _ if words::loses_data(failure, hit.service) => Outage::WithoutData,
+        _ if moves.iter().any(words::starts_with_empty_volume) => Outage::WithoutData,
+        _ if words::loses_data(failure, hit.service) => Outage::WithoutHostPath,
         0 if has_outcome(Outcome::NotRestarted) => Outage::NotRestarted,
         0 => Outage::UntilNodeReturns,
         _ if moves.iter().any(|it| !plan.moved_ports(it).is_empty()) => Outage::PortMoves,
@@ -240,12 +243,13 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
 
     // Lost data always gets all names. An outage that ends by itself needs none if there are many.
     let subject = match outage {
-        Outage::WithoutData => listed(&names),
+        Outage::WithoutData | Outage::WithoutHostPath => listed(&names),
         Outage::UntilReplaced if names.len() > 2 => count(names.len(), "service"),
         _ => few(&names),
     };
     let predicate = match outage {
         Outage::WithoutData => format!("move{s} without {its} data"),
+        Outage::WithoutHostPath => format!("move{s} without {its} data, unless the nodes share it"),
         Outage::NotRestarted => format!("{is} not restarted"),
         Outage::UntilNodeReturns => format!("{is} down until the node returns"),
         Outage::PortMoves => format!("take{s} {its} host ports to another node"),

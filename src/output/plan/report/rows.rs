@@ -92,11 +92,13 @@ impl<'a> RowBuilder<'_, 'a> {
         // A finding about placement says the same as a problem that the simulation has put into the row.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let is_news = |it: &&&ReportedFinding| {
-            !(has_simulated_problem && is_of_placement(it) && it.stops != Stops::Nothing)
+            let is_simulated = (is_of_placement(it) || self.service.is_rejected())
+                && it.stops != Stops::Nothing
+                || it.rule == rules::id::SERVICE_NOT_RUNNING;
+            !(has_simulated_problem && is_simulated)
         };
         if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.breaks) {
-            let rule = rules::definition(worst.rule);
-            let cause = rule.in_table.unwrap_or(rule.summary);
+            let cause = worst.short_cause();
             let status = if worst.breaks { Sign::Fails } else { Sign::Risk };
             // A forecast such as "no downtime" assumes that the new tasks work.
             update = if worst.stops == Stops::Tasks && update.status.is_none() {
@@ -126,28 +128,20 @@ impl<'a> RowBuilder<'_, 'a> {
         let plan = planned.plan;
         let count = format!("{}/{}", words::running(service), service.wanted());
 
-        let placed = TableCell::from(words::placement(plan, words::nodes_of(service)));
-        let unknown = planned
-            .unknown_placement
-            .get(service.name)
-            .filter(|it| it.constraints().next().is_some());
-        let nodes = match unknown {
+        let nodes = TableCell::from(match planned.unknown_placement.get(service.name) {
             // The simulation has ignored the constraint, so the node that it has chosen means nothing.
             Some(unknown) if unknown.names_one_node() => {
-                unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", ").into()
+                unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", ")
             }
-            Some(unknown) => {
-                placed.with_detail(&format!("depends on {}", few(&unknown.names_of_placement())))
-            }
-            None => placed,
-        };
+            _ => words::placement(plan, words::nodes_of(service)),
+        });
 
-        if let Some(cause) = self.missing_tasks() {
-            // If no task runs, there is nothing to update, and that column has room for the cause.
-            let problem = match words::running(service) {
-                _ if service.is_rejected() => "rejected".to_owned(),
-                0 => format!("{} pending", service.missing()),
-                _ => format!("{} pending: {cause}", service.missing()),
+        if self.missing_tasks().is_some() {
+            // The cause is in the last column, which has room for it.
+            let problem = if service.is_rejected() {
+                "rejected".to_owned()
+            } else {
+                format!("{} pending", service.missing())
             };
             return (
                 TableCell::with_status(&count, self.fault),
@@ -243,7 +237,15 @@ impl<'a> RowBuilder<'_, 'a> {
         if is_one_shot {
             (cell, None)
         } else if self.task_count() == Some(0) {
-            ("no tasks to update".into(), None)
+            (
+                if self.service.spec.mode.is_per_node() {
+                    "no tasks to update"
+                } else {
+                    "scaled to 0"
+                }
+                .into(),
+                None,
+            )
         } else {
             (cell.with_detail(&forecast.method()), forecast.downtime().cloned())
         }
@@ -270,10 +272,15 @@ impl<'a> RowBuilder<'_, 'a> {
             return Some(TableCell::of_problem(fault, "Swarm rejects the change"));
         }
         if !planned.hides_nodes()
-            && words::running(service) == 0
             && let Some(cause) = self.missing_tasks()
         {
-            return Some(TableCell::with_status(&cause, fault));
+            let cell = TableCell::with_status(&format!("cannot start: {cause}"), fault);
+            let has_tasks = words::running(service) > 0;
+            return Some(if has_tasks {
+                cell.with_detail(&self.configured().method())
+            } else {
+                cell
+            });
         }
         if let Some(job) = planned
             .plan

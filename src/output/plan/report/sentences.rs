@@ -34,9 +34,24 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     }
     sentences.extend(order_of_stacks(planned, services));
 
+    let guessed: Vec<_> = services
+        .rows()
+        .filter_map(|row| {
+            let unknown = planned.unknown_placement.get(row.service.name)?;
+            (unknown.constraints().next().is_some() && !unknown.names_one_node())
+                .then(|| planned.name_of(row.service))
+        })
+        .collect();
+    if !guessed.is_empty() && !planned.hides_nodes() {
+        sentences.push(format!(
+            "The nodes of {} are a guess, because a constraint has an unknown value.",
+            few(&guessed)
+        ));
+    }
+
     let varying: Vec<_> = services
         .rows()
-        .filter(|it| it.service.varies)
+        .filter(|it| it.service.varies && !it.service.is_rejected())
         .map(|it| planned.name_of(it.service))
         .collect();
     if !varying.is_empty() && !planned.hides_nodes() && planned.plan.cluster.nodes.len() > 1 {
@@ -110,7 +125,7 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
             plan.services.iter().filter(|it| it.key.is_none()).map(words::running).sum();
         if others > 0 && plan.what_if.is_none() {
             sentences
-                .push(format!("The nodes also run {} of other stacks.", count(others, "task")));
+                .push(format!("The nodes also run {} of other services.", count(others, "task")));
         }
         sentences.extend(words::left_out(plan).map(|it| it + "."));
     }
@@ -118,16 +133,35 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
 }
 
 impl SwarmSummary<'_> {
-    /// Says how the updates in the table stop losing requests. An error matters more, so a failing plan gets no advice.
+    /// Returns the services that some node failure moves away from their data.
+    pub(super) fn leaving_data(&self) -> Vec<&str> {
+        let planned = &self.planned;
+        let leaves =
+            |row: &&ServiceRow| {
+                planned.assumed_nodes.is_none()
+                    && planned.plan.failures.iter().any(|it| {
+                        it.moves_of(row.index).iter().any(words::starts_with_empty_volume)
+                    })
+            };
+        self.services.rows().filter(leaves).map(|it| planned.name_of(it.service)).collect()
+    }
+
+    /// Gives the next step for a plan without findings, with one action per line. Data comes before lost requests.
     pub(in crate::output::plan) fn advice(&self) -> Option<String> {
         let planned = &self.planned;
-        if planned.status_with_rejected() == DeployStatus::Fails || planned.plan.what_if.is_some() {
+        if planned.status_with_rejected() == DeployStatus::Fails
+            || !planned.status_findings.is_empty()
+            || planned.plan.what_if.is_some()
+        {
             return None;
+        }
+        if !self.leaving_data().is_empty() {
+            return Some("To keep a service with its data, add `node.hostname == NODE` to its `deploy.placement.constraints`, naming the node that has the data.".to_owned());
         }
 
         let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());
         if let Some(edits) = planned.entrances.advice(interrupted().map(|it| it.service.spec)) {
-            return Some(edits.lines().map(sentence).collect::<Vec<_>>().join(" "));
+            return Some(edits.lines().map(sentence).collect::<Vec<_>>().join("\n"));
         }
 
         // A service without clients can be a worker or a scheduler, which must not run twice.
@@ -140,7 +174,7 @@ impl SwarmSummary<'_> {
         };
         let names: Vec<_> =
             interrupted().filter(can_start_first).map(|it| planned.name_of(it.service)).collect();
-        (!names.is_empty() && planned.status_findings.is_empty()).then(|| {
+        (!names.is_empty()).then(|| {
             format!(
                 "To reduce the downtime of {}, use `order: start-first` and a health check.",
                 few(&names)

@@ -5,9 +5,9 @@ use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
-use crate::output::plan::report::{ServiceRow, SwarmSummary};
+use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::words::{
-    loses_data, might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
+    LONGEST_VERDICT, might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
 };
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
 use crate::output::swarm_report::{SwarmResult, Swarms};
@@ -15,9 +15,6 @@ use crate::output::text::{few, listed};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Group, Stops};
-
-/// The most characters of a verdict, which then fits in two lines of 80 columns.
-const MAX_LENGTH: usize = 140;
 
 /// Returns the result of the swarm with the worst problem, or else that of all swarms together. Returns `None` if the
 /// rejected stacks are all that the verdict has to mention.
@@ -52,7 +49,7 @@ fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
         let subject = match planned.labels {
             // Without nodes, every problem is a finding, which has its own location.
             [_, _, ..] if swarms.are_several() && planned.hides_nodes() => None,
-            [_, _, ..] if swarms.are_several() && name.len() <= MAX_LENGTH / 3 => Some(name),
+            [_, _, ..] if swarms.are_several() && name.len() <= LONGEST_VERDICT / 3 => Some(name),
             [_, _, ..] if !planned.rejected.is_empty() => None,
             _ => Some(planned.title()),
         };
@@ -69,30 +66,21 @@ fn add_accepted_risk(
     swarms: &Swarms<SwarmSummary>,
     sections: ShownSections,
 ) {
-    let names_of = |is_meant: fn(&SwarmPlan, &ServiceRow) -> bool| {
-        let names = swarms.contents().flat_map(|SwarmSummary { planned, services, .. }| {
-            services
-                .rows()
-                .filter(move |it| is_meant(planned, it))
-                .map(move |it| planned.name_of(it.service))
-        });
-        Vec::from_iter(names.collect::<IndexSet<_>>())
-    };
-    let leaving_data = names_of(|planned, row| {
-        planned.assumed_nodes.is_none()
-            && planned.plan.failures.iter().any(|it| loses_data(it, row.index))
+    let leaving_data: Vec<_> = swarms.contents().flat_map(SwarmSummary::leaving_data).collect();
+    let interrupted = swarms.contents().flat_map(|SwarmSummary { planned, services, .. }| {
+        services.rows().filter(|it| it.downtime.is_some()).map(|it| planned.name_of(it.service))
     });
-    let interrupted = names_of(|_, row| row.downtime.is_some());
+    let interrupted = Vec::from_iter(interrupted.collect::<IndexSet<_>>());
     let option = if sections.shows(PlanSection::Updates) { "" } else { " (--show updates)" };
     let (start, names, end) = match (&leaving_data[..], &interrupted[..]) {
         ([], []) => return,
         ([], names) => ("updates interrupt", names, option),
-        (names, _) => ("to keep the data after a node failure, pin", names, ""),
+        (names, _) => ("a node failure leaves", names, " without data"),
     };
 
     let with = |services: String| format!("{}; {start} {services}{end}", result.text);
     let named = with(few(names));
-    let fits = named.len() + result.subject.as_ref().map_or(0, String::len) <= MAX_LENGTH;
+    let fits = named.len() + result.subject.as_ref().map_or(0, String::len) <= LONGEST_VERDICT;
     result.text = if fits { named } else { with(count(names.len(), "service")) };
 }
 
@@ -114,7 +102,10 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
 
     let mut clauses = vec![counted(&findings)];
     match simulated.into_iter().next() {
-        Some((_, problem)) => clauses.push(problem),
+        Some((_, problem)) if clauses[0].len() + problem.len() <= LONGEST_VERDICT => {
+            clauses.push(problem)
+        }
+        Some(_) => {}
         None => clauses.extend(despite(planned, &findings)),
     }
     with_down_nodes(planned.plan, clauses.join("; "))
@@ -139,7 +130,7 @@ fn counted(findings: &[&ReportedFinding]) -> String {
     } else {
         let causes: IndexSet<_> =
             failing.iter().map(|it| rules::definition(it.rule).in_table).collect();
-        let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(" ({it})"));
+        let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(": {it}"));
         format!(
             "{errors} will break {}{}",
             few(&Vec::from_iter(services)),
@@ -163,8 +154,9 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
         let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
         match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
+            None if services.is_empty() && risks.iter().all(|it| rules::definition(it.rule).loses_variable) => "some tasks might not start, because the deploy command does not get their variables".to_owned(),
             None if services.is_empty() => "some tasks might not start".to_owned(),
-            None => format!("the tasks of {} might not start", few(&Vec::from_iter(services))),
+            None => format!("the tasks of {} might not start: {}", few(&Vec::from_iter(services)), risks[0].short_cause()),
         }
     } else if missing.is_empty() {
         result + &data_at_risk(&others)

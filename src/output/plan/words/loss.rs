@@ -34,7 +34,7 @@ pub(in crate::output::plan) fn is_harmless(task: &Move) -> bool {
 
 /// Returns whether the task is replaced on a node that lacks one of its named volumes. Bind mounts
 /// do not count, because the nodes can mount a network file system at that path.
-pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
+pub(in crate::output::plan) fn starts_with_empty_volume(task: &Move) -> bool {
     matches!(task.outcome, Outcome::To(_))
         && task.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
 }

@@ -19,7 +19,7 @@ pub(super) use address::{KEEP_ADDRESS, dead_address};
 pub(super) use failure::{affected, after_deploy, breach, chance, hit, limit, lost, lost_short};
 pub(super) use holder::holders;
 pub(super) use lack::{lack, lacks, needs};
-pub(super) use loss::{is_harmless, is_worth_listing, summary};
+pub(super) use loss::{is_harmless, is_worth_listing, starts_with_empty_volume, summary};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::order;
@@ -34,8 +34,8 @@ pub(super) use update::{
     unhealthy_result,
 };
 pub(super) use verdict::{
-    PlanConclusion, changed, might_stop_tasks, partly_known, resumed, simulated_causes, success,
-    tasks, verdict, with_down_nodes,
+    LONGEST_VERDICT, PlanConclusion, changed, might_stop_tasks, partly_known, resumed,
+    simulated_causes, success, tasks, verdict, with_down_nodes,
 };
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};

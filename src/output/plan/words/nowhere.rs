@@ -24,14 +24,26 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     }
 
     // The nodes that the constraints exclude were never meant to run the task.
-    let mut eligible = pending
-        .reasons
-        .iter()
-        .filter(|it| !all(it).any(|lack| matches!(lack, Lack::Constraint { .. })));
-    match (eligible.next(), eligible.next()) {
-        (Some(only), None) => format!("{} {}", nodes(plan, &only.nodes), lacks(plan, only)),
-        (Some(_), Some(_)) => "no matching node has room".to_owned(),
-        (None, _) => "no node matches all constraints".to_owned(),
+    let is_excluded = |it: &Reason| all(it).any(|lack| matches!(lack, Lack::Constraint { .. }));
+    let eligible: Vec<_> = pending.reasons.iter().filter(|it| !is_excluded(it)).collect();
+    let Some(first) = eligible.first() else { return "no node matches all constraints".to_owned() };
+    let Some(common) = all(first).find(|lack| eligible.iter().all(|it| of(it, lack))) else {
+        return "no matching node has room".to_owned();
+    };
+
+    let (subject, is, has) = match (eligible.len(), &first.nodes[..]) {
+        (1, [_]) => (nodes(plan, &first.nodes), "is", "has"),
+        _ => ("its nodes".to_owned(), "are", "have"),
+    };
+    match common {
+        Lack::Active { availability: "pause" } => format!("{subject} {is} paused"),
+        Lack::Active { .. } => format!("{subject} {is} drained"),
+        Lack::Ready { .. } => format!("{subject} {is} down"),
+        Lack::Cpus { .. } => format!("{subject} {has} too few CPUs free"),
+        Lack::Memory { .. } => format!("{subject} {has} too little memory free"),
+        Lack::HostPort(_) => format!("its port is taken on {subject}"),
+        Lack::MaxReplicas { .. } => "`max_replicas_per_node` is reached".to_owned(),
+        _ => format!("{subject} cannot run it"),
     }
 }
 

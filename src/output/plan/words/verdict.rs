@@ -10,11 +10,18 @@ use crate::output::ReportedFinding;
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::words::address::dead_address_clause;
 use crate::output::plan::words::loss::starts_with_empty_volume;
+use crate::output::plan::words::nowhere::nowhere;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::status_symbols::Sign;
 use crate::output::text::few;
 use crate::rules;
 use crate::rules::framework::rule::Stops;
+
+/// The most characters in a part of a verdict that can be left out or shortened.
+const LONGEST_CLAUSE: usize = 52;
+
+/// The most characters of a verdict, which then fits in two lines of 80 columns.
+pub(in crate::output::plan) const LONGEST_VERDICT: usize = 140;
 
 /// The headline of the plan of a swarm, and its problems with the worst first.
 pub(in crate::output::plan) struct PlanConclusion {
@@ -124,7 +131,9 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
         };
     };
 
-    if fatal_count > 1 {
+    if fatal_count == 2 && text.len() + causes[1].1.len() <= LONGEST_VERDICT {
+        format!("{text}; {}", causes[1].1)
+    } else if fatal_count > 1 {
         format!("{text}, and {}", count(fatal_count - 1, "more problem"))
     } else if cause.is_fatal() {
         text.clone()
@@ -241,6 +250,25 @@ fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     causes
 }
 
+/// Returns a clause such as `2 of 9 tasks cannot run (shop_db): w1 is drained`. Several causes are left to the table.
+fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
+    let names: Vec<_> = problems.iter().map(|it| plan.services[it.at].name).collect();
+    let mut services = few(&names);
+    if services.len() > LONGEST_CLAUSE && names.len() > 1 {
+        services = format!("{} and {} more", names[0], names.len() - 1);
+    }
+
+    let clause =
+        format!("{} of {} cannot run ({services})", plan.waiting(), count(tasks(plan), "task"));
+    let mut causes = problems.iter().filter_map(|it| Some(nowhere(plan, plan.pending_of(it.at)?)));
+    match causes.next() {
+        Some(cause) if cause.len() <= LONGEST_CLAUSE && causes.all(|it| it == cause) => {
+            format!("{clause}: {cause}")
+        }
+        _ => clause,
+    }
+}
+
 /// Describes all `problems` with one cause, such as `the updates of web and api cannot finish`.
 fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
     let plan = planned.plan;
@@ -270,14 +298,7 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
         }
         Cause::Refused => format!("the deploy will stop at {}", services()),
         Cause::Rejected => format!("no task of {} can start", services()),
-        Cause::Pending => {
-            format!(
-                "{} of {} cannot run ({})",
-                plan.waiting(),
-                count(tasks(plan), "task"),
-                services()
-            )
-        }
+        Cause::Pending => pending_clause(plan, problems),
         Cause::UpdateStuck => format!("the {update} of {} cannot finish", services()),
         Cause::NextUpdateStuck => format!("the next {update} of {} cannot finish", services()),
         Cause::NoAddresses => {

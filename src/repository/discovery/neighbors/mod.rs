@@ -287,7 +287,7 @@ impl Ties {
             || tie == Tie::Nodes && one.is_listed && other.is_listed;
 
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
-        !are_together && traits.is_some_and(|(one, other)| one.is_variant_of(other))
+        !are_together && traits.is_some_and(|(one, other)| one.is_variant_of(other, tie))
     }
 
     /// Whether two members are planned on one swarm.

@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::image;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::neighbors::Home;
@@ -48,6 +48,8 @@ pub(super) struct StackTraits {
     files: Vec<usize>,
     /// The script that deploys it.
     by: Option<usize>,
+    /// The directory of its first file.
+    folder: Option<usize>,
     /// Whether neither a script nor the user says that it is deployed.
     is_guessed: bool,
     /// The environments that its name and path mention.
@@ -117,6 +119,10 @@ impl StackTraits {
             name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
             files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
             by: home.by.as_ref().map(|it| numbers.of(&it.to_string_lossy())),
+            folder: home
+                .files
+                .first()
+                .and_then(|it| Some(numbers.of(&it.parent()?.to_string_lossy()))),
             is_guessed: home.by.is_none() && !home.is_named,
             environments,
             words: all_words,
@@ -135,17 +141,22 @@ impl StackTraits {
 
     /// Returns whether the two are the same stack for different environments, or alternatives of
     /// which only one is deployed.
-    pub(super) fn is_variant_of(&self, other: &Self) -> bool {
+    pub(super) fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
+        // `blog` and `shop` can each be one `web` service with nginx. That is too little to overrule a common inventory.
+        let can_be_copy = tie != Tie::Nodes
+            || self.services.len().min(other.services.len()) > 1
+            || self.folder == other.folder && self.is_guessed;
         self.name.is_some() && self.name == other.name
             || self.files.iter().any(|it| other.files.contains(it))
             || self.environments.differs_from(other.environments)
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path
-            || self.is_draft_of(other)
-            || self.is_like(other)
-            || self.namesakes.iter().any(|it| other.namesakes.contains(it))
+            || can_be_copy
+                && (self.is_draft_of(other)
+                    || self.is_like(other)
+                    || self.namesakes.iter().any(|it| other.namesakes.contains(it)))
     }
 
     /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.
@@ -235,7 +246,7 @@ mod tests {
             let folder = Path::new("/srv/live");
             let mut numbers = Numbering::default();
             let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
-            let found = traits(&first).is_variant_of(&traits(&second));
+            let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);
             assert_eq!(found, expected, "{one:?} {other:?}");
         }
     }

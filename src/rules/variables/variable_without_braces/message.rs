@@ -11,6 +11,9 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts;
 
+/// A longer word might be the end of a password, which masking would not recognize without its start.
+const LONGEST_QUOTED_WORD: usize = 8;
+
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);
 }
@@ -31,6 +34,8 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
     let name = code(&variable.written);
     let value = if variable.argument.is_empty() {
         "an empty value".to_owned()
+    } else if variable.argument.split_whitespace().any(|word| word.len() > LONGEST_QUOTED_WORD) {
+        "the text after the `-`".to_owned()
     } else {
         code(&variable.argument)
     };
