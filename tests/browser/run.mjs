@@ -269,7 +269,7 @@ const tests = {
     await page.locator("#updates > summary").click();
     assert.equal(await page.locator("[data-update][open]").count(), 0);
     await card.locator("summary").click();
-    assert.match(await card.locator(".course").innerText(), /shop_api\.1 on \w+/);
+    assert.match(await card.locator(".course").innerText(), /1st\s+2nd\s+3rd\s+4th/);
     const said = () => card.locator("output").innerText();
     assert.match(await said(), /^after 0s: 4 of 4 running/);
     // With the slider between two events, the page shows the task count of the earlier one.
@@ -277,7 +277,7 @@ const tests = {
     assert.ok(steps.length >= 4);
     for (const step of steps) {
       await card.locator("input").evaluate((it, at) => { it.step = 1; it.value = at; it.dispatchEvent(new Event("input")); }, step.at_ms + 500);
-      assert.match(await said(), new RegExp(`: ${step.running} of 4 running · ${step.task.replace(".", "\\.")}`));
+      assert.match(await said(), new RegExp(`: ${step.running} of 4 running · ${[...new Set(update.steps.map((it) => it.task))].indexOf(step.task) + 1}(st|nd|rd|th): `));
     }
     // Step through the events with the buttons, then drag across the chart.
     await card.locator("input").evaluate((it) => { it.value = 0; it.dispatchEvent(new Event("input")); });
@@ -334,7 +334,7 @@ const tests = {
     assert.equal(await box("traefik", "port").innerText(), "ports 80, 443");
     assert.deepEqual(await box("api").locator(".networks > span").allInnerTexts(), ["app", "data", "edge"]);
     assert.deepEqual(await marks(), {
-      "api": "↻ requests can fail for up to 26s while Traefik switches tasks\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
+      "api": "↻ some requests fail (Traefik)\n! needs cache", "cache": "↻ down for 15s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
     });
     await page.locator("#map select").selectOption({ label: "without w1" });
     assert.equal((await marks()).db, "✗ stays down");
@@ -429,7 +429,7 @@ const tests = {
     await done();
   },
 
-  async "the page opens with the verdict and the map, and leads to the problems"() {
+  async "the page opens with the verdict and the problems, followed by the map"() {
     const folder = mkdtempSync(join(work, "order-"));
     const db = { image: "postgres:16", environment: { POSTGRES_HOST_AUTH_METHOD: "trust" }, volumes: ["data:/var/lib/postgresql/data"], deploy: { update_config: { order: "start-first" } } };
     const others = Array.from({ length: 20 }, (_, at) => [`web${at}`, { image: "web:1", environment: { DB_HOST: "db" } }]);
@@ -437,19 +437,17 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { db, ...Object.fromEntries(others) }, volumes: { data: {} } }));
     const { page, done } = await open("order", plan(folder, "html"));
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
-    assert.deepEqual(order.slice(0, 5), ["result", "div", "map", "problems", "services"]);
-    assert.ok((await page.locator(".map").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /first deploy db, then web0/);
+    assert.deepEqual(order.slice(0, 5), ["result", "div", "problems", "map", "services"]);
+    assert.ok((await page.locator("#problems").boundingBox()).y < 400);
+    assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*deploy them by ORDER/);
     assert.equal(await page.locator("#together .lane").count(), 21);
-    assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
+    assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ two copies share the data/);
     await page.evaluate(() => { location.hash = "without=m1"; });
     await page.locator("h1", { hasText: "the managers will lose their quorum without m1" }).waitFor();
     assert.match(await page.locator(".tiles").innerText(), /^1[01] of 21[^]*No quorum/);
     assert.match(await page.locator("#services").innerText(), /0 of 1 run/);
     await page.keyboard.press("Escape");
     assert.doesNotMatch(await page.locator("h1").innerText(), /without m1/);
-    await page.getByText("Go to the problem").click();
-    assert.ok((await page.locator("#problems").boundingBox()).y < 100);
     assert.match(await page.locator("#problems").innerText(), /2 copies of db[^]*stack\.yml:1:\d+.* single-writer-start-first[^]*stop-first/);
     await done();
   },
@@ -465,7 +463,7 @@ const tests = {
     const { page, done } = await open("assumed", spawnSync(program, ["plan", "stack.yml", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
     await openAll(page);
     assert.match(await page.locator("#services").innerText(), /free port 81\s+! needs a spare node[^]*free port 80/);
-    assert.doesNotMatch(await page.locator("body").innerText(), /✗|quorum/);
+    assert.doesNotMatch(await page.locator("body").innerText(), /✗|quorum|tasks have a node/);
     const down = ["--down", await page.locator(".node").getAttribute("data-node")];
     await done();
     const failed = await open("assumed", spawnSync(program, ["plan", "stack.yml", "--format", "html", ...down], { cwd: folder, encoding: "utf8" }).stdout);

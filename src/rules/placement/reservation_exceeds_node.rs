@@ -73,6 +73,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         oversized.capacity
     );
     let help = tried_help(Shortage::Now, service, deployment, found);
-    let help = help.as_deref().unwrap_or("reserve less\nor let the service run on a larger node");
+    let help = help.unwrap_or_else(|| {
+        format!("reserve at most {}\nor let the service run on a larger node", oversized.capacity)
+    });
     found.report(oversized.place.unwrap_or(service.name.place), message).help(help);
 }

@@ -206,7 +206,12 @@ fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
         skipping_commands(stack, reported).into_values()
     {
         let verb = if commands.len() == 1 { "deploys" } else { "deploy" };
-        let commands = listed(commands.iter().map(String::as_str));
+        let commands = match &commands[..] {
+            [first, others @ ..] if others.len() > 1 => {
+                format!("{} and {}", code(first), count(others.len(), "other command"))
+            }
+            few => listed(few.iter().map(String::as_str)),
+        };
         let name = code(&first.name);
         let more = match others {
             0 => String::new(),

@@ -189,7 +189,8 @@ def old_risk_takes_the_tick(trial: Trial) -> None:
     pinned = {"placement": {"constraints": ["node.hostname == w1"]}}
     risks: dict[str, dict[str, Any]] = {
         "unpinned": data,
-        "two-writers": data | {"deploy": pinned | {"update_config": {"order": "start-first"}}},
+        "two-writers": {"image": "vaultwarden/server:1.33.2", "volumes": ["rows:/data"],
+                        "deploy": pinned | {"update_config": {"order": "start-first"}}},
         "no-curl": {"image": "node:22.2-alpine", "healthcheck": {"test": ["CMD", "curl", "-f", "http://127.0.0.1:3000"]}},
     }
     world, risk = bare(trial, "separate"), trial.rng.choice(sorted(risks))

@@ -16,10 +16,12 @@ def deploy_of(world: World, service: str) -> Tree:
 
 def edit_of_deploy(action: str) -> Tree | None:
     """The keys that an action sets under `deploy`, or `None` if it asks for something else."""
-    if found := re.match(r"reserve (\S+) CPUs? for each task", action):
+    if found := re.match(r"reserve (?:at most )?(\S+) CPU", action):
         return {"resources": {"reservations": {"cpus": found[1]}}}
     if found := re.match(r"reserve (\S+) of memory for each task", action):
         return {"resources": {"reservations": {"memory": found[1]}}}
+    if found := re.match(r"reserve at most (\S+) GiB", action):
+        return {"resources": {"reservations": {"memory": f"{found[1]}G"}}}
     if found := re.match(r"run (\d+) replicas? ", action):
         return {"replicas": int(found[1])}
     if found := re.match(r"set `deploy.placement.max_replicas_per_node` to (\d+)", action):
@@ -39,7 +41,7 @@ def follow(world: World, action: str, service: str) -> None:
     elif found := re.match(r"add (\d+) nodes? like (\w+)", action):
         model = nodes.partition(f"  {found[2]}: ")[2].partition("\n")[0]
         nodes += "".join(f"  added{it}: {model}\n" for it in range(int(found[1])))
-    elif labels := re.findall(r"docker node update --label-add (\w+)=(\w+) (\w+)", action):
+    elif labels := re.findall(r"docker node update --label-add (\w+)=(\w+) (\w+)", action.replace("NODE", "m1")):
         for name, value, node in labels:
             nodes = re.sub(rf"(  {node}: .*labels: {{)", rf"\1{name}: {value}, ", nodes)
     else:

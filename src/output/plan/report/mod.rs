@@ -83,16 +83,21 @@ impl<'a> PlanReport<'a> {
     }
 
     fn summary(&self) -> PlanSummary<'a> {
-        let swarms = self.swarms.map(SwarmSummary::new);
+        let mut swarms = self.swarms.map(SwarmSummary::new);
+        relate_to_earlier_swarms(&mut swarms);
         let advice: IndexSet<_> = swarms.contents().filter_map(SwarmSummary::advice).collect();
         let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
 
+        let findings = self.swarms.findings(self.sections.is_whole(), findings);
+        let first_step = first_step(&findings);
+
         let conclusion = Conclusion {
-            findings: self.swarms.findings(self.sections.is_whole(), findings),
+            findings,
             closing: advice
                 .iter()
                 .flat_map(|it| it.lines())
                 .map(str::to_owned)
+                .chain(first_step)
                 .chain(swarms.check_advice())
                 .collect(),
             main_limit: assumed.map(words::unknown_nodes),
@@ -118,6 +123,25 @@ impl<'a> SwarmSummary<'a> {
             services,
         }
     }
+}
+
+/// Drops the notes that an earlier swarm has too, and explains why the same nodes appear a second time.
+fn relate_to_earlier_swarms(swarms: &mut Swarms<SwarmSummary>) {
+    let (mut notes, mut node_lists) = (IndexSet::new(), IndexSet::new());
+    for swarm in swarms.0.iter_mut().filter_map(|it| it.content.as_mut()) {
+        swarm.service_notes.retain(|it| notes.insert(it.clone()));
+        let nodes: Vec<_> =
+            swarm.planned.plan.cluster.nodes.iter().map(|it| it.name.value.clone()).collect();
+        if !node_lists.insert(nodes) && swarm.planned.assumed_nodes.is_none() {
+            swarm.service_notes.insert(0, "This is a separate plan, because it seems to be an alternative to a stack above, or another environment.".to_owned());
+        }
+    }
+}
+
+/// Points to the most serious of several findings, which has probably scrolled out of the terminal.
+fn first_step(findings: &[FindingBlock]) -> Option<String> {
+    let [first, _, _, ..] = findings else { return None };
+    Some(format!("Start with the {} at {}.", first.severity.word(), first.location_text()?))
 }
 
 /// Returns the findings of the rules, starting with those that fail the deploy.

@@ -136,13 +136,10 @@ impl SwarmSummary<'_> {
     /// Returns the services that some node failure moves away from their data.
     pub(super) fn leaving_data(&self) -> Vec<&str> {
         let planned = &self.planned;
-        let leaves =
-            |row: &&ServiceRow| {
-                planned.assumed_nodes.is_none()
-                    && planned.plan.failures.iter().any(|it| {
-                        it.moves_of(row.index).iter().any(words::starts_with_empty_volume)
-                    })
-            };
+        let leaves = |row: &&ServiceRow| {
+            planned.assumed_nodes.is_none()
+                && planned.plan.failures.iter().any(|it| words::loses_data(it, row.index))
+        };
         self.services.rows().filter(leaves).map(|it| planned.name_of(it.service)).collect()
     }
 
@@ -156,7 +153,7 @@ impl SwarmSummary<'_> {
             return None;
         }
         if !self.leaving_data().is_empty() {
-            return Some("To keep a service with its data, add `node.hostname == NODE` to its `deploy.placement.constraints`, naming the node that has the data.".to_owned());
+            return Some("To keep a service with its data, add `node.hostname == NODE` to its `deploy.placement.constraints`, naming the node that has the data. Shared storage needs no constraint.".to_owned());
         }
 
         let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());

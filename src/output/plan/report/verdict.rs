@@ -75,7 +75,7 @@ fn add_accepted_risk(
     let (start, names, end) = match (&leaving_data[..], &interrupted[..]) {
         ([], []) => return,
         ([], names) => ("updates interrupt", names, option),
-        (names, _) => ("a node failure leaves", names, " without data"),
+        (names, _) => ("a node failure can leave", names, " without data"),
     };
 
     let with = |services: String| format!("{}; {start} {services}{end}", result.text);
@@ -154,9 +154,25 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
         let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
         match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
-            None if services.is_empty() && risks.iter().all(|it| rules::definition(it.rule).loses_variable) => "some tasks might not start, because the deploy command does not get their variables".to_owned(),
+            None if services.is_empty()
+                && risks.iter().all(|it| rules::definition(it.rule).loses_variable) =>
+            {
+                let stacks: IndexSet<_> = risks
+                    .iter()
+                    .flat_map(|it| planned.deploys_with(it))
+                    .map(|it| planned.labels[it])
+                    .collect();
+                format!(
+                    "some tasks might not start, because {} will be deployed without some variables",
+                    few(&Vec::from_iter(stacks))
+                )
+            }
             None if services.is_empty() => "some tasks might not start".to_owned(),
-            None => format!("the tasks of {} might not start: {}", few(&Vec::from_iter(services)), risks[0].short_cause()),
+            None => format!(
+                "the tasks of {} might not start: {}",
+                few(&Vec::from_iter(services)),
+                risks[0].short_cause()
+            ),
         }
     } else if missing.is_empty() {
         result + &data_at_risk(&others)

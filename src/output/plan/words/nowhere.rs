@@ -18,8 +18,8 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
     let of = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));
-    let common = all(first).find(|lack| pending.reasons.iter().all(|it| of(it, lack)));
-    if let Some(common) = common {
+    let common = all(first).filter(|lack| pending.reasons.iter().all(|it| of(it, lack)));
+    if let Some(common) = common.min_by_key(|it| blame_order(it)) {
         return none_has(common);
     }
 
@@ -27,13 +27,14 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     let is_excluded = |it: &Reason| all(it).any(|lack| matches!(lack, Lack::Constraint { .. }));
     let eligible: Vec<_> = pending.reasons.iter().filter(|it| !is_excluded(it)).collect();
     let Some(first) = eligible.first() else { return "no node matches all constraints".to_owned() };
-    let Some(common) = all(first).find(|lack| eligible.iter().all(|it| of(it, lack))) else {
+    let common = all(first).filter(|lack| eligible.iter().all(|it| of(it, lack)));
+    let Some(common) = common.min_by_key(|it| blame_order(it)) else {
         return "no matching node has room".to_owned();
     };
 
     let (subject, is, has) = match (eligible.len(), &first.nodes[..]) {
         (1, [_]) => (nodes(plan, &first.nodes), "is", "has"),
-        _ => ("its nodes".to_owned(), "are", "have"),
+        _ => ("all matching nodes".to_owned(), "are", "have"),
     };
     match common {
         Lack::Active { availability: "pause" } => format!("{subject} {is} paused"),
@@ -41,9 +42,18 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
         Lack::Ready { .. } => format!("{subject} {is} down"),
         Lack::Cpus { .. } => format!("{subject} {has} too few CPUs free"),
         Lack::Memory { .. } => format!("{subject} {has} too little memory free"),
-        Lack::HostPort(_) => format!("its port is taken on {subject}"),
+        Lack::HostPort(_) => format!("the host port is taken on {subject}"),
         Lack::MaxReplicas { .. } => "`max_replicas_per_node` is reached".to_owned(),
         _ => format!("{subject} cannot run it"),
+    }
+}
+
+/// Sorts the obstacles of a task as the rules do, so that its row names the same one as its finding.
+fn blame_order(lack: &Lack) -> u8 {
+    match lack {
+        Lack::Constraint { .. } | Lack::Active { .. } | Lack::Ready { .. } => 0,
+        Lack::MaxReplicas { .. } => 1,
+        _ => 2,
     }
 }
 
