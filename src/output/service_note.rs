@@ -12,7 +12,10 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
     };
 
     let text = match note {
-        ServiceNote::RemovedFirst | ServiceNote::WithoutDigest => return None,
+        ServiceNote::RemovedFirst | ServiceNote::WithoutDigest | ServiceNote::Retry(Retry { kind: RetryKind::RolledBackByHand, .. }) => return None,
+        ServiceNote::StopsLastWorkingTask => {
+            "The last working task will stop, so the service will be down if this version fails too.".to_owned()
+        }
         ServiceNote::Unpinned => {
             "Without the digest, tasks will restart if the tag points to another image.".to_owned()
         }

@@ -244,6 +244,7 @@ impl WatchView {
             "running" => return format!("{} has been running for {duration}", task.name),
             "preparing" => "is preparing, which includes pulling its image",
             "starting" => "has not passed its health check yet",
+            "lost" => "cannot start, because that node is down",
             "stopping" => "has not stopped yet",
             "ready" => "is waiting for its restart delay or for the old task to stop",
             "new" => "is waiting for an IP address in its network",

@@ -22,6 +22,8 @@ pub(crate) enum WatchNote {
     },
     /// The managers with these host names are down.
     LostManagers(Vec<String>),
+    /// The node with this host name is down, and had tasks of these services, which have not converged.
+    DeadNode { node: String, services: Vec<String> },
     /// These stacks and services changed while the command ran, but it does not deploy them.
     Foreign(Vec<String>),
     /// Like [`Self::Foreign`], for those that it may deploy. They are followed.
@@ -53,6 +55,9 @@ impl WatchNote {
                 [name] => format!("The manager {name} is down."),
                 _ => format!("The managers {} are down.", few(names)),
             },
+            Self::DeadNode { node, services } => {
+                format!("The node {node} is down, and had tasks of {}.", few(services))
+            }
             Self::Foreign(names) => format!(
                 "Not watched: {}, which changed at the same time but might not be part of this deploy.",
                 few(names)

@@ -127,6 +127,7 @@ pub(crate) mod id {
     pub(crate) const FAILING_VERSION_DEPLOYED: &str = rollout::failing_version_deployed::RULE.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.id;
+    pub(crate) const IMAGE_NOT_FOUND: &str = super::image::image_not_found::RULE.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub(crate) const INVALID_INVENTORY: &str = inventory::invalid_inventory::RULE.id;

@@ -24,7 +24,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::rule::{Check, Group, Stops};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
@@ -56,6 +56,9 @@ impl<'a> SwarmEdits<'a> {
 
     /// Decides whether these edits introduce a finding.
     pub(super) fn age_of(&self, finding: &TrackedFinding) -> Age {
+        if finding.origin == FindingOrigin::Restart {
+            return Age::Existing(WhyExisting::CausedByAnyRestart);
+        }
         if self.breaks_what_works(finding) {
             return Age::New(WhyNew::BreaksRunningService);
         }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::{Cluster, NodeStatus, TaskState};
 use swarm_plan_core::watch::State;
 
 use crate::analysis::waiting;
@@ -151,6 +151,7 @@ pub(super) fn remarks(
         notes.push(WatchNote::Forgotten { service: name.clone(), restart });
     }
 
+    notes.extend(dead_nodes(end, evidence));
     if !manager.lost_managers().is_empty() {
         notes.push(WatchNote::LostManagers(manager.lost_managers().to_vec()));
     }
@@ -158,6 +159,27 @@ pub(super) fn remarks(
     notes.extend(owners(&scope.foreign).map(WatchNote::Foreign));
     if !end.unconverged().is_empty() {
         notes.extend(owners(&scope.unattributed).map(WatchNote::Unattributed));
+    }
+    notes
+}
+
+/// Returns a note for each node that went down with a task of a service that has not converged.
+fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
+    let mut unconverged = end.unconverged();
+    // The reasons for a pending task already name the nodes that are down.
+    unconverged.retain(|it| !evidence.refusals.contains_key(&it.service));
+    let has_lost_task = |service: &str, node: &str| {
+        let tasks = evidence.state.running.services.get(service).and_then(|it| it.tasks.as_ref());
+        tasks.iter().flat_map(|it| &it.all).any(|it| it.node == node && it.state == TaskState::Orphaned)
+    };
+
+    let mut notes = Vec::new();
+    for node in evidence.state.cluster.nodes.iter().filter(|it| it.state.value == NodeStatus::Down) {
+        let affected = unconverged.iter().filter(|it| has_lost_task(&it.service, &node.id.value));
+        let services: Vec<_> = affected.map(|it| it.service.clone()).collect();
+        if !services.is_empty() {
+            notes.push(WatchNote::DeadNode { node: node.name.value.clone(), services });
+        }
     }
     notes
 }

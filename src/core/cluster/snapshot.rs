@@ -6,6 +6,7 @@
 //! `{"sha256": "…"}`, and any other value that [`crate::cluster::hide`] finds. The Engine never
 //! returns the content of a secret.
 
+use crate::cluster::running::database_outage::mark_crashes_without_database;
 use crate::cluster::hide;
 use crate::cluster::running::crashes::mark_tasks;
 use crate::source::read_json;
@@ -72,6 +73,7 @@ impl Snapshot {
     pub fn reduce_tasks(&mut self, now: u64) {
         self.drop_unstarted_tasks();
         mark_tasks(self, now);
+        mark_crashes_without_database(self);
         self.keep_old_task_specs();
         self.keep_needed_times();
     }

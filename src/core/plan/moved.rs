@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::running::RunningService;
-use crate::cluster::running::shortfall::{constraints, takes_global_task};
+use crate::cluster::running::shortfall::{constraints, matches, takes_global_task};
 use crate::cluster::{Cluster, TaskState};
 use crate::plan::local_volumes;
 use crate::swarm::spec::ServiceSpec;
@@ -77,6 +77,12 @@ pub fn is_return(
 pub fn allowed_nodes<'a>(spec: &ServiceSpec, cluster: &'a Cluster) -> BTreeSet<&'a str> {
     let nodes = cluster.nodes.iter().filter(|it| takes_global_task(it, constraints(spec)));
     nodes.map(|it| it.value.id.value.as_str()).collect()
+}
+
+/// Whether a task of a spec can be on the node with this id. A paused node takes no new task, but keeps those it has.
+pub fn may_run_on(spec: &ServiceSpec, node: &str, cluster: &Cluster) -> bool {
+    let node = cluster.node(node).map(|it| &cluster.nodes[it]);
+    node.is_some_and(|it| !it.is_lost() && matches(it, constraints(spec)))
 }
 
 /// Whether a constraint allows only one node, whatever the nodes are.

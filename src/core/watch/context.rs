@@ -164,6 +164,10 @@ impl WatchContext {
         TaskActivity::new(task.state, task.desired, self.down_nodes.contains(&task.node))
     }
 
+    pub(super) fn is_down(&self, node: &str) -> bool {
+        self.down_nodes.contains(node)
+    }
+
     /// Whether the node with this id is down or drained.
     pub(super) fn is_lost(&self, node: &str) -> bool {
         self.down_nodes.contains(node) || self.drained_nodes.contains(node)

@@ -299,6 +299,16 @@ impl<'a> ServiceView<'a> {
             .find(|task| self.context.activity(task) == TaskActivity::Stranded)
     }
 
+    /// A task of the current update whose node went down before it ran. Swarm replaces it, but the update keeps waiting.
+    fn lost_while_starting(&self) -> Option<&'a Task> {
+        if !matches!(self.service.update.as_str(), "updating" | "rollback_started") {
+            return None;
+        }
+        self.tasks.iter().copied().find(|it| {
+            it.state < TaskState::Running && self.context.is_down(&it.node) && !self.context.predates_deploy(it)
+        })
+    }
+
     /// A task that the scheduler has found no node for.
     fn unschedulable(&self) -> Option<&'a Task> {
         self.fresh.iter().copied().find(|it| it.state == TaskState::Pending && !it.error.is_empty())
@@ -348,7 +358,7 @@ impl<'a> ServiceView<'a> {
         };
 
         let mut details = self.details(history);
-        if !state.is_final() && state != State::Watched {
+        if !state.is_final() && (state != State::Watched || self.lost_while_starting().is_some()) {
             details.stall = self.stall(history, now);
         }
         // The cause of these states is a task that waits, and not one that has failed.
@@ -590,7 +600,8 @@ impl<'a> ServiceView<'a> {
         let limit = STALL_LIMIT.saturating_add(self.context.delays(self.service).total);
 
         let stopping = self.stopping().next().map(|it| awaited(it, "stopping"));
-        let task = stopping.or_else(|| unfinished.map(|it| awaited(it, it.state.as_str())));
+        let lost = self.lost_while_starting().map(|it| awaited(it, "lost"));
+        let task = lost.or(stopping).or_else(|| unfinished.map(|it| awaited(it, it.state.as_str())));
         Some(Stall { duration, is_hopeless: duration >= limit && !is_working, task })
     }
 }

@@ -11,7 +11,11 @@ use swarm_plan_core::swarm::lifetime::calls;
 pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a Running) -> Vec<&'a str> {
     // No other service is to blame for a task whose program never started.
     let versions = service.versions();
-    let tasks = versions.tasks_of(&service.spec.task_template);
+    let tasks = if service.update == "rollback_completed" {
+        Vec::from_iter(versions.last_failure())
+    } else {
+        versions.tasks_of(&service.spec.task_template)
+    };
     if !tasks.iter().any(|it| versions.has_failed(it) && it.state != TaskState::Rejected) {
         return Vec::new();
     }

@@ -39,17 +39,33 @@ pub(super) enum Undo {
 impl WatchEvidence {
     /// Returns how to undo the deploy of a service, or `None` unless its own new version has failed.
     pub(super) fn undo(&self, progress: &Progress) -> Option<Undo> {
-        let undo = self.undo_of_release(progress)?;
-        if let Undo::Run { .. } = undo
-            && let Some(callee) = self.callee_to_blame(progress)
-        {
-            let name = &progress.service;
-            return Some(Undo::Withheld(format!(
-                "{name} depends on {callee}, which is down, so its previous version might fail too. \
-                 Get {callee} running before you undo the release or deploy again."
-            )));
+        let undo = self.undo_of_release(progress);
+        let blames_release = matches!(undo, Some(Undo::Run { .. })) || progress.state == State::RolledBack;
+        if blames_release && let Some(reason) = self.outage_behind(progress) {
+            return Some(Undo::Withheld(reason));
         }
-        Some(undo)
+        undo
+    }
+
+    /// Describes the outage of another service that can explain why a release has failed.
+    fn outage_behind(&self, progress: &Progress) -> Option<String> {
+        let name = &progress.service;
+        if let Some(callee) = self.callee_to_blame(progress) {
+            return Some(if progress.state == State::RolledBack {
+                format!("{name} depends on {callee}, which is down. Get {callee} running before you deploy again.")
+            } else {
+                format!(
+                    "{name} depends on {callee}, which is down, so its previous version might fail too. \
+                     Get {callee} running before you undo the release or deploy again."
+                )
+            });
+        }
+
+        let service = self.state.running.services.get(name)?;
+        let database = service.versions().last_failure()?.missed_database()?;
+        Some(format!(
+            "{name} failed while {database} was down. That database is running again, so the same release might work now."
+        ))
     }
 
     /// Returns a service whose outage can explain the crashes of another, and that no undo will bring back.

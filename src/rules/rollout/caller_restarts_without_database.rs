@@ -1,4 +1,4 @@
-//! Detects a deployment that restarts a service and its database at the same time.
+//! Detects a deployment that restarts a service while its database is restarting or down.
 //!
 //! ## Why
 //!
@@ -72,18 +72,27 @@
 //!
 //! A service with only one task isn't reported if Swarm would simply restart that task until the database is back.
 //!
+//! With `--live`, the rule also reports a release while the database is stopped or still starting, even if it belongs
+//! to another stack. Run the same deployment again once the database is running.
+//!
 //! ## Source
 //!
 //! Observed on Engine 28.5.2: 43 of 48 such updates were paused or rolled back, and 0 of 24 with the database first.
 
+use std::collections::BTreeMap;
+
+use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::rollout::prospect::changes_tasks;
+use crate::rules::rollout::partial_release::PartialRelease;
 use crate::models::services::{
     command_line, is_checked, may_be_job, named, rolls_back, start_first, update,
 };
-use crate::models::words::listed;
+use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
@@ -105,36 +114,54 @@ pub(crate) const RULE: Rule = Rule {
 const WAITING: [&str; 7] =
     ["dockerize", "nc -z", "pg_isready", "until ", "wait-for", "wait4x", "wait_for"];
 
+/// Why a database does not answer while its clients restart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Outage {
+    /// The same deploy restarts or starts it.
+    Deployed,
+    Starting,
+    /// It is down, and nothing shows that it will come back.
+    Lasting,
+}
+
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let stack = deployment.stack;
-    let (mut databases, others): (Vec<_>, Vec<_>) =
+    let (stores, others): (Vec<_>, Vec<_>) =
         RestartedService::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
-    databases.retain(|restart| {
-        restart.is_outage() && store(restart.service).is_some_and(|it| it.kind == Kind::Database)
-    });
-    if databases.is_empty() || others.is_empty() {
+    if others.is_empty() {
+        return;
+    }
+    let databases = unavailable_databases(&stores, diff);
+    if databases.is_empty() {
         return;
     }
 
     let dependencies = Dependencies::of(stack, found.calls());
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
-    for database in databases.iter().filter(|it| !dependencies.is_member(&it.change.name)) {
-        let calls = |caller: &&RestartedService| {
-            dependencies.needs_of(&caller.change.name).any(|it| it == database.change.name)
-        };
+    for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
+        let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
         let mut harmed = others
             .iter()
-            .filter(calls)
-            .filter_map(|it| Some((it.service, lasting_impact(it, stack)?)));
+            .filter(|caller| dependencies.needs_of(&caller.change.name).any(|it| it == database))
+            .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
+            .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
         let Some((caller, impact)) = harmed.next() else { continue };
 
         let name = named(caller);
-        let database = named(database.service);
+        let database = code(Namespace(diff.name).strip(database));
+        let partial_release = (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, found));
         let message =
             format!("{name} will restart while {database} is down; if it exits then, {impact}");
         let finding = found.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
-        finding.help(format!("deploy {database} first\n{SEE_STEPS}"));
+        finding.help(match outage {
+            Outage::Deployed => format!("deploy {database} first\n{SEE_STEPS}"),
+            Outage::Starting => format!("wait until {database} has started"),
+            Outage::Lasting => format!("get {database} running first"),
+        });
+        if let Some(release @ PartialRelease::Possible(_)) = partial_release.flatten() {
+            release.offer(finding);
+        }
 
         let more: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
         if !more.is_empty() {
@@ -143,8 +170,40 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// Returns the databases that are down in the running swarm, or that go down as one of the restarted `stores`, by their full names.
+fn unavailable_databases<'a>(stores: &[RestartedService<'a>], diff: &'a Diff) -> BTreeMap<&'a str, Outage> {
+    let live = diff.running.services.values().filter(|_| diff.running.is_whole);
+    let down = live.filter(|it| it.is_database() && it.is_down());
+    let mut databases: BTreeMap<_, _> = down.map(|it| (it.spec.name.as_str(), outage_of(it, diff))).collect();
+
+    for restart in stores.iter().filter(|it| it.is_outage()) {
+        if store(restart.service).is_some_and(|it| it.kind == Kind::Database) {
+            databases.insert(&restart.change.name, Outage::Deployed);
+        }
+    }
+    databases
+}
+
+/// Tells what will become of a database that is down.
+fn outage_of(database: &RunningService, diff: &Diff) -> Outage {
+    let has_task = database.tasks.as_ref().is_some_and(|it| it.wanted().next().is_some());
+    if diff.changes().any(|it| it.name == database.spec.name && changes_tasks(it)) {
+        Outage::Deployed
+    } else if has_task && !database.is_failing() {
+        Outage::Starting
+    } else {
+        Outage::Lasting
+    }
+}
+
+/// Whether a client has something to lose. If the outage has already broken it, the deploy might be the repair.
+fn replaces_working_version(client: &RestartedService, diff: &Diff) -> bool {
+    let is_down = diff.running.services.get(&client.change.name).is_some_and(RunningService::is_down);
+    !is_down && client.change.retry().is_none()
+}
+
 /// Returns what a failed start leaves behind, unless the service recovers by itself.
-fn lasting_impact(restart: &RestartedService, stack: &Stack) -> Option<&'static str> {
+fn lasting_impact(restart: &RestartedService, outage: Outage, stack: &Stack) -> Option<&'static str> {
     let service = restart.service;
     if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
         return None;
@@ -164,7 +223,9 @@ fn lasting_impact(restart: &RestartedService, stack: &Stack) -> Option<&'static 
         Some("Swarm will roll it back")
     } else if !goes_on && keeps_old_task {
         Some("its update will pause halfway")
+    } else if service.restart_condition().is(|it| it == "none") {
+        Some("Swarm will not start it again")
     } else {
-        service.restart_condition().is(|it| it == "none").then_some("Swarm will not start it again")
+        (outage == Outage::Lasting).then_some("it will keep failing until the database is back")
     }
 }

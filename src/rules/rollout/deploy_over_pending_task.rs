@@ -70,9 +70,11 @@
 //!
 //! SwarmKit, `manager/scheduler/scheduler.go`. Observed on Engine 28.5.2.
 
-use swarm_plan_core::cluster::running::RunningTask;
+use swarm_plan_core::cluster::{Cluster, NodeStatus};
+use swarm_plan_core::cluster::running::{RunningService, RunningTask};
 use swarm_plan_core::plan::diff::Diff;
 
+use crate::models::words::code;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::advice::{SuggestedAction, Workload};
@@ -124,6 +126,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(
             format!("{when}, run `{}`", SuggestedCommand::restart_service(&swarm, &change.name)),
         ));
+        if let Some(node) = running.and_then(|it| dead_node(it, deployment.cluster)) {
+            finding.essential_note(format!("It last ran on {}, which is down.", code(node)));
+        }
         if up > 0 {
             finding.note("That command also restarts the running tasks.");
         }
@@ -156,4 +161,11 @@ fn describe(name: &str, task: &RunningTask, all_slots_run: bool) -> (String, &'s
             "let it start first; otherwise, once a node can take it",
         )
     }
+}
+
+/// Returns the name of a node on which a service last ran, and which is down.
+fn dead_node<'a>(service: &RunningService, cluster: &'a Cluster) -> Option<&'a str> {
+    let ids = service.versions().last_nodes();
+    let mut nodes = ids.into_iter().filter_map(|id| cluster.nodes.get(cluster.node(id)?));
+    nodes.find(|it| it.state.value == NodeStatus::Down).map(|it| it.name.as_str())
 }

@@ -8,27 +8,39 @@ use swarm_plan_core::stack::Stack;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
-use crate::models::words::listed;
+use crate::models::words::{code, listed};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Findings;
 use crate::rules::rollout::prospect::down_callee;
 
 /// The command that deploys only the changed services that an outage does not affect.
-pub(super) struct PartialRelease {
-    /// The line of help that offers it.
-    help: String,
+pub(super) enum PartialRelease {
+    /// Holds the line of help that offers it.
+    Possible(String),
+    /// Holds the clause that says why there is no such command.
+    Impossible(String),
 }
 
 impl PartialRelease {
-    /// Returns `None` if no other service has changed, or if `config --only` cannot print the stack.
+    /// Returns `None` if no other service has changed.
     pub(super) fn of(diff: &Diff, stack: &Stack, found: &Findings) -> Option<Self> {
-        // A new task of a service whose database is down might not start.
-        let released = diff
-            .changes()
-            .filter(|it| is_released(it, diff) && down_callee(&it.name, diff, found).is_none());
-        let keys: Vec<&str> = released.filter_map(|it| it.key.as_deref()).collect();
-        if keys.is_empty() || !stack.unknown.is_final() {
-            return None;
+        let mut keys = Vec::new();
+        let mut obstacle = None;
+        for change in diff.changes().filter(|it| is_released(it, diff)) {
+            // A new task of a service whose database is down might not start.
+            match down_callee(&change.name, diff, found) {
+                Some(callee) => {
+                    obstacle = Some(format!("{} depends on {}, which is down", code(&change.name), code(&callee)));
+                }
+                None => keys.extend(change.key.as_deref()),
+            }
+        }
+        if keys.is_empty() {
+            return obstacle.map(Self::Impossible);
+        }
+        if !stack.unknown.is_final() {
+            let reason = "the deploy might change or add to the stack files before Docker reads them";
+            return Some(Self::Impossible(reason.to_owned()));
         }
 
         let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
@@ -45,13 +57,20 @@ impl PartialRelease {
         let help = format!(
             "to release only the other services, {export}run `{print} | {watch} -- {deploy}`"
         );
-        Some(Self { help })
+        Some(Self::Possible(help))
     }
 
-    /// Adds the command to the help of a finding.
+    /// Adds the command to the help of a finding, or says why there is none.
     pub(super) fn offer(&self, finding: &mut Finding) {
-        let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
-        finding.help(help + &self.help);
+        match self {
+            Self::Possible(command) => {
+                let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
+                finding.help(help + command);
+            }
+            Self::Impossible(reason) => {
+                finding.essential_note(format!("The other changes cannot be released on their own, because {reason}."));
+            }
+        }
     }
 }
 
@@ -83,5 +102,6 @@ fn is_released(change: &Change, diff: &Diff) -> bool {
         service.is_failing()
             || service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::lacks_node)
     });
-    change.object == Object::Service && is_edited && !(is_failing && keeps_version(change))
+    let repeats_failure = change.retry().is_some() || is_failing && keeps_version(change);
+    change.object == Object::Service && is_edited && !repeats_failure
 }

@@ -29,10 +29,12 @@ impl RecoveryProspect {
     pub(super) fn find(change: &Change, diff: &Diff, found: &Findings) -> Option<Self> {
         let stack = found.stack()?;
         let running = diff.running.services.get(&change.name)?;
-        let versions = running.versions();
-        let last_failure =
-            running.tasks.as_ref()?.all.iter().rfind(|it| versions.has_failed(it))?;
+        let last_failure = running.versions().last_failure()?;
 
+        if let Some(database) = last_failure.missed_database() {
+            let note = format!("It failed while {} was down, which is running again.", code(database));
+            return Some(Self { is_likely_fix: true, note });
+        }
         if last_failure.lacks_image() {
             let sends_credentials = stack.images.deploy.with_registry_auth == Some(true);
             return sends_credentials.then(|| Self {
@@ -78,8 +80,7 @@ pub(super) fn help_for_down_callee(
     found: &Findings,
 ) -> Option<String> {
     let service = diff.running.services.get(&change.name)?;
-    let versions = service.versions();
-    let last_failure = service.tasks.as_ref()?.all.iter().rfind(|it| versions.has_failed(it))?;
+    let last_failure = service.versions().last_failure()?;
     if last_failure.state == TaskState::Rejected {
         return None;
     }
@@ -92,7 +93,8 @@ pub(super) fn help_for_down_callee(
     ))
 }
 
-fn changes_tasks(change: &Change) -> bool {
+/// Whether an edit of a service starts, stops or replaces tasks.
+pub(super) fn changes_tasks(change: &Change) -> bool {
     change.fields.iter().any(|it| it.outcome >= Outcome::Scale)
 }
 

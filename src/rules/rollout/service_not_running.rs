@@ -54,6 +54,9 @@
 //!
 //! ## Details
 //!
+//! The rule also reports a version that has failed before, or that someone has rolled back. A new tag for the same
+//! image digest counts as the same version.
+//!
 //! The finding is info-level if the deployment might bring the service back, for example by adding a service that it
 //! connects to, or new registry credentials.
 //!
@@ -137,6 +140,13 @@ fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
 
     let message = match change.retry()? {
         RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
+        RetryKind::RolledBackByHand => {
+            return Some(Trouble {
+                message: format!("this version of {name} was rolled back before, with `docker service rollback`"),
+                help: format!("deploy a fix, or the version that is running now\n{IF_FIXED}"),
+                is_retried: false,
+            });
+        }
         _ => format!("this version of {name} has failed before"),
     };
     // `watch` only explains the current version, and this one may have been replaced.

@@ -7,7 +7,7 @@ use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
 
 /// The error of a task that Swarm takes off its node before it runs. Another task follows.
-const REASSIGNED: &str = "assigned node no longer meets constraints";
+pub(super) const REASSIGNED: &str = "assigned node no longer meets constraints";
 
 /// The error of a task that stopped normally but could not leave its network.
 const NETWORK_CLEANUP: &str = "error while removing network";

@@ -3,6 +3,7 @@
 
 pub(crate) mod activity;
 pub(crate) mod crashes;
+pub(crate) mod database_outage;
 pub(crate) mod expectation;
 pub(crate) mod shortfall;
 mod task;

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use crate::cluster::running::database_outage;
 use crate::cluster::TaskState;
 use crate::cluster::running::activity::{self, FORGOTTEN, NODE_DOWN, TaskActivity};
 use crate::cluster::running::crashes::{BETWEEN_CRASHES, BETWEEN_CRASHES_MARK, INTERRUPTED_MARK};
-use crate::cluster::running::expectation::{is_crash, is_failed_pull};
+use crate::cluster::running::expectation::{REASSIGNED, is_crash, is_failed_pull};
 use crate::swarm::spec::TaskSpec;
 
 /// The tasks of one service, including the ended tasks that Swarm still lists.
@@ -62,9 +63,9 @@ impl RunningTask {
 
     /// Whether a node may have started its container.
     pub(super) fn has_started(&self) -> bool {
-        self.state >= TaskState::Running
-            && self.state != TaskState::Rejected
-            && !self.node.is_empty()
+        // Swarm also rejects a running task, if its node loses the label that it needs.
+        let was_turned_away = self.state == TaskState::Rejected && !self.error.contains(REASSIGNED);
+        self.state >= TaskState::Running && !was_turned_away && !self.node.is_empty()
     }
 
     /// Whether it worked, as far as is known, until Swarm stopped it or lost its node.
@@ -77,6 +78,12 @@ impl RunningTask {
     #[doc(hidden)]
     pub fn lacks_image(&self) -> bool {
         is_failed_pull(self.state, &self.error)
+    }
+
+    /// Returns the name of the database that was down when this task crashed, if that is running again.
+    #[doc(hidden)]
+    pub fn missed_database(&self) -> Option<&str> {
+        database_outage::cause_in(&self.error)
     }
 
     /// Whether the scheduler has found no node for the task.
@@ -168,7 +175,7 @@ pub(super) fn read(
         node: text("/NodeID").to_owned(),
         state,
         desired,
-        error: error.to_owned(),
+        error: database_outage::with_cause(error, value),
         template: value.get("Spec").and_then(template).map(Box::new),
     }
 }

@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::plan::local_volumes;
+use crate::image::{self, Kind};
 use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
@@ -64,9 +66,11 @@ impl RunningService {
     #[doc(hidden)]
     pub fn is_down(&self) -> bool {
         let has_no_replicas = |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
-        // A service that stays at 0 replicas from one deploy to the next is not meant to run.
         if has_no_replicas(&self.spec) {
-            return !self.previous.as_ref().is_some_and(has_no_replicas);
+            // A service that stays at 0 replicas from one deploy to the next is not meant to run. But a release during
+            // the maintenance of a database leaves two such specs too.
+            let keeps_data = self.is_database() || local_volumes(&self.spec).next().is_some();
+            return keeps_data || !self.previous.as_ref().is_some_and(has_no_replicas);
         }
 
         let expectation = TaskExpectation::of_spec(&self.spec);
@@ -74,6 +78,12 @@ impl RunningService {
             && self.versions().serving().next().is_none()
             && expectation.lifetime != Lifetime::OneShot
             && !expectation.is_scheduled()
+    }
+
+    /// Whether its image is that of a known database.
+    #[doc(hidden)]
+    pub fn is_database(&self) -> bool {
+        is_database_image(&self.spec.task_template.container_spec.image)
     }
 
     /// Whether some of its tasks have failed and not recovered, or cannot start.
@@ -210,6 +220,23 @@ impl<'a> ServiceVersions<'a> {
         self.by_slot(tasks).into_values().filter_map(|it| Some(it.last()?.node.as_str())).collect()
     }
 
+    /// Returns the ids of the nodes on which the service runs, or last ran, in any of its slots. Its local data is there.
+    pub fn last_nodes(self) -> BTreeSet<&'a str> {
+        let slots = self.by_slot(self.served()).into_values();
+        let last = slots.filter_map(|tasks| tasks.into_iter().max_by_key(|it| it.serves()));
+        last.map(|it| it.node.as_str()).collect()
+    }
+
+    /// Returns the oldest task that has served in each slot, as far as Swarm remembers.
+    pub fn first_served(self) -> impl Iterator<Item = &'a RunningTask> {
+        self.by_slot(self.served()).into_values().filter_map(|it| it.first().copied())
+    }
+
+    /// Returns the task that failed last, whatever its version.
+    pub fn last_failure(self) -> Option<&'a RunningTask> {
+        self.tasks.iter().rfind(|it| self.has_failed(it))
+    }
+
     /// Groups tasks by their slot, or by their node in a global mode. Slots that were scaled away are left out.
     pub(super) fn by_slot(
         self,
@@ -288,4 +315,8 @@ pub(crate) fn sorted_mounts(container: &ContainerSpec) -> Vec<Mount> {
 
 fn constraints(version: &TaskSpec) -> &[String] {
     version.placement.as_ref().map_or(&[], |it| &it.constraints)
+}
+
+pub(super) fn is_database_image(name: &str) -> bool {
+    image::known(name).is_some_and(|it| it.product.kind == Kind::Database)
 }

@@ -474,6 +474,8 @@ pub enum ServiceNote {
     NoNode,
     /// The last update was rolled back, and its version is unknown.
     RolledBack,
+    /// The last release has failed, and an untried version replaces the old tasks that are left.
+    StopsLastWorkingTask,
     /// The deploy starts tasks of a version that has failed.
     Retry(Retry),
     /// The deploy discards the previous spec, which has the same image and differs in these keys.

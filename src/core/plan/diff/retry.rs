@@ -1,7 +1,7 @@
 //! Recognizes the deploy of a version that has failed before.
 
 use crate::cluster::TaskState;
-use crate::cluster::running::{RunningTask, ServiceVersions, shortfall};
+use crate::cluster::running::{RunningTask, ServiceVersions, VersionState, shortfall};
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
 use crate::plan::existing::compare_template;
@@ -28,6 +28,8 @@ pub enum RetryKind {
     MayStopServing,
     /// The service was rolled back from it.
     RolledBack,
+    /// Someone ran `docker service rollback`, although no task is known to have failed.
+    RolledBackByHand,
     /// Another deploy has replaced it, or there is no task to lose.
     Other,
 }
@@ -50,15 +52,51 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     }
 
     let versions = pair.old.versions();
-    let failures = versions.failures();
-    if let Some(task) = failures.iter().find(|it| is_deployed(pair, versions.version_of(it))) {
+    if let Some(task) = versions.failures().into_iter().find(|it| repeats(pair, versions, it)) {
         let kind = kind(pair, change, versions, task);
         return Some(ServiceNote::Retry(Retry { error: task.error.clone(), kind }));
     }
 
     let is_new_spec = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
-    (is_new_spec && was_rolled_back(pair) && may_be_given_up_version(pair))
-        .then_some(ServiceNote::RolledBack)
+    if !is_new_spec || is_deployed(pair, &pair.old.spec.task_template) {
+        return None;
+    }
+    if was_rolled_back(pair) && may_be_given_up_version(pair) {
+        // An automatic rollback erases the previous spec, but `docker service rollback` swaps the two.
+        let by_hand = Retry { error: String::new(), kind: RetryKind::RolledBackByHand };
+        let is_by_hand = pair.old.previous.is_some();
+        return Some(if is_by_hand { ServiceNote::Retry(by_hand) } else { ServiceNote::RolledBack });
+    }
+    stops_last_working_task(pair, versions).then_some(ServiceNote::StopsLastWorkingTask)
+}
+
+/// Whether the deploy sends the version of a task that has failed.
+fn repeats(pair: &ServicePair, versions: ServiceVersions, failure: &RunningTask) -> bool {
+    let version = versions.version_of(failure);
+    // Another name can repair a failed pull. And if the image works under another tag, it did not cause the failure.
+    let is_image_to_blame = || !failure.lacks_image() && !is_serving(pair, versions);
+    is_deployed(pair, version) && (!is_retagged(pair, version) || is_image_to_blame())
+}
+
+/// Whether a task serves with the version that the deploy sends.
+fn is_serving(pair: &ServicePair, versions: ServiceVersions) -> bool {
+    versions.serving().any(|it| is_deployed(pair, versions.version_of(it)))
+}
+
+/// Whether a failed release has left so few old tasks that one round of an untried version stops them all.
+fn stops_last_working_task(pair: &ServicePair, versions: ServiceVersions) -> bool {
+    let at_once = pair.new.update_config.as_ref().map_or(1, |it| it.parallelism);
+    let working = versions.serving().count() as u64;
+    working > 0
+        && (at_once == 0 || working <= at_once)
+        && !waits_for_health(pair)
+        && versions.current() == VersionState::Failed
+        && !is_serving(pair, versions)
+}
+
+/// Whether a new update stops an old task only after its successor has passed a health check.
+fn waits_for_health(pair: &ServicePair) -> bool {
+    pair.new.starts_first() && has_health_check(pair.new)
 }
 
 fn kind(
@@ -72,8 +110,10 @@ fn kind(
         return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
     }
 
+    // A resumed update stops old tasks in any order, but a new tag starts a new update.
+    let is_protected = waits_for_health(pair) && is_retagged(pair, &pair.old.spec.task_template);
     let stops_serving =
-        versions.serving().next().is_some() && !change.remarks.contains(&Remark::RunsAgain);
+        versions.serving().next().is_some() && !is_protected && !change.remarks.contains(&Remark::RunsAgain);
     if !stops_serving {
         return RetryKind::Other;
     }
@@ -107,11 +147,22 @@ fn fails_again(pair: &ServicePair, versions: ServiceVersions, failure: &RunningT
     is_same_image && was_pulled && is_still_started && still_crashes
 }
 
-/// Whether the deploy sends this version.
+/// Whether the deploy sends the image of this version under another name, as a job does that tags every commit.
+fn is_retagged(pair: &ServicePair, version: &TaskSpec) -> bool {
+    let [old, new] = [version, &pair.new.task_template].map(|it| it.container_spec.image.split_once('@'));
+    old.zip(new).is_some_and(|((old_name, old_digest), (new_name, new_digest))| {
+        old_digest == new_digest && old_name != new_name
+    })
+}
+
+/// Whether the deploy sends this version, whatever the tag of its image is.
 fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
     // Ports belong to the service, and repair no task.
     let mut new = pair.new.clone();
     new.endpoint_spec = pair.old.made_from(version).endpoint_spec;
+    if is_retagged(pair, version) {
+        new.task_template.container_spec.image.clone_from(&version.container_spec.image);
+    }
 
     let compared = compare_template(pair.old, version, &new);
     compared.effect != Effect::Replace

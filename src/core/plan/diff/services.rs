@@ -184,6 +184,9 @@ impl ServicePair<'_> {
     /// Returns the effect of a change to the placement. Only constraints move tasks, and only off
     /// nodes that no longer match.
     fn placement(&self, field: &str) -> (Outcome, Option<FieldNote>) {
+        if tasks::are_all_unplaced(self) {
+            return (Outcome::Restart, None);
+        }
         if !field.contains("Constraints") {
             return (Outcome::InPlace, Some(FieldNote::NewTasksOnly));
         }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::running::{RunningTask, TaskActivity, shortfall};
+use crate::cluster::running::{RunningTask, TaskActivity, Tasks, shortfall};
 use crate::cluster::{Cluster, Node, NodeStatus, Task};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::ServicePair;
@@ -86,6 +86,12 @@ fn depends_on_guessed_nodes(pair: &ServicePair, constraints: &[String]) -> bool 
     let mut possible = cluster.nodes.iter().filter(|node| shortfall::takes_global_task(node, old));
     possible.clone().any(|node| shortfall::matches(node, constraints))
         && possible.any(|node| !shortfall::matches(node, constraints))
+}
+
+/// Whether all tasks are waiting for a node. A new placement only keeps a task whose node matches, so it replaces them.
+pub(super) fn are_all_unplaced(pair: &ServicePair) -> bool {
+    let mut wanted = pair.old.tasks.iter().flat_map(Tasks::wanted).peekable();
+    wanted.peek().is_some() && wanted.all(|it| it.lacks_node() && it.node.is_empty())
 }
 
 /// Returns the number of tasks on nodes that fail `constraints`, or `None` if that depends on unknown
@@ -173,11 +179,12 @@ fn is_replaced(
 /// Returns the effect of the update on a task with this template, or with the service's if it is
 /// `None`.
 fn effect(pair: &ServicePair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
-    match template {
+    let effect = match template {
         _ if pair.restarts_for_any_value() => Effect::Replace,
         None => rollout::effect(&pair.before(), after),
         Some(template) => existing::compare_template(pair.old, template, pair.new).effect,
-    }
+    };
+    if effect == Effect::KeepWhereAllowed && are_all_unplaced(pair) { Effect::Replace } else { effect }
 }
 
 /// Like [`replaced`], for a service whose tasks are not listed.

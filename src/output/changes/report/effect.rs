@@ -158,6 +158,9 @@ impl ReviewedComparison<'_> {
             _ if matches!(words::scaling(change), Some((0, 1..))) => {
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
             }
+            Outcome::Restart if self.starts_from_nothing(change) => {
+                with_scaling(change, self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")))
+            }
             Outcome::Restart => with_scaling(change, self.restart_effect(change)),
             Outcome::Unknown if words::may_restart(change) => {
                 with_scaling(change, possible_restart(change))

@@ -4,6 +4,7 @@ mod closing;
 mod edits;
 mod effect;
 mod line;
+mod old_tasks;
 mod problems;
 mod resolved;
 mod rows;

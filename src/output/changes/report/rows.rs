@@ -245,7 +245,8 @@ impl RowBuilder<'_> {
             if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
                 edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
             }
-            if row.effect.kind.is_noticed() {
+            let fails_unnoticed = row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
+            if row.effect.kind.is_noticed() && !fails_unnoticed {
                 row.affected = self.affected_by(change, image);
             }
             let is_slow = || self.reviewed.forecast(change).is_some_and(|it| it.is_slow());

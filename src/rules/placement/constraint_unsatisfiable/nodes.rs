@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::plan::{Fix, Shortage};
+use swarm_plan_core::cluster::{Cluster, Node, NodeStatus};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -34,6 +34,8 @@ struct Culprit<'a> {
     values: BTreeSet<String>,
     /// The names of the nodes that match all constraints, but do not accept new tasks.
     unavailable: Vec<&'a str>,
+    /// Whether those nodes are all down, instead of drained or paused.
+    are_down: bool,
 }
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
@@ -59,17 +61,13 @@ fn find_culprit<'a>(
     let together = || (0..constraints.len()).find(|&last| leave_no_node(&constraints[..=last]));
     let parsed = &constraints[alone.or_else(together)?];
 
-    let unavailable = cluster
-        .nodes
-        .iter()
-        .filter(|node| !node.is_ready() && matches_all(node, constraints))
-        .map(|node| node.name.as_str())
-        .collect();
+    let mut unavailable = cluster.nodes.iter().filter(|node| !node.is_ready() && matches_all(node, constraints));
     Some(Culprit {
         parsed,
         fails_alone: alone.is_some(),
         values: values(parsed, cluster),
-        unavailable,
+        unavailable: unavailable.clone().map(|node| node.name.as_str()).collect(),
+        are_down: unavailable.all(|node| node.state.value == NodeStatus::Down),
     })
 }
 
@@ -133,11 +131,13 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
 
     if !culprit.unavailable.is_empty() {
         let names = nodes_named(culprit.unavailable.iter().copied());
-        finding.note(if culprit.unavailable.len() == 1 {
-            format!("The constraints match {names}, but it does not accept new tasks.")
-        } else {
-            format!("The constraints match {names}, but they do not accept new tasks.")
-        });
+        let obstacle = match (culprit.unavailable.len(), culprit.are_down) {
+            (1, true) => "it is down",
+            (_, true) => "they are down",
+            (1, false) => "it does not accept new tasks",
+            (_, false) => "they do not accept new tasks",
+        };
+        finding.note(format!("The constraints match {names}, but {obstacle}."));
     }
 
     if culprit.fails_alone {

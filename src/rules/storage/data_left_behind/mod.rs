@@ -49,6 +49,11 @@
 //! Even a restart can move a service to another node, if its constraints match several. Swarm still counts the old task
 //! when it places the new one, so the other nodes look less busy.
 //!
+//! With `--live`, the rule checks whether the service can still run on the node where it last ran. That also finds a
+//! constraint that you change while this node is down, and a node label that someone has moved. If the service has
+//! already left its data, the warning doesn't count as new, so it doesn't stop a deploy job. It remains until you
+//! add the suggested ignore comment, or Swarm forgets the old task.
+//!
 //! If you are reverting a change like the one above, don't copy anything, because the earlier volume still has its
 //! data. With `--live`, the finding is info-level if your change undoes the last deployment.
 //!
@@ -59,6 +64,7 @@
 //!
 //! [Volumes with a service](https://docs.docker.com/engine/storage/volumes/#start-a-service-with-volumes).
 
+mod home;
 mod moved;
 mod replaced;
 mod restart;
@@ -73,6 +79,7 @@ use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::rules::storage::data_left_behind::home::DataHomes;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::data::data_mounts;
@@ -108,12 +115,11 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         // Data belongs to a volume, whichever service has written it.
         let Some(old) = volume_writer(new, previous, diff).or(previous) else { continue };
-        if returns::stays_with_data(old, new, deployment) {
-            continue;
-        }
-
         let is_reported = returns::to_earlier_node(change, old, service, deployment, found)
-            || moved::by_constraint(change, old, new, service, deployment, found);
+            || match DataHomes::find(old, new, service, deployment) {
+                Some(homes) => homes.check(change, found),
+                None => moved::by_constraint(change, old, new, service, deployment, found),
+            };
         if !is_reported {
             restart::of_change(change, old, service, deployment, found);
         }

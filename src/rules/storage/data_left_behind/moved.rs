@@ -1,7 +1,7 @@
 //! Finds data that stays on a node which a new constraint excludes.
 
 use swarm_plan_core::plan::diff::{Change, FieldNote, Outcome};
-use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::source::{Named, Span, Spanned};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
@@ -28,8 +28,7 @@ pub(super) fn by_constraint(
     let stack = deployment.stack;
     let before = constraints(old);
     let after = constraints(new);
-    let is_added = |constraint: &Constraint| !before.iter().any(|old| is_same(old, constraint));
-    let Some(first_added) = after.iter().position(is_added) else { return false };
+    let Some(added) = AddedConstraints::between(old, new, service) else { return false };
     let Some(NodeStorage { name, kind, note }) = node_storage(old, new, service, stack) else {
         return false;
     };
@@ -51,7 +50,6 @@ pub(super) fn by_constraint(
         code(&service.name.value),
         code(name)
     );
-    let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(first_added));
 
     let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
     // Any restart could have moved the service, and only its operator knows where it is.
@@ -59,13 +57,36 @@ pub(super) fn by_constraint(
     let is_repair = gets_first_pin && !excludes && !knows_tasks;
     let finding = found
         .draft()
-        .giving_up(after.iter().filter(|it| is_added(it)).map(destination))
+        .giving_up(added.destinations)
         .assuming_if(is_repair, Assumption::Possible)
-        .report(written.map_or(service.name.span(), Spanned::span), message);
+        .report(added.span, message);
     finding.service = Some(service.name.value.clone());
     finding.note(note);
     finding.help(format!("copy the {kind} to the new node before the deploy"));
     true
+}
+
+/// The constraints that a new version of a service adds.
+pub(super) struct AddedConstraints {
+    /// The location of the first.
+    pub span: Span,
+    /// The words by which a comment accepts them.
+    pub destinations: Vec<String>,
+}
+
+impl AddedConstraints {
+    pub(super) fn between(old: &ServiceSpec, new: &ServiceSpec, service: &Named<Service>) -> Option<Self> {
+        let before = constraints(old);
+        let after = constraints(new);
+        let is_added = |constraint: &Constraint| !before.iter().any(|old| is_same(old, constraint));
+
+        let first = after.iter().position(is_added)?;
+        let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(first));
+        Some(Self {
+            span: written.map_or(service.name.span(), Spanned::span),
+            destinations: after.iter().filter(|it| is_added(it)).map(destination).collect(),
+        })
+    }
 }
 
 /// Whether a change may replace tasks, and is not known to leave all on their nodes.
@@ -78,14 +99,14 @@ fn may_move_tasks(change: &Change) -> bool {
 }
 
 /// A volume or a directory that each node has for itself, as a finding describes it.
-struct NodeStorage<'a> {
-    name: &'a str,
-    kind: &'static str,
-    note: &'static str,
+pub(super) struct NodeStorage<'a> {
+    pub name: &'a str,
+    pub kind: &'static str,
+    pub note: &'static str,
 }
 
 /// Returns a local volume, or else the data directory on the node, that the old version has written to.
-fn node_storage<'a>(
+pub(super) fn node_storage<'a>(
     old: &ServiceSpec,
     new: &ServiceSpec,
     service: &'a Named<Service>,

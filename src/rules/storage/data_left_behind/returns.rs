@@ -1,8 +1,5 @@
 //! Finds deploys that bring a task back to a node on which it ran before.
 
-use std::collections::BTreeSet;
-
-use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::plan::moved::{allowed_nodes, is_return};
@@ -14,23 +11,6 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
 
-/// Whether a service is down, and the `new` spec allows only the node on which it has always served. That reverts a
-/// constraint with which no task could start.
-pub(super) fn stays_with_data(
-    old: &ServiceSpec,
-    new: &ServiceSpec,
-    deployment: &Deployment,
-) -> bool {
-    let cluster = deployment.cluster;
-    let running = cluster.running.as_ref().and_then(|it| it.services.get(&old.name));
-    let Some(versions) = running.map(RunningService::versions) else { return false };
-    if versions.serving().next().is_some() {
-        return false;
-    }
-
-    let homes: BTreeSet<&str> = versions.served().map(|it| it.node.as_str()).collect();
-    homes.len() == 1 && homes == allowed_nodes(new, cluster)
-}
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
 /// Returns whether it did. Copying the volume would overwrite the older data there.
@@ -48,8 +28,8 @@ pub(super) fn to_earlier_node(
     let Some(new) = deployment.spec(service) else { return false };
 
     let Some(target) = allowed_nodes(new, cluster).pop_first() else { return false };
-    let Some(current) = running.versions().serving().next() else { return false };
-    let moves = change.outcome >= Outcome::Unknown && current.node != target;
+    let Some(current) = running.versions().last_nodes().pop_first() else { return false };
+    let moves = change.outcome >= Outcome::Unknown && current != target;
     if !moves || !is_return(running, new, target, cluster) {
         return false;
     }
@@ -57,7 +37,7 @@ pub(super) fn to_earlier_node(
     let name =
         |id: &str| cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value).to_owned();
     let there = code(&name(target));
-    let now = code(&name(&current.node));
+    let now = code(&name(current));
     let message = format!(
         "{} will return to {there}, where it ran before: both that node and {now} have a volume {}",
         named(service),

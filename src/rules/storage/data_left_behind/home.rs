@@ -1,0 +1,147 @@
+//! Asks whether a running service can still run on its *homes*: the nodes on which it last had its data.
+//!
+//! Comparing constraints cannot tell. A label can move to another node, and `node.hostname == db-1` can mean the same
+//! node as `node.labels.db == true`, or another.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::NodeStatus;
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::plan::diff::Change;
+use swarm_plan_core::plan::moved::{allowed_nodes, may_run_on};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+
+use crate::models::services::named;
+use crate::models::words::{code, listed};
+use crate::rules::framework::acceptance;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::storage::data_left_behind::moved::{AddedConstraints, NodeStorage, node_storage};
+
+/// A replicated service with data on its nodes, whose tasks show which nodes those are.
+pub(super) struct DataHomes<'a> {
+    running: &'a RunningService,
+    new: &'a ServiceSpec,
+    service: &'a Named<Service>,
+    deployment: &'a Deployment<'a>,
+    storage: NodeStorage<'a>,
+    /// The ids of the nodes.
+    homes: BTreeSet<&'a str>,
+}
+
+impl<'a> DataHomes<'a> {
+    /// Returns `None` unless the swarm shows where the `old` spec ran, and where the `new` one can run.
+    pub(super) fn find(
+        old: &ServiceSpec,
+        new: &'a ServiceSpec,
+        service: &'a Named<Service>,
+        deployment: &'a Deployment<'a>,
+    ) -> Option<Self> {
+        let running = deployment.cluster.running.as_ref()?.services.get(&old.name)?;
+        let homes = running.versions().last_nodes();
+        let has_tasks = matches!(&new.mode, Mode::Replicated(it) if it.replicas != Some(0));
+        if homes.is_empty() || !has_tasks {
+            return None;
+        }
+
+        let storage = node_storage(old, new, service, deployment.stack)?;
+        let is_placement_known = !service.constraints().iter().any(|it| it.place.is_unset())
+            && !allowed_nodes(new, deployment.cluster).is_empty();
+        is_placement_known.then_some(Self { running, new, service, deployment, storage, homes })
+    }
+
+    /// Reports that the service will leave a home, or has left one. Returns whether it will.
+    pub(super) fn check(&self, change: &Change, found: &mut Findings) -> bool {
+        let Some(home) = self.homes.iter().find(|it| self.is_closed(it)) else {
+            self.check_past_move(found);
+            return false;
+        };
+
+        let NodeStorage { name, kind, .. } = self.storage;
+        let is_down = self.is_down(home);
+        let home = code(self.node_name(home));
+        let message = format!(
+            "{} will start on another node without its data: the {kind} {} stays on {home}{}",
+            named(self.service),
+            code(name),
+            if is_down { ", which is down" } else { "" }
+        );
+        let help = if is_down {
+            format!("bring {home} back, and keep the service there\nor restore a backup on the new node before the deploy")
+        } else {
+            format!("copy the {kind} to the new node before the deploy")
+        };
+
+        let needs_no_deploy = change.fields.is_empty() && self.running.spec.name == self.new.name;
+        self.report(&self.running.spec, message, needs_no_deploy, found).help(help);
+        true
+    }
+
+    /// Reports a service that already runs elsewhere, because it can no longer run where it did at first.
+    fn check_past_move(&self, found: &mut Findings) {
+        let versions = self.running.versions();
+        let Some(task) = versions.first_served().find(|it| self.is_closed(&it.node)) else { return };
+        let earlier = self.running.made_from(versions.version_of(task));
+        let storage = node_storage(&earlier, self.new, self.service, self.deployment.stack);
+        let Some(NodeStorage { name, kind, .. }) = storage else { return };
+
+        let home = code(self.node_name(&task.node));
+        let now = listed(self.homes.iter().map(|it| self.node_name(it)));
+        let message = format!(
+            "{} has moved to {now} without its data, unless you copied the {kind} {} from {home}{}",
+            named(self.service),
+            code(name),
+            if self.is_down(&task.node) { ", which is down" } else { "" }
+        );
+        let finding = self.report(&earlier, message, true, found);
+        // A report offers the comment by itself only if the finding fails the command.
+        let comment = acceptance::comment(&finding.name_in_comment());
+        finding.help(format!(
+            "save what it has written on {now}, and then move it back to {home}\nor accept the move with the comment `{comment}`"
+        ));
+    }
+
+    /// Reports a move since the `earlier` spec. Before and after the move, the same comment accepts it.
+    fn report<'f>(
+        &self,
+        earlier: &ServiceSpec,
+        message: String,
+        needs_no_deploy: bool,
+        found: &'f mut Findings,
+    ) -> &'f mut Finding {
+        let added = AddedConstraints::between(earlier, self.new, self.service);
+        let (span, accepted) = added.map_or_else(
+            || (self.service.name.span(), self.abandoned_nodes()),
+            |it| (it.span, it.destinations),
+        );
+
+        let draft = found.draft().giving_up(accepted).of_every_restart_if(needs_no_deploy);
+        let finding = draft.report(span, message);
+        finding.service = Some(self.service.name.value.clone());
+        finding.note(self.storage.note)
+    }
+
+    /// Returns the names of the nodes on which the service has run, and no longer can.
+    fn abandoned_nodes(&self) -> Vec<String> {
+        let used: BTreeSet<_> = self.running.versions().served().map(|it| &it.node).collect();
+        used.into_iter().filter(|it| self.is_closed(it)).map(|it| self.node_name(it).to_owned()).collect()
+    }
+
+    /// Whether the new spec cannot run on the node with this id.
+    fn is_closed(&self, node: &str) -> bool {
+        !may_run_on(self.new, node, self.deployment.cluster)
+    }
+
+    fn is_down(&self, node: &str) -> bool {
+        let cluster = self.deployment.cluster;
+        cluster.node(node).is_some_and(|it| cluster.nodes[it].state.value == NodeStatus::Down)
+    }
+
+    /// Returns the name of a node, or its id if it has left the swarm.
+    fn node_name(&self, id: &'a str) -> &'a str {
+        let cluster = self.deployment.cluster;
+        cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value)
+    }
+}
