@@ -167,6 +167,7 @@ fn cut(word: &str, most: usize) -> String {
 /// Why a file cannot be read: completes "the file … ".
 pub(crate) fn unreadable(reason: &Unreadable) -> &'static str {
     match reason {
+        _ if reason.is_locked() => "is locked by git-crypt",
         Unreadable::Missing => "does not exist",
         Unreadable::IsDirectory => "is a directory",
         Unreadable::Forbidden => "cannot be read: permission denied",

@@ -120,6 +120,16 @@ pub enum Unreadable {
 }
 
 impl Unreadable {
+    /// The message for a file that exists, but of which this checkout has only the encrypted content.
+    #[doc(hidden)]
+    pub const LOCKED: &str = "git-crypt has locked it; run `git-crypt unlock`";
+
+    /// Whether the file is [locked](Self::LOCKED).
+    #[doc(hidden)]
+    pub fn is_locked(&self) -> bool {
+        matches!(self, Self::Other(message) if message == Self::LOCKED)
+    }
+
     /// Whether [`Files`] refused the file rather than the operating system, so that Docker would
     /// read it.
     pub fn is_ours(&self) -> bool {
@@ -130,6 +140,7 @@ impl Unreadable {
 impl From<&io::Error> for Unreadable {
     fn from(error: &io::Error) -> Self {
         match error.kind() {
+            io::ErrorKind::NotFound if error.to_string() == Self::LOCKED => Self::Other(Self::LOCKED.to_owned()),
             io::ErrorKind::NotFound => Self::Missing,
             io::ErrorKind::PermissionDenied => Self::Forbidden,
             io::ErrorKind::IsADirectory => Self::IsDirectory,

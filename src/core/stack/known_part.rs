@@ -1,5 +1,6 @@
 //! Decides whether a fault in a text with an unknown part lies outside that part.
 
+use crate::stack::keys::Type;
 use crate::source::Span;
 use crate::stack::check::ViolationKind;
 use crate::stack::fault::Misread;
@@ -16,8 +17,20 @@ impl Stack {
             Fact::Shape(violation) if matches!(violation.kind, ViolationKind::InvalidPort) => {
                 self.has_invalid_target(problem.span)
             }
+            // Docker converts a variable under `replicas`, but one under `init` or `pids` stays a string.
+            Fact::Shape(violation) => {
+                matches!(violation.kind, ViolationKind::WrongType { found: Type::Text, .. })
+                    && self.is_interpolated_by_docker(problem.span)
+            }
             _ => false,
         }
+    }
+
+    /// Whether the string at `span` has a variable that is still there when Docker parses the file.
+    fn is_interpolated_by_docker(&self, span: Span) -> bool {
+        !self.unknown.is_substituted
+            && !self.unknown.is_template
+            && self.variables.iter().any(|it| it.place.span == span)
     }
 
     /// Whether the end of a short port, which is the port of the container, is known and invalid.

@@ -120,6 +120,7 @@ fn decode_combined(
         }
     }
 
+    Arc::make_mut(&mut stack.unknown).is_substituted = true;
     let root = combine(files, sources);
     let source = root.span().source;
     let document = Arc::new(Document { root, ..Document::default() });

@@ -40,6 +40,8 @@ pub struct Unknown {
     pub doubt: Option<Doubt>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
     pub marks: Vec<String>,
+    /// Whether a program such as `envsubst` or Compose replaces the variables before Docker parses the files.
+    pub is_substituted: bool,
     /// Whether the marks are the placeholders of a template.
     pub is_template: bool,
     /// Where the deploy may find files that are missing here.

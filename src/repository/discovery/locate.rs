@@ -138,6 +138,12 @@ fn copies(line: &str, file: &str, directory: &str) -> bool {
     copied_paths(line).any(|it| it == directory || it.ends_with(file))
 }
 
+/// Whether the text of a script copies a file or its directory, naming it by its path from the root.
+pub(super) fn sends(script: &str, file: &str) -> bool {
+    let joined = script.replace("\\\n", " ");
+    joined.lines().flat_map(copied_paths).any(|it| it == file || it == path::folder(file))
+}
+
 /// Returns the words of a line that copies files, without a leading `./` or a trailing `/*`.
 pub(super) fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
     let words = line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));

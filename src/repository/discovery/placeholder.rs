@@ -126,6 +126,26 @@ pub(super) fn shown(text: &str) -> String {
     parts.collect()
 }
 
+/// Renumbers the placeholders of positional arguments: `$2` becomes `$1`, and `$1` becomes `$shifted1`.
+pub(super) fn after_shift(text: &str) -> String {
+    const DROPPED: &str = "shifted";
+
+    let mut pieces = text.split(VARIABLE);
+    let mut shifted = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let name = piece.strip_prefix(DROPPED).unwrap_or(piece);
+        let rest = name.trim_start_matches(|it: char| it.is_ascii_digit());
+        shifted.push(VARIABLE);
+        shifted += &match name[..name.len() - rest.len()].parse::<u16>().map(u32::from) {
+            Ok(times) if piece.starts_with(DROPPED) => format!("{DROPPED}{}{rest}", times + 1),
+            Ok(1) => format!("{DROPPED}1{rest}"),
+            Ok(number @ 2..) => format!("{}{rest}", number - 1),
+            _ => piece.to_owned(),
+        };
+    }
+    shifted
+}
+
 /// Replaces the variables that are listed in `values`.
 pub(super) fn bind(text: &str, values: &[(String, String)]) -> String {
     if values.is_empty() {

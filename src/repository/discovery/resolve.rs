@@ -168,6 +168,9 @@ impl Resolver<'_, '_> {
     /// Returns the stack files that a path can refer to. A file at exactly this path counts even if
     /// it is broken.
     fn stack_files(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
+        if let Some(path) = self.copied_with_script(source, wanted) {
+            return vec![PathMatch { path, values: Vec::new() }];
+        }
         if let Some(path) = locate::exact(self.world, source, wanted)
             && (self.world.stack_files.contains_key(&path) || self.is_read_as_it_is(&path))
         {
@@ -204,6 +207,31 @@ impl Resolver<'_, '_> {
         }
 
         if found.is_empty() { self.other(source, wanted) } else { found }
+    }
+
+    /// Returns the stack file that another script sends to a server together with the deploying script.
+    ///
+    /// After `scp server/stack.yml server/up.sh host:/shop/`, the `stack.yml` in `up.sh` is not the one at the root.
+    fn copied_with_script(&self, source: &ScriptPath, wanted: &str) -> Option<String> {
+        if self.world.has_folder(path::folder(&likely_path(source, wanted))) {
+            return None;
+        }
+
+        let ending = format!("/{}", wanted.trim_start_matches("./"));
+        let is_meant = |file: &&String| {
+            path::name(file) == path::name(wanted) && (wanted.starts_with(['/', '~']) || format!("/{file}").ends_with(&ending))
+        };
+        let namesakes: Vec<_> = self.world.stack_files.keys().filter(is_meant).collect();
+        if namesakes.len() < 2 {
+            return None;
+        }
+
+        let script = &self.deploy.path;
+        let writers: FxHashSet<_> = self.facts.made.iter().map(|it| &it.by).filter(|it| *it != script).collect();
+        let texts = writers.into_iter().filter_map(|it| self.world.tree.text(it));
+        let senders: Vec<_> = texts.filter(|it| locate::sends(it, script)).collect();
+        let mut sent = namesakes.into_iter().filter(|file| senders.iter().any(|it| locate::sends(it, file)));
+        sent.next().filter(|_| sent.next().is_none()).cloned()
     }
 
     /// Returns the stack file that the script probably sends to the path `wanted` in a way that was not followed, such as
@@ -564,6 +592,7 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(reading);
+        facts.unknown.is_substituted = !reading.renderings.is_empty();
 
         // The filters after Compose have a model of their own.
         let none = OutputProcessing::default();

@@ -139,7 +139,11 @@ impl Files for Checkout {
 
     fn is_ignored(&self, path: &Path) -> bool {
         match self {
-            Self::Side(tree) => tree.has_pattern_for(path) || git::is_withheld(path),
+            Self::Side(tree) => {
+                // An encrypted file is read from the work tree, which may no longer have it.
+                let is_undecryptable = || !path.exists() && tree.has_file(path) && tree.is_ignored(path);
+                tree.has_pattern_for(path) || git::is_withheld(path) || is_undecryptable()
+            }
             _ => Disk.is_ignored(path),
         }
     }

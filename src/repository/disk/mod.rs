@@ -29,7 +29,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, Unreadable};
 
 use crate::masking::escape::escaped;
 pub(crate) use checkout::Checkout;
@@ -84,8 +84,7 @@ impl Files for Disk {
         };
 
         if content.starts_with(git::LOCKED) {
-            let text = "git-crypt has locked it; run `git-crypt unlock`";
-            return Err(io::Error::new(ErrorKind::NotFound, text));
+            return Err(io::Error::new(ErrorKind::NotFound, Unreadable::LOCKED));
         }
         boundary::observe(path, regular.is_some(), &content);
         Ok(content)

@@ -29,7 +29,7 @@ pub(super) fn env_file(
     }
 
     let message = format!("env file {} {}", word::path(path), unreadable(reason));
-    let words = words(message, help_for_missing_file(span, is_ignored, found)).mild(is_ignored);
+    let words = words(message, help_for_missing_file(span, reason, is_ignored, found)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
         return words.note(
             "Portainer writes `stack.env` only for Compose stacks. A Swarm stack needs the file in the \
@@ -40,7 +40,11 @@ pub(super) fn env_file(
 }
 
 /// Returns the advice for the missing file whose path is at `span`. `is_ignored` is true if Git ignores the path.
-fn help_for_missing_file(span: Span, is_ignored: bool, found: &Findings) -> String {
+fn help_for_missing_file(span: Span, reason: &Unreadable, is_ignored: bool, found: &Findings) -> String {
+    if reason.is_locked() {
+        return "run `git-crypt unlock` before the deploy".to_owned();
+    }
+
     let written = found.text(span).trim_start_matches(['"', '\'']);
     let in_parent = found.stack().and_then(|it| it.surroundings.files_in_parents.get(&span));
     // The path that was found has the values of variables, which the file should keep using.
@@ -109,8 +113,8 @@ pub(super) fn content(
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
-    let help = help_for_missing_file(span, is_ignored, found);
-    let caution = if object == Object::Secret.word() && !is_ignored {
+    let help = help_for_missing_file(span, reason, is_ignored, found);
+    let caution = if object == Object::Secret.word() && !is_ignored && !reason.is_locked() {
         "\nkeep the file out of Git, unless it is encrypted"
     } else {
         ""

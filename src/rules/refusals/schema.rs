@@ -250,6 +250,8 @@ fn other_type(
     let is_number = expected.iter().copied().all(types::is_number);
     let help = if what == Type::Text && text.contains("${") && is_number {
         "write the number itself; Docker does not convert a variable here".to_owned()
+    } else if what == Type::Text && text.contains('$') && expected == [Type::Bool] {
+        "write `true` or `false` itself; Docker does not convert a variable here".to_owned()
     } else {
         help(violation, expected, what, written(span, found))
     };

@@ -80,6 +80,10 @@ impl SpecConverter<'_> {
 
         match read {
             Ok(data) => Some(data),
+            // The machine that deploys has the key.
+            Err(error) if !self.stack.unknown.is_strict && Unreadable::from(&error).is_locked() => {
+                Some(if self.read_data { Data::unknown() } else { Data::default() })
+            }
             Err(error) => {
                 let reason = Unreadable::from(&error);
                 let is_refused = !reason.is_ours();

@@ -62,6 +62,8 @@ pub(super) struct StackTraits {
     services: Vec<(usize, usize)>,
     /// Those of them whose name is a word of its path, as `traefik` is in `traefik-host.yml`.
     namesakes: Vec<(usize, usize)>,
+    /// The name and the labels of the service that its file is named after. Drafts can try other images for that.
+    main_labels: Option<usize>,
     /// Each service that has ports or labels, together with them and its image.
     claims: Vec<usize>,
     /// The names that its services get in the swarm.
@@ -80,6 +82,16 @@ fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
     let image = image::repository(text(service.image.as_ref()));
     (!ports.is_empty() || !labels.is_empty())
         .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
+}
+
+/// Describes the labels of the service that a `file` is named after, such as `site` in `site-simple.yml`, if it has any.
+fn main_labels(stack: &NeighborStack, file: &Path) -> Option<String> {
+    let in_name = words(&file.file_name()?.to_string_lossy());
+    let service = stack.services.iter().map(|it| &it.service).find(|it| in_name.contains(&it.name.value))?;
+    let labels = service.deploy.iter().flat_map(|it| &it.labels);
+    let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
+    let folder = file.parent()?.display();
+    (!labels.is_empty()).then(|| format!("{folder} {} {}", service.name.value, labels.join(" ")))
 }
 
 /// Returns the known ports that a stack publishes on all nodes, each with its protocol.
@@ -129,6 +141,7 @@ impl StackTraits {
             own_words: numbers.of(&words.join(" ")),
             services,
             namesakes,
+            main_labels: main_labels(stack, file).map(|it| numbers.of(&it)),
             ports: ingress_ports(stack),
             claims: stack.services.iter().filter_map(claims).map(|it| numbers.of(&it)).collect(),
             full_names: stack
@@ -164,7 +177,7 @@ impl StackTraits {
         self.is_guessed
             && other.is_guessed
             && !self.services.is_empty()
-            && self.services == other.services
+            && (self.services == other.services || self.main_labels.is_some() && self.main_labels == other.main_labels)
     }
 
     /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.

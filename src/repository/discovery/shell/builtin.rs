@@ -15,6 +15,9 @@ const NAMES: [&str; 24] = [
     "find", "true", "mktemp",
 ];
 
+/// The most positional arguments that one `shift` drops.
+const MAX_ARGUMENTS: usize = 64;
+
 impl ShellInterpreter<'_, '_> {
     /// Interprets a builtin and returns the resulting states, or `None` if the command is not a
     /// supported builtin.
@@ -31,13 +34,13 @@ impl ShellInterpreter<'_, '_> {
         let mut state = state.clone();
         let first = words.first().map_or("", String::as_str);
         match name {
-            "cd" | "pushd" => self.enter(&mut state, first),
+            "cd" | "pushd" => self.enter(&mut state, operand(words, 0)),
             "set" => set(&mut state, words),
-            "source" | "." => return Some(self.source(state, first)),
+            "source" | "." => return Some(self.source(state, operand(words, 0))),
             "exit" => state.flow = ShellFlow::Ended,
             "return" => state.flow = ShellFlow::Returned,
             "continue" | "break" => state.flow = ShellFlow::Next,
-            "shift" => shift(&mut state),
+            "shift" => (0..first.parse().unwrap_or(1).min(MAX_ARGUMENTS)).for_each(|_| shift(&mut state)),
             "unset" if first != "-f" => unset(&mut state, words),
             "xargs" => return self.xargs(&state, words),
             "find" => {
@@ -59,12 +62,12 @@ impl ShellInterpreter<'_, '_> {
 
     /// Returns the output of a command that only prints, or `None` if it is not one of those.
     fn known_output(&self, state: &ShellState, name: &str, words: &[String]) -> Option<String> {
-        let first = words.first().map_or("", String::as_str);
+        let first = operand(words, 0);
         Some(match name {
             "echo" | "printf" => echo(words),
             "pwd" => path::rooted(state.folders.first().map_or("", |it| it)),
             "dirname" => first.rsplit_once('/').map_or(".", |(folder, _)| folder).to_owned(),
-            "basename" => basename(first, words.get(1).map_or("", String::as_str)),
+            "basename" => basename(first, operand(words, 1)),
             "realpath" | "readlink" => {
                 words.iter().rfind(|it| !it.starts_with('-')).cloned().unwrap_or_default()
             }
@@ -225,16 +228,44 @@ fn set(state: &mut ShellState, words: &[String]) {
     }
 }
 
+/// Returns the argument with this index after the options, as in `cd -P -- "$here"`. It is empty if there is none.
+fn operand(words: &[String], index: usize) -> &str {
+    let mut operands = words.iter().map(String::as_str).skip_while(|it| matches!(*it, "-P" | "-L" | "--"));
+    operands.nth(index).unwrap_or_default()
+}
+
 /// Interprets `shift`, which drops the first positional argument.
 fn shift(state: &mut ShellState) {
-    let mut at = 1;
     let before = state.variables.clone();
+    let Some(all) = before.get("@") else { return shift_unknown_arguments(state) };
+
+    let mut at = 1;
     while let Some(next) = before.get(&(at + 1).to_string()) {
         state.variables.insert(&at.to_string(), next);
         at += 1;
     }
     state.variables.remove(&at.to_string());
-    if let Some(all) = before.get("@") {
-        state.variables.insert("@", all.split_once(' ').map_or("", |(_, rest)| rest));
+    state.variables.insert("@", all.split_once(' ').map_or("", |(_, rest)| rest));
+}
+
+/// Interprets `shift` in a script whose caller is not known.
+///
+/// After `stage=$1; shift; name=$1`, the two variables must not share a placeholder, or the stage that selects a file
+/// would also name the stack. So the earlier placeholders get the numbers that their arguments have now.
+fn shift_unknown_arguments(state: &mut ShellState) {
+    let before = state.variables.clone();
+    for (name, value) in before.unordered().filter(|(_, value)| !placeholder::is_known(value)) {
+        state.variables.insert(name, &placeholder::after_shift(value));
+    }
+    if !state.folders.iter().all(|it| placeholder::is_known(it)) {
+        state.folders = state.folders.iter().map(|it| placeholder::after_shift(it)).collect::<Vec<_>>().into();
+    }
+
+    // A condition can have settled any of the arguments.
+    for at in 1..=9 {
+        match before.get(&(at + 1).to_string()) {
+            Some(next) => state.variables.insert(&at.to_string(), next),
+            None => state.variables.remove(&at.to_string()),
+        }
     }
 }

@@ -10,6 +10,12 @@ use crate::rules::framework::finding::Finding;
 
 /// Adds the effect of a problem on the deploy, and Docker's error. Does nothing if Docker accepts it.
 pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
+    // An owner whose older client deploys this file every day would take the error for a false alarm.
+    if matches!(problem.fact, Fact::DuplicateKey { .. }) {
+        finding.essential_note("Docker 28 and later will reject the file.".to_owned());
+        return;
+    }
+
     let Some(refusal) = &problem.refusal else { return };
     // The note names the release only if it is not the newest.
     let release = refusal.release;
