@@ -70,7 +70,8 @@ fn values_behind(finding: &JudgedFinding, hashes: &BTreeMap<Span, u64>) -> u64 {
     of_object ^ hash_around(finding.span, hashes).filter(|_| is_about_value).unwrap_or(0)
 }
 
-/// Returns a hash that does not depend on the key, for each declaration and each use of a config or secret.
+/// Returns a hash that does not depend on the key, for each declaration and each use of a config or secret, and for
+/// each option of a volume.
 fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
     let mut hashes = BTreeMap::new();
     let mut files = BTreeMap::new();
@@ -87,6 +88,10 @@ fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
                 hashes.insert(used.place.span, step(step(0, &service.name.value), &path.value));
             }
         }
+    }
+
+    for option in stack.volumes.iter().flat_map(|it| it.driver_opts.iter().flat_map(|it| it.iter())) {
+        hashes.insert(option.value.span(), step(step(0, &option.name.value), &option.value.value));
     }
     hashes
 }

@@ -49,7 +49,7 @@ enum Likeness {
     Subject {
         lacks_earlier: bool,
     },
-    /// Its config or secret has a new key.
+    /// Its config, secret or volume has a new key.
     Rotated,
     Moved,
 }

@@ -123,9 +123,20 @@ impl DeployInputs {
     }
 
     /// Avoids the same error if the stack seems to have had the `earlier_name`. Both sides are compared under today's
-    /// name, but a config or secret with new content cannot conflict with one of the earlier stack.
+    /// name, but a config or secret with new content cannot conflict with one of the earlier stack. Nor can a service
+    /// with a new mode.
     pub(super) fn return_edited_objects(&self, running: &mut Running, earlier_name: &str) {
         let stack = self.clone().load();
+        for service in &stack.services {
+            let name = Namespace(&self.name).name_of(&service.name.value);
+            let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
+            let mode = mode.map_or("replicated", |it| it.value.as_str());
+            let is_other_mode = running.services.get(&name).is_some_and(|it| it.spec.mode.kind().as_str() != mode);
+            if is_other_mode && !mode.contains('$') {
+                running.services.remove(&name);
+            }
+        }
+
         for (is_secret, objects, declarations) in [
             (false, &mut running.configs, &stack.configs),
             (true, &mut running.secrets, &stack.secrets),

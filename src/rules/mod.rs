@@ -127,6 +127,8 @@ pub(crate) mod id {
     pub(crate) const FAILING_VERSION_DEPLOYED: &str = rollout::failing_version_deployed::RULE.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.id;
+    pub(crate) const CHANGED_CONTENTS: [&str; 2] = [swarm::config_content_changed::RULE.id, swarm::secret_content_changed::RULE.id];
+    pub(crate) const REPEATED_KEYS: [&str; 2] = [refusals::DUPLICATE_KEY.id, refusals::DUPLICATE_MERGE_KEY.id];
     pub(crate) const IMAGE_NOT_FOUND: &str = super::image::image_not_found::RULE.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;

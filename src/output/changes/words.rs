@@ -29,9 +29,18 @@ pub(super) fn scaling(change: &Change) -> Option<(u64, u64)> {
     field.old.as_ref()?.as_u64().zip(field.new.as_ref()?.as_u64())
 }
 
+/// Returns the variables that decide whether a service restarts, or else those that decide whether it changes at all.
+pub(super) fn deciding_variables(change: &Change) -> Vec<&String> {
+    let of_tasks = change.fields.iter().filter(|it| it.path.starts_with("TaskTemplate") || it.path.starts_with("EndpointSpec"));
+    let values: String = of_tasks.flat_map(|it| it.old.iter().chain(&it.new)).map(ToString::to_string).collect();
+    let (restarting, others): (Vec<_>, Vec<_>) =
+        change.depends_on.iter().partition(|name| values.contains(&format!("${{{name}}}")));
+    if restarting.is_empty() { others } else { restarting }
+}
+
 /// Returns a note such as `might restart, depending on the value of TAG`, if variables decide whether a service changes.
 pub(super) fn dependency(change: &Change) -> Option<String> {
-    let names: Vec<_> = change.depends_on.iter().collect();
+    let names: Vec<_> = deciding_variables(change);
     let effect =
         if may_restart(change) { "might restart" } else { "might change without a restart" };
     (!names.is_empty()).then(|| format!("{effect}, depending on the value of {}", few(&names)))

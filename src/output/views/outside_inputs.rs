@@ -15,6 +15,8 @@ pub(crate) struct ExternalObject {
     pub name: String,
     /// Whether a service uses it after the deploy, and none did before.
     pub is_newly_used: bool,
+    /// Whether a service used it before, possibly under another key.
+    pub was_used: bool,
 }
 
 /// Returns the objects of a stack, by the kind of gap that they are if they are external, and by their keys.
@@ -38,9 +40,10 @@ pub(super) fn external_objects(
     let mut objects = BTreeMap::new();
     for (kind, key, name) in networks.chain(secrets).chain(configs) {
         let name = name.as_ref().unwrap_or(key).value.clone();
+        let was_used = used_before.contains(&name);
         let is_newly_used =
-            knows_past && used_after.contains(&name) && !used_before.contains(&name);
-        objects.insert((kind, key.value.clone()), ExternalObject { name, is_newly_used });
+            knows_past && used_after.contains(&name) && !was_used;
+        objects.insert((kind, key.value.clone()), ExternalObject { name, is_newly_used, was_used });
     }
     objects
 }

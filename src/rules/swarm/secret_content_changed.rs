@@ -67,6 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsDeploy,
     check: Check::Change(check),
+    has_one_remedy: true,
     ..Rule::DEFAULT
 };
 

@@ -90,6 +90,9 @@ impl<'a> EditWriter<'a> {
                     || !edits.iter().any(|it| explains(it, field, shown))
             })
             .collect();
+        if old.is_some() && change.outcome == Outcome::Fails {
+            unwritten.retain(|(field, _)| !is_lost_reference(field));
+        }
 
         let mut lines = written::take_moved_labels(&mut edits);
         for edit in &edits {
@@ -121,6 +124,15 @@ impl<'a> EditWriter<'a> {
             lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
         }
         lines
+    }
+
+    /// Whether a service is written as before, and only differs because an object that it uses is no longer declared.
+    pub(super) fn only_lacks_declaration(self, change: &Change) -> bool {
+        change.object == Object::Service
+            && change.outcome == Outcome::Fails
+            && !change.fields.is_empty()
+            && change.fields.iter().all(is_lost_reference)
+            && change.key.as_ref().is_some_and(|it| !self.is_edited(it))
     }
 
     /// Whether the files have an edit of a service.
@@ -217,6 +229,11 @@ pub(super) fn fill_in_variables(lines: &mut [EditLine], spec: &ServiceSpec, mask
             line.value = Some(mask.values(&value));
         }
     }
+}
+
+/// Whether the new spec lacks a volume, secret, config or network. A spec omits those that are not declared.
+fn is_lost_reference(field: &diff::Field) -> bool {
+    field.new.is_none() && DECLARED.iter().any(|it| field.name.starts_with(it))
 }
 
 fn with_remark(mut lines: Vec<EditLine>, remark: Option<String>) -> Vec<EditLine> {

@@ -355,7 +355,7 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
 
 fn possible_restart(change: &Change) -> Effect {
     if !change.depends_on.is_empty() {
-        let names: Vec<_> = change.depends_on.iter().map(|it| format!("`{it}`")).collect();
+        let names: Vec<_> = words::deciding_variables(change).iter().map(|it| format!("`{it}`")).collect();
         let text = format!("might restart, depending on the value of {}", either(&names));
         return Effect::new(EffectKind::MightRestart, text);
     }

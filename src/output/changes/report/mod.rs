@@ -24,6 +24,7 @@ use std::cmp::Reverse;
 
 use indexmap::IndexSet;
 
+use crate::rules;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict, Weight};
 use crate::output::PlanFormat;
@@ -249,9 +250,12 @@ fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<Weight> {
     let mut weights = Vec::new();
     for (_, Problem { weight, block, .. }) in shown {
         let counts = policy.rejects(*weight) || weight.is_notable() && weight.is_of_change();
+        // Alternative files of one stack declare the same config, which was edited only once.
+        let is_about_content = block.rule.is_some_and(|it| rules::id::CHANGED_CONTENTS.contains(&it));
         let key = block
             .conflict
             .clone()
+            .or_else(|| is_about_content.then(|| block.message.clone()))
             .unwrap_or_else(|| format!("{:?} {:?}", block.rule, block.locations));
         let message = if block.rule.is_none() { &block.message[..] } else { "" };
         // All removed services have the same location.

@@ -120,10 +120,11 @@ pub(super) fn of_comparison(
     if !reviewed.diff.succeeds() {
         // The specs of a deploy that stops can lack an edit, for example one with an unknown variable.
         let mut edited = as_written(writer);
+        let has_lost_declaration = reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
         edited.retain(|it| {
-            it.noun == SERVICE
-                && it.effect.kind == EffectKind::Changed
-                && !rows.iter().any(|row| row.is_of_service(&it.names[0]))
+            let has_row = rows.iter().any(|row| row.noun == it.noun && row.names == it.names);
+            let is_needed = if it.noun == SERVICE { it.effect.kind == EffectKind::Changed } else { has_lost_declaration };
+            is_needed && !has_row
         });
         rows.extend(edited);
     }
@@ -275,6 +276,7 @@ impl RowBuilder<'_> {
             }
             // Only a deploy that succeeds repeats an unchanged job.
             Outcome::Restart if change.fields.is_empty() => self.reviewed.diff.succeeds(),
+            _ if self.writer.only_lacks_declaration(change) => false,
             // A finding explains the rejection, which has no edit if the base had it too.
             Outcome::Fails => {
                 !change.fields.is_empty()

@@ -162,7 +162,13 @@ fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) ->
 /// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
 /// one of `all` stacks that is not among the `alike` ones.
 fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStack]) -> String {
-    let files = few(&stack.about.files);
+    let shortened = few(&stack.about.files);
+    // The file that tells two deploys apart is usually the last one.
+    let is_ambiguous = all.iter().any(|it| {
+        it.about.name == stack.about.name && it.about.files != stack.about.files && few(&it.about.files) == shortened
+    });
+    let files = if is_ambiguous { listed(&stack.about.files) } else { shortened };
+
     let is_twin = |other: &ComparedStack| {
         other.about.name == stack.about.name && other.about.files == stack.about.files
     };

@@ -6,6 +6,7 @@ use std::io;
 use serde::Serialize;
 use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
 use swarm_plan_core::plural::plural;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
@@ -193,6 +194,11 @@ impl ComparedStack {
             rows.iter_mut().for_each(Row::assume_accepted);
         }
 
+        // A service that leaves the file usually has a finding instead of a row.
+        let findings = problems.iter().filter_map(|it| it.finding.as_ref());
+        let keys: BTreeSet<_> = findings.flat_map(|it| &it.cause.removed_service).map(|it| Namespace(&about.name).strip(it)).collect();
+        rows.extend(keys.into_iter().map(|it| Row::new(SERVICE, it.to_owned(), Effect::without_claim(true, false))));
+
         let notes = Vec::from_iter(notes);
         Self {
             rows,
@@ -239,6 +245,13 @@ impl ComparedStack {
         if let Some(row) = self.rows.iter_mut().find(|it| it.is_of_service(service)) {
             row.notes.push(note);
         }
+    }
+
+    /// Whether both are one stack, which two scripts deploy in the same way.
+    pub(super) fn is_same_deploy_as(&self, other: &Self) -> bool {
+        [self, other].iter().all(|it| it.qualifier.as_ref().is_some_and(|it| it.names_command))
+            && self.about.from != other.about.from
+            && (&self.about.name, &self.about.files, &self.rows) == (&other.about.name, &other.about.files, &other.rows)
     }
 
     /// Returns the effect on each of its services.
@@ -317,7 +330,7 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
         // A rotated secret keeps its key, and gets another name.
         match review.external_objects.get(&(kind, gap.name.clone())) {
             _ if review.is_untouched => {}
-            Some(object) if is_new || object.is_newly_used => {
+            Some(object) if is_new && !object.was_used || object.is_newly_used => {
                 needs.add(kind, [mask.text(&object.name)]);
             }
             None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),

@@ -257,7 +257,10 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
 /// Returns a clause for each effect that some services have, the worst first.
 fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     use EffectKind as Kind;
-    let effects: Vec<_> = stacks.iter().flat_map(|it| it.service_effects()).collect();
+    let distinct = stacks.iter().enumerate().filter(|(at, stack)| {
+        stack.qualifier.is_none() || !stacks[..*at].iter().any(|it| it.is_same_deploy_as(stack))
+    });
+    let effects: Vec<_> = distinct.flat_map(|(_, it)| it.service_effects()).collect();
     let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
 
     let restarts = number(&[Kind::Fails, Kind::Downtime, Kind::FailedRequests, Kind::Restarts]);

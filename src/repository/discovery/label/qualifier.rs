@@ -12,7 +12,7 @@ use crate::repository::discovery::{DeployFacts, DeployRoute, Deployment, Origin,
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Qualifier {
     pub text: String,
-    /// Whether it is the location of the deploy command, because nothing else tells the stacks apart.
+    /// Whether it is the name of the script or the location of the deploy command, because nothing else tells the stacks apart.
     pub names_command: bool,
 }
 
@@ -59,8 +59,12 @@ fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
     all.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
     all.extend(stack.env_files.last().cloned());
 
+    let [.., of_script, _] = &settings;
+    let only_names_script = |text: &String| {
+        of_script.contains(text) && environment(text).is_none() && settings.iter().filter(|it| it.contains(text)).count() == 1
+    };
     let mut all: Vec<_> =
-        all.into_iter().map(|text| Qualifier { text, names_command: false }).collect();
+        all.into_iter().map(|text| Qualifier { names_command: only_names_script(&text), text }).collect();
     if let Origin::Deployed { path, line } | Origin::Settings { path, line } = &stack.from {
         all.extend(
             path_endings(path).map(|it| Qualifier {

@@ -71,6 +71,7 @@ mod restart;
 mod returns;
 mod reverted;
 
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::plan::local_volumes;
@@ -177,7 +178,7 @@ fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a Servic
     candidates.min_by_key(|old| strsim::levenshtein(&old.name, &new.name))
 }
 
-/// Returns the service with the same key and program that has left another stack.
+/// Returns the service with the same key that has left another stack, if it has the same program or the same volumes.
 fn in_other_stack<'a>(
     key: &str,
     new: &ServiceSpec,
@@ -189,8 +190,13 @@ fn in_other_stack<'a>(
         let Some(owner) = old.name.strip_suffix(key).and_then(|it| it.strip_suffix('_')) else {
             return false;
         };
+        // A project that gets a new name usually renames its images too.
+        let has_same_volume = data_mounts(old).any(|before| {
+            let key = Namespace(owner).key_of(&before.source);
+            key.is_some() && data_mounts(new).any(|it| it.target == before.target && Namespace(diff.name).key_of(&it.source) == key)
+        });
         old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name)
-            && program(old) == program(new)
+            && (program(old) == program(new) || has_same_volume)
             && has_left(key, owner, diff, stack)
     })
 }
