@@ -41,7 +41,6 @@ mod written;
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::StackImpact;
 pub(crate) use loose_findings::LooseFinding;
-pub(crate) use reach::might_be_deploy_input;
 pub(crate) use unshown_edits::skipped_stack;
 
 use std::collections::{BTreeMap, BTreeSet};

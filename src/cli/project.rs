@@ -88,6 +88,11 @@ impl<'a> OpenProjects<'a> {
         })
     }
 
+    /// Stops printing the mistakes in settings. They still cause [`Error::Told`].
+    pub(super) fn muted(self) -> Self {
+        Self { is_muted: true, ..self }
+    }
+
     /// Like [`Self::new`], but reads the settings of the absolute `folder` from `files`, and prints no mistakes.
     pub(super) fn with_settings_from(
         files: &dyn Files,

@@ -9,6 +9,7 @@ mod failed_gate;
 pub(crate) mod provenance;
 mod recent;
 mod rejected;
+pub(crate) mod stack_commits;
 mod timeline;
 pub(super) mod uncertain;
 

@@ -351,10 +351,6 @@ impl ChangeReach {
     }
 }
 
-/// Whether a changed file, given by its path from the root, might matter to a deploy that does not name it.
-pub(crate) fn might_be_deploy_input(file: &str) -> bool {
-    !is_application_file(file) && kind(file) != Some(ScriptFormat::Document)
-}
 
 /// Removes documentation from `files`. Also removes application files, unless the `rewritten-by` setting or a script
 /// mentions them, as in `python3 render.py`.

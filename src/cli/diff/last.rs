@@ -1,43 +1,44 @@
 //! `swarm-plan diff --last N`: compares each of the last commits that changed a stack with its first parent.
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::plural::count;
-
-use crate::analysis::verdict::Verdict;
-use crate::change::might_be_deploy_input;
-use crate::cli::args::Global;
-use crate::cli::choose;
+use crate::change::history::stack_commits::{Candidate, StackCommits};
+use crate::cli::args::{Global, PlanFormatArg};
 use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::pair::OldSideSource;
 use crate::cli::diff::run::compare_all;
 use crate::cli::diff::sides::sides;
 use crate::cli::diff::words;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::OpenProjects;
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
+use crate::cli::{check, choose};
+use crate::deploy::SharedFileSource;
 use crate::masking::mask::Mask;
-use crate::output::{CommitVerdict, LastCommits, PlanFormat, ReportOptions};
+use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::disk::history::{self, CommitChanges};
-use crate::repository::disk::revision::TreeSource;
+use crate::repository::disk::revision::{Revision, TreeSource};
 
-/// The most commits that are searched for those that change a stack.
-const MAX_SEARCHED: usize = 5_000;
+/// The most commits in a row that are compared without finding a change to a stack.
+const MAX_FRUITLESS: usize = 100;
 
 /// The label of the progress bar.
 const COMPARING: &str = "comparing commits";
 
+/// Compares one selected commit after another.
+struct HistoryReview<'a> {
+    root: PathBuf,
+    args: Arguments,
+    global: &'a Global,
+    search: StackCommits,
+}
+
 /// Prints the verdicts for the `wanted` number of commits. Whatever they are, the command passes.
-pub(super) fn run(
-    wanted: usize,
-    mut args: Arguments,
-    global: &Global,
-    terminal: &mut Terminal,
-) -> Result<Outcome, Error> {
+pub(super) fn run(wanted: usize, mut args: Arguments, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let format = PlanFormat::from(args.format);
     if !matches!(format, PlanFormat::Human | PlanFormat::Json) {
         return Err(Error::usage("`--last` supports only the formats `human` and `json`"));
@@ -45,30 +46,19 @@ pub(super) fn run(
 
     let mut projects = OpenProjects::new(global)?;
     let root = root_of(&projects.here, &Disk);
-    let head = history::commit_of(&root, "HEAD")
+    let head = Revision::open(&root, "HEAD")
+        .map_err(|it| Error::usage(format!("cannot run git: {it}")))?
         .ok_or_else(|| Error::usage("`--last` needs a Git repository with commits"))?;
-    let inputs = current_inputs(&args, &mut projects)?;
     args.changed = true;
-    args.format = crate::cli::args::PlanFormatArg::Human;
+    args.format = PlanFormatArg::Human;
 
-    let bar = TransientProgressBar::new(COMPARING, wanted, global.quiet);
-    let mut commits = Vec::new();
-    let mut searched = 0;
-    for step in history::first_parents(&root, head).take(MAX_SEARCHED) {
-        searched += 1;
-        let has_input = step.difference.changed.iter().any(|it| might_be_deploy_input(it));
-        if has_input || step.touches(&inputs) {
-            commits.extend(compare(&step, &root, &mut args, global));
-            bar.show(COMPARING, commits.len(), wanted);
-        }
-        if commits.len() == wanted {
-            break;
-        }
+    let mut review = HistoryReview { search: StackCommits::new(&root, head), root, args, global };
+    let has_stacks = review.start_with_current_stacks(&mut projects)?;
+    let report = review.last_commits(wanted);
+    if !has_stacks && report.is_empty() {
+        return Err(check::no_stacks(&review.args.stack, &mut projects));
     }
-    drop(bar);
 
-    let shortfall = (commits.len() < wanted).then(|| why_fewer(commits.len(), searched, &root));
-    let report = LastCommits::new(commits, shortfall);
     match format {
         PlanFormat::Json => report.write_json(terminal.out())?,
         _ => report.write_text(terminal.room(), terminal.text())?,
@@ -76,56 +66,132 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// Returns the absolute paths of the files that today's stacks need. Fails if a named stack does not exist.
-fn current_inputs(
-    args: &Arguments,
-    projects: &mut OpenProjects,
-) -> Result<BTreeSet<PathBuf>, Error> {
-    let deploys = choose::all(&args.sides, &args.stack, projects)?;
-    let readable = deploys.iter().filter_map(|it| it.without_nodes().read().ok());
-    let files = readable.flat_map(|mut inputs| {
-        let stack = inputs.load();
-        inputs.needed_files(&stack)
-    });
-    Ok(files.collect())
+impl HistoryReview<'_> {
+    /// Gives the search the inputs of today's stacks, and returns whether there are any.
+    ///
+    /// Fails where `diff HEAD` does, as for a mistyped `--env-file`. Any later error is then about one commit.
+    fn start_with_current_stacks(&mut self, projects: &mut OpenProjects) -> Result<bool, Error> {
+        let deploys = choose::all(&self.args.sides, &self.args.stack, projects)?;
+        let files: SharedFileSource = projects.texts.clone();
+        for deploy in &deploys {
+            self.search.follow(deploy, &files);
+        }
+
+        let is_named = !self.args.sides.is_empty() || !self.args.stack.files.is_empty() || self.args.stack.name.is_some();
+        if !is_named && projects.here == self.root {
+            self.search.count_unfollowed_deploys(projects.around(&self.root, SearchDepth::Whole)?);
+        }
+        self.compare_with("HEAD", projects)?;
+        Ok(!deploys.is_empty())
+    }
+
+    /// Goes back in the history until it has the `wanted` number of commits.
+    fn last_commits(&mut self, wanted: usize) -> LastCommits {
+        let bar = TransientProgressBar::new(COMPARING, wanted, self.global.quiet);
+        let mut commits = Vec::new();
+        let mut unchecked = 0;
+        let mut fruitless = 0;
+
+        let shortfall = loop {
+            if commits.len() == wanted {
+                break None;
+            }
+            let step = match self.search.next() {
+                Some(Candidate::ToCompare(step)) if fruitless == MAX_FRUITLESS => {
+                    break Some(format!(
+                        "The search stopped at {:.8}, after {MAX_FRUITLESS} commits in a row that changed no service.",
+                        step.commit
+                    ));
+                }
+                Some(Candidate::ToCompare(step)) => step,
+                Some(Candidate::Unchecked) => {
+                    unchecked += 1;
+                    continue;
+                }
+                Some(Candidate::Unlisted(tip)) => {
+                    break Some(format!(
+                        "Git cannot read the history from {tip:.8} back. In a partial clone, the remote must be reachable."
+                    ));
+                }
+                None => break Some(end_of_history(commits.len() + unchecked, &self.root)),
+            };
+
+            match self.compare_commit(&step) {
+                Ok(change) if !change.changes_a_stack() => {
+                    unchecked += usize::from(change.has_unchecked_edit());
+                    fruitless += 1;
+                }
+                compared => {
+                    commits.push(self.row(step.commit, compared));
+                    fruitless = 0;
+                }
+            }
+            bar.show(COMPARING, commits.len(), wanted);
+        };
+        LastCommits::new(commits, unchecked, shortfall)
+    }
+
+    /// Compares a commit with its parent. Fails if one of them cannot be read.
+    fn compare_commit(&mut self, step: &CommitChanges) -> Result<ComparedChange, Error> {
+        log::debug!("comparing commit {:.8}", step.commit);
+        let source = TreeSource::Commit(step.commit.clone());
+        let mut projects = words::open(&self.root, &source, &self.args, self.global)?.muted();
+        let compared = self.compare_with(&step.parent, &mut projects);
+
+        // Discovery skips a file that Git cannot give, so that its stack would seem to be absent.
+        if let Some(tree) = projects.texts.checkout.tree_of(&self.root)
+            && let Some(path) = tree.lost.get()
+        {
+            return Err(Error::usage(tree.lacks(path).to_string()));
+        }
+        compared
+    }
+
+    /// Compares the stacks in `projects` with a revision, and lets the search follow what they have read there.
+    fn compare_with(&mut self, revision: &str, projects: &mut OpenProjects) -> Result<ComparedChange, Error> {
+        self.args.git = Some(revision.to_owned());
+        let sides = match sides(&self.args, projects, self.global) {
+            Err(Error::Usage(_)) if self.lacks_stacks(projects)? => return Ok(ComparedChange::default()),
+            sides => sides?,
+        };
+
+        for pair in &sides.pairs {
+            if let OldSideSource::Revision { deploy: Some(old), files, .. } = &pair.old {
+                let has_other_script = pair.new.as_ref().is_some_and(|it| it.script() != old.script());
+                if pair.is_touched() || has_other_script {
+                    self.search.follow(old, files);
+                }
+            }
+        }
+        let options = ReportOptions::new(self.args.policy());
+        Ok(compare_all(sides, &self.args, self.global, options)?.change)
+    }
+
+    /// Whether a commit has none of the stacks that the user asks about, as is usual for an early one.
+    fn lacks_stacks(&self, projects: &mut OpenProjects) -> Result<bool, Error> {
+        projects.around(&self.root, SearchDepth::Whole)?;
+        match choose::all(&self.args.sides, &self.args.stack, projects) {
+            Err(Error::Usage(_)) => Ok(true),
+            chosen => Ok(chosen?.is_empty()),
+        }
+    }
+
+    fn row(&self, commit: String, compared: Result<ComparedChange, Error>) -> CommitVerdict {
+        let mask = Mask::of((!self.args.stack.show_secrets).then_some(&[]));
+        let subject = mask.prose(&history::subject_of(&self.root, &commit));
+        match compared {
+            Ok(change) => CommitVerdict::new(commit, subject, change, ReportOptions::new(self.args.policy())),
+            Err(Error::Told) => CommitVerdict::unread(commit, subject, "its settings or its inventory cannot be read"),
+            Err(error) => CommitVerdict::unread(commit, subject, &mask.prose(&error.to_string())),
+        }
+    }
 }
 
-/// Returns the verdict for a commit, or `None` if it changes no stack.
-fn compare(
-    step: &CommitChanges,
-    root: &Path,
-    args: &mut Arguments,
-    global: &Global,
-) -> Option<CommitVerdict> {
-    args.git = Some(step.parent.clone());
-    let options = ReportOptions::new(args.policy());
-    let compared = words::open(root, &TreeSource::Commit(step.commit.clone()), args, global)
-        .and_then(|mut projects| sides(args, &mut projects, global))
-        .and_then(|sides| compare_all(sides, args, global, options));
-
-    // An early commit often has no stack yet.
-    let change = compared
-        .inspect_err(|it| log::debug!("commit {} is skipped: {it}", step.commit))
-        .ok()?
-        .change;
-    let verdict = Verdict::of_command(&change.entries(), options.policy);
-    change.has_effect().then(|| {
-        let mask = Mask::of((!args.stack.show_secrets).then_some(&[]));
-        let subject = mask.prose(&history::subject_of(root, &step.commit));
-        CommitVerdict::new(step.commit.clone(), subject, &change, &verdict, options)
-    })
-}
-
-/// Says why only the `found` number of commits is listed.
-fn why_fewer(found: usize, searched: usize, root: &Path) -> String {
+/// Says why the search has `found` no more commits than this.
+fn end_of_history(found: usize, root: &Path) -> String {
     let other = if found == 0 { "" } else { "other " };
-    if searched == MAX_SEARCHED {
-        format!("No {other}commit among the last {MAX_SEARCHED} changes a stack.")
-    } else if history::is_shallow(root) {
-        format!(
-            "This shallow clone has only {} to compare. Run `git fetch --unshallow` to get more.",
-            count(searched, "commit")
-        )
+    if history::is_shallow(root) {
+        format!("This shallow clone has no {other}commit that changes a stack. Run `git fetch --unshallow` to get more.")
     } else {
         format!("The history has no {other}commit that changes a stack, except its first one.")
     }

@@ -3,14 +3,17 @@
 
 use std::io;
 
+use indexmap::IndexMap;
 use serde::Serialize;
 use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
+use crate::rules;
+use crate::output::doubts::sentence;
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::verdict::Verdict;
 use crate::masking::escape::write_json;
-use crate::output::changes::report::{ComparedChange, DiffReport, ReportOptions};
+use crate::output::changes::report::{ComparedChange, DiffReport, Problem, ReportOptions};
 use crate::output::escaped;
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::reported_finding::verdict_word;
@@ -25,6 +28,9 @@ const SCHEMA: &str = "swarm-plan/commits/1";
 /// The number of digits that are shown of a commit's hash.
 const SHORT_HASH: usize = 8;
 
+/// The most older errors that the text names.
+const MAX_OLDER_ERRORS: usize = 3;
+
 /// The verdicts for the last commits that changed a stack. New versions only add fields.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -37,6 +43,10 @@ pub(crate) struct LastCommits {
     commits: Vec<CommitVerdict>,
     /// Why there are fewer commits than were asked for; null if there are as many.
     shortfall: Option<String>,
+    /// The errors that make deploys of these commits fail, and that none of them introduces.
+    older_errors: Vec<String>,
+    /// The number of other commits in the same period whose effect on a deploy is not known.
+    unchecked: usize,
 }
 
 /// The result of comparing a commit with its first parent.
@@ -54,30 +64,61 @@ pub(crate) struct CommitVerdict {
     text: String,
     /// The errors and warnings that the commit introduces.
     findings: Vec<StatusFindingJson>,
+    /// Like `verdict`, but without the problems that its parent already had.
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
+    own_verdict: &'static str,
+    /// The worst effect of the commit itself, or the reason why it could not be compared.
+    summary: String,
+    /// The status behind `own_verdict`, or `None` if the commit could not be compared.
     #[serde(skip)]
-    status: DeployStatus,
+    status: Option<DeployStatus>,
     #[serde(skip)]
-    gist: String,
+    own_failures: Vec<Problem>,
+    #[serde(skip)]
+    inherited_failures: Vec<Problem>,
 }
 
 impl CommitVerdict {
-    pub(crate) fn new(
-        commit: String,
-        subject: String,
-        change: &ComparedChange,
-        verdict: &Verdict,
-        options: ReportOptions,
-    ) -> Self {
-        let report = DiffReport::new(change, verdict, options);
-        let findings = change.problems().filter_map(|(_, it)| it.finding.as_ref());
+    pub(crate) fn new(commit: String, subject: String, mut change: ComparedChange, options: ReportOptions) -> Self {
+        let judge = |change: &ComparedChange| {
+            let verdict = Verdict::of(&change.entries(), options.policy);
+            (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
+        };
+        let (whole_status, text) = judge(&change);
+        let mut inherited_failures = change.take_inherited_problems();
+        inherited_failures.retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+        let (status, effects) = judge(&change);
+
+        let own = || change.problems().map(|(_, it)| it);
         Self {
             commit,
             subject,
-            verdict: verdict_word(verdict.status().into()),
-            text: report.verdict_text.clone(),
-            findings: StatusFindingJson::all(findings.filter(|it| it.is_new())),
-            status: verdict.status(),
-            gist: report.gist(),
+            verdict: verdict_word(whole_status.into()),
+            text,
+            findings: StatusFindingJson::all(own().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new())),
+            own_verdict: verdict_word(status.into()),
+            summary: sentence(&change.worst_own_problem().map_or(effects, describe)),
+            status: Some(status),
+            own_failures: own().filter(|it| it.weight.effect().is_failure()).cloned().collect(),
+            inherited_failures,
+        }
+    }
+
+    /// Returns the row of a commit that could not be compared for this `reason`.
+    pub(crate) fn unread(commit: String, subject: String, reason: &str) -> Self {
+        let text = format!("not checked: {}", reason.lines().next().unwrap_or_default());
+        let doubtful = verdict_word(Sign::Unknown);
+        Self {
+            commit,
+            subject,
+            verdict: doubtful,
+            summary: sentence(&text),
+            text,
+            findings: Vec::new(),
+            own_verdict: doubtful,
+            status: None,
+            own_failures: Vec::new(),
+            inherited_failures: Vec::new(),
         }
     }
 
@@ -87,8 +128,13 @@ impl CommitVerdict {
 }
 
 impl LastCommits {
-    pub(crate) fn new(commits: Vec<CommitVerdict>, shortfall: Option<String>) -> Self {
-        Self { schema: SCHEMA, version: env!("CARGO_PKG_VERSION"), commits, shortfall }
+    pub(crate) fn new(commits: Vec<CommitVerdict>, unchecked: usize, shortfall: Option<String>) -> Self {
+        let older_errors = older_errors(&commits);
+        Self { schema: SCHEMA, version: env!("CARGO_PKG_VERSION"), commits, shortfall, older_errors, unchecked }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.commits.is_empty() && self.unchecked == 0
     }
 
     pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -102,32 +148,98 @@ impl LastCommits {
             wrap_to(&escaped(text), column, indent, prose_width(width))
         };
         for commit in &self.commits {
-            Sign::from(commit.status).write(out)?;
+            commit.status.map_or(Sign::Unknown, Sign::from).write(out)?;
             Style::Dim.write(&format!(" {} ", commit.short_hash()), out)?;
             Style::Strong
                 .write_line(&wrap(&commit.subject, SHORT_HASH + 3, SHORT_HASH + 3), out)?;
-            Style::Prose.write_line(&format!("    {}", wrap(&commit.gist, 4, 4)), out)?;
+            Style::Prose.write_line(&format!("    {}", wrap(&commit.summary, 4, 4)), out)?;
         }
 
         if !self.commits.is_empty() {
             writeln!(out)?;
         }
-        let sentences = self.shortfall.iter().cloned().chain(self.conclusion());
+        let sentences = self.remarks().into_iter().chain(self.conclusion());
         sentences.into_iter().try_for_each(|it| Style::Prose.write_line(&wrap(&it, 0, 0), out))
     }
 
+    /// Returns the sentences about what the rows leave out.
+    fn remarks(&self) -> Vec<String> {
+        let named = self.older_errors.iter().take(MAX_OLDER_ERRORS);
+        let mut remarks: Vec<_> = named.map(|it| format!("An older error: {it}.")).collect();
+        if self.older_errors.len() > MAX_OLDER_ERRORS {
+            let rest = count(self.older_errors.len() - MAX_OLDER_ERRORS, "more older error");
+            remarks.push(format!("Add `--format json` to see {rest}."));
+        }
+        if self.unchecked > 0 {
+            let commits = count(self.unchecked, if self.commits.is_empty() { "commit" } else { "other commit" });
+            remarks.push(format!("Not checked: {commits} with an unknown effect on a deploy."));
+        }
+        remarks.extend(self.shortfall.clone());
+        remarks
+    }
+
+    /// Counts the failed and the risky deploys among the commits that could be compared.
     fn conclusion(&self) -> Option<String> {
-        let worst = self.commits.iter().rev().max_by_key(|it| it.status)?;
-        let failed = self.commits.iter().filter(|it| it.status == DeployStatus::Fails).count();
-        let result = match (failed, self.commits.len()) {
-            (0, 1) => "This deploy would not have failed.".to_owned(),
-            (_, 1) => "This deploy would have failed.".to_owned(),
-            (0, all) => format!("None of these {} would have failed.", count(all, "deploy")),
-            (some, all) => format!("{some} of these {} would have failed.", count(all, "deploy")),
+        let compared: Vec<_> = self.commits.iter().filter(|it| it.status.is_some()).collect();
+        let worst = compared.iter().rev().max_by_key(|it| it.status)?;
+        let statuses = || compared.iter().filter_map(|it| it.status);
+        let failed = statuses().filter(|it| *it == DeployStatus::Fails).count();
+        let risky = statuses().filter(|it| *it == DeployStatus::Risk).count();
+
+        let are_all_compared = compared.len() == self.commits.len();
+        let deploys = match (compared.len(), are_all_compared) {
+            (1, true) => "this deploy".to_owned(),
+            (1, false) => "the checked deploy".to_owned(),
+            (all, true) => format!("these {all} deploys"),
+            (all, false) => format!("the {all} checked deploys"),
         };
+        let failures = match (failed, compared.len()) {
+            (0, 1) => format!("{deploys} would not have failed"),
+            (_, 1) => format!("{deploys} would have failed"),
+            (0, _) => format!("none of {deploys} would have failed"),
+            _ => format!("{failed} of {deploys} would have failed"),
+        };
+        let verb = if risky == 1 { "was" } else { "were" };
+        let risks = match (risky, failed) {
+            (0, _) => String::new(),
+            _ if compared.len() == 1 => ", but it was risky".to_owned(),
+            (_, 0) => format!(", but {risky} {verb} risky"),
+            _ => format!(", and {risky} more {verb} risky"),
+        };
+
+        let inherits_error = compared.iter().any(|it| !it.inherited_failures.is_empty());
+        let limit = if inherits_error { "apart from errors of earlier commits, " } else { "" };
+        let result = sentence(&format!("{limit}{failures}{risks}"));
         let hash = worst.short_hash();
         Some(format!("{result} For details, run `swarm-plan diff {hash}~ {hash}`."))
     }
+}
+
+/// Returns the message of a problem. A row has no notes, so it also names the clients that reject a repeated key.
+fn describe(problem: &Problem) -> String {
+    let is_repeated_key = problem.block.rule.is_some_and(|it| rules::id::REPEATED_KEYS.contains(&it));
+    let clients = if is_repeated_key { ", which Docker 28 and later reject" } else { "" };
+    format!("{}{clients}", problem.block.message)
+}
+
+/// Describes each failure that the `commits` inherit from before the list, with the last commit that has it.
+fn older_errors(commits: &[CommitVerdict]) -> Vec<String> {
+    let mut errors = IndexMap::new();
+    for (at, commit) in commits.iter().enumerate() {
+        for problem in &commit.inherited_failures {
+            let message = &problem.block.message;
+            let mut introduced = commits[at..].iter().flat_map(|it| &it.own_failures);
+            if introduced.any(|it| it.block.message.ends_with(message)) {
+                continue;
+            }
+
+            let location = problem.block.locations.first().map(|it| format!("{}:{} ", it.path, it.line));
+            errors.entry(message).or_insert_with(|| {
+                format!("{} ({}in {})", describe(problem), location.unwrap_or_default(), commit.short_hash())
+            });
+        }
+    }
+    errors.into_values().collect()
 }
 
 #[test]

@@ -39,12 +39,18 @@ impl CommitChanges {
 
 /// Returns the last [`MAX_LOOK_BACK`] commits of a branch up to `tip`, newest first, as far as the clone has their parents.
 pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<CommitChanges> {
-    const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false log --first-parent -m --no-renames \
+    steps_changing(root, tip, MAX_LOOK_BACK, &[]).unwrap_or_default()
+}
+
+/// Like [`steps_to`], for the last `most` commits that match one of Git's `pathspecs`, if there are any. Other paths are
+/// left out of their changes. Returns `None` if Git fails.
+pub(crate) fn steps_changing(root: &Path, tip: &str, most: usize, pathspecs: &[String]) -> Option<Vec<CommitChanges>> {
+    const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false -c log.follow=false log --first-parent -m --no-renames \
         --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
 
-    let most = format!("--max-count={MAX_LOOK_BACK}");
-    let args: Vec<_> = LOG.split(' ').chain([&most, tip, "--"]).collect();
-    let log = answer(root, &args).unwrap_or_default();
+    let most = format!("--max-count={most}");
+    let args: Vec<_> = LOG.split(' ').chain([&most, tip, "--"]).chain(pathspecs.iter().map(String::as_str)).collect();
+    let log = answer(root, &args)?;
 
     // No path has two slashes in a row.
     let steps = log.split("/commit//").skip(1).map_while(|entry| {
@@ -54,19 +60,9 @@ pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<CommitChanges> {
         let paths = difference.changed.iter().map(|it| root.join(it)).collect();
         Some(CommitChanges { commit: hashes.next()?, parent: hashes.next()?, difference, paths })
     });
-    steps.collect()
+    Some(steps.collect())
 }
 
-/// Like [`steps_to`], but continues to the first commit that has a parent.
-pub(crate) fn first_parents(root: &Path, tip: String) -> impl Iterator<Item = CommitChanges> {
-    let mut next = Some(tip);
-    let batches = std::iter::from_fn(move || {
-        let steps = steps_to(root, &next.take()?);
-        next = steps.last().map(|it| it.parent.clone());
-        Some(steps)
-    });
-    batches.flatten()
-}
 
 /// Returns the first line of a commit's message.
 pub(crate) fn subject_of(root: &Path, commit: &str) -> String {

@@ -5,6 +5,7 @@ mod edits;
 mod effect;
 mod line;
 mod old_tasks;
+mod own_effects;
 mod problems;
 mod resolved;
 mod rows;
@@ -29,7 +30,6 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict, Weight};
 use crate::output::PlanFormat;
 use crate::output::changes::{JsonShape, UndeclaredObjects, View};
-use crate::output::doubts::sentence;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::not_checked;
 use crate::rules::framework::diagnostic::Severity;
@@ -128,7 +128,7 @@ impl ComparedChange {
     }
 
     /// Whether the change does something to a stack, or adds a problem.
-    pub(crate) fn has_effect(&self) -> bool {
+    fn has_effect(&self) -> bool {
         self.stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone)
             || self
                 .problems()
@@ -195,11 +195,6 @@ impl<'a> DiffReport<'a> {
         }
     }
 
-    /// Returns one sentence about the change: its worst finding, or else the verdict.
-    pub(crate) fn gist(&self) -> String {
-        let worst = self.findings.first().filter(|it| !it.is_existing);
-        sentence(worst.map_or(&self.verdict_text, |it| &it.message))
-    }
 }
 
 /// Returns the sentences that name the compared commits. Each names its stack, unless it applies to all changed ones.

@@ -1,0 +1,166 @@
+//! Finds the commits that changed the inputs of a stack or its deploy command, newest first.
+//!
+//! Comparing a commit takes far longer than listing it, so Git selects the commits by path. The paths start as those of
+//! today's stacks, and grow as the comparisons reveal what earlier versions have read.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::path::{Path, PathBuf};
+
+use crate::change::history::commits::deploy_files;
+use crate::change::{prose, read};
+use crate::deploy::report::StackReads;
+use crate::deploy::{SharedFileSource, StackDeploy, Workspace, full_path};
+use crate::repository::discovery::{Origin, Project, root_of};
+use crate::repository::disk::history::{self, CommitChanges};
+use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{Disk, FileAccess, is_yaml};
+
+/// The number of commits that Git is asked for at a time.
+const BATCH_SIZE: usize = 40;
+
+/// The most bytes of paths that fit in a command line on every system. With more, Git lists all commits.
+const MAX_PATHSPEC_BYTES: usize = 24_000;
+
+/// A commit that the search has selected.
+pub(crate) enum Candidate {
+    /// It might change a stack, which only a comparison can tell.
+    ToCompare(CommitChanges),
+    /// It only changes a deploy that discovery cannot follow.
+    Unchecked,
+    /// Git cannot list the changes of the commit with this hash, or of one before it. The search ends here.
+    Unlisted(String),
+}
+
+/// A search along the first parents of a commit. All paths are relative to the root of the repository.
+pub(crate) struct StackCommits {
+    root: PathBuf,
+    /// Gives access to the files of all commits.
+    head: Revision,
+    inputs: BTreeSet<String>,
+    /// The inputs that only describe a deploy command, such as a README.
+    documents: BTreeSet<String>,
+    /// The scripts and files of the deploys that lead to no stack.
+    unfollowed: BTreeSet<String>,
+    /// The newest commit that has not been looked at.
+    next: Option<String>,
+    listed: VecDeque<CommitChanges>,
+}
+
+impl StackCommits {
+    pub(crate) fn new(root: &Path, head: Revision) -> Self {
+        let next = head.commit().map(str::to_owned);
+        let (inputs, documents, unfollowed, listed) = Default::default();
+        Self { root: root.to_owned(), head, inputs, documents, unfollowed, next, listed }
+    }
+
+    /// Also selects the commits that change what a deploy reads among these `files`.
+    pub(crate) fn follow(&mut self, deploy: &StackDeploy, files: &SharedFileSource) {
+        let reads = StackReads::of(&deploy.without_nodes(), &Workspace::of(files.clone()));
+        let contents = reads.record.questions().filter(|(it, _)| *it == FileAccess::Content);
+
+        let mut paths = deploy_files(deploy);
+        if let Some(Origin::Deployed { path, .. }) = &deploy.source.from
+            && prose::is_document(Path::new(path))
+        {
+            self.documents.insert(path.clone());
+            paths.insert(self.root.join(path));
+        }
+        paths.extend(deploy.source.files.iter().map(|it| full_path(it)));
+        paths.extend(contents.map(|(_, path)| full_path(path)));
+        paths.extend(reads.stack.iter().flat_map(|(inputs, stack)| inputs.needed_files(stack)));
+        let link_targets: Vec<_> = paths.iter().flat_map(|it| it.canonicalize()).collect();
+
+        for path in paths.iter().chain(&link_targets) {
+            // Git only sees that a submodule has changed, and not which of its files.
+            let submodule = root_of(path, &Disk);
+            let path = if submodule != self.root && submodule.starts_with(&self.root) { &submodule } else { path };
+            let Ok(inside) = path.strip_prefix(&self.root) else { continue };
+            let name = inside.to_string_lossy().replace('\\', "/");
+            if !name.is_empty() && self.inputs.insert(name) {
+                self.listed.clear();
+            }
+        }
+    }
+
+    /// Also selects the commits that change a deploy of the `project` for which discovery has found no stack.
+    pub(crate) fn count_unfollowed_deploys(&mut self, project: &Project) {
+        let gaps = project.overview.gaps.iter().filter(|it| !prose::is_document(Path::new(&it.script)));
+        self.unfollowed.extend(gaps.flat_map(|it| it.reads.iter().chain([&it.script])).cloned());
+    }
+
+    fn pathspecs(&self) -> Vec<String> {
+        // Any YAML file can be that of a stack which no longer exists.
+        let others = self.inputs.union(&self.unfollowed).filter(|it| !is_yaml(Path::new(it)));
+        let mut pathspecs = vec!["*.yml".to_owned(), "*.yaml".to_owned()];
+        pathspecs.extend(others.map(|it| format!(":(literal){it}")));
+        if pathspecs.iter().map(String::len).sum::<usize>() > MAX_PATHSPEC_BYTES {
+            pathspecs.clear();
+        }
+        pathspecs
+    }
+
+    /// Returns the content of a file in a commit, or `None` if it is absent or cannot be read.
+    fn content(&self, commit: &str, path: &str) -> Option<Vec<u8>> {
+        let content = self.head.other_commit(commit)?.show(path);
+        read::if_readable(content, Path::new(path))
+    }
+
+    /// Whether a commit changes one of the `files` in a way that can matter to a deploy.
+    fn edits(&self, step: &CommitChanges, files: &BTreeSet<String>) -> bool {
+        step.difference.changed.intersection(files).any(|path| {
+            let versions = || self.content(&step.parent, path).zip(self.content(&step.commit, path));
+            if self.documents.contains(path) {
+                versions().is_none_or(|(old, new)| !prose::has_same_commands(&old, &new))
+            } else if path.starts_with(".github/workflows/") {
+                versions().is_none_or(|(old, new)| without_action_versions(&old) != without_action_versions(&new))
+            } else {
+                true
+            }
+        })
+    }
+
+    /// Whether a commit deletes a file with services, which no later version can have revealed as an input.
+    fn removes_stack_file(&self, step: &CommitChanges) -> bool {
+        let deleted = step.difference.unpassed.iter().filter(|it| is_yaml(Path::new(it)));
+        deleted.filter_map(|it| self.content(&step.parent, it)).any(|content| {
+            content.split(|it| *it == b'\n').any(|line| line.starts_with(b"services:"))
+        })
+    }
+}
+
+impl Iterator for StackCommits {
+    type Item = Candidate;
+
+    fn next(&mut self) -> Option<Candidate> {
+        loop {
+            if self.listed.is_empty() {
+                let tip = self.next.take()?;
+                // If Git fails at an old commit, it can still list the newer ones one by one.
+                let list = |most| history::steps_changing(&self.root, &tip, most, &self.pathspecs());
+                let Some(steps) = list(BATCH_SIZE).or_else(|| list(1)) else {
+                    return Some(Candidate::Unlisted(tip));
+                };
+                self.listed = steps.into();
+            }
+
+            let step = self.listed.pop_front()?;
+            self.next = Some(step.parent.clone());
+            if self.edits(&step, &self.inputs) || self.removes_stack_file(&step) {
+                return Some(Candidate::ToCompare(step));
+            }
+            if self.edits(&step, &self.unfollowed) {
+                return Some(Candidate::Unchecked);
+            }
+        }
+    }
+}
+
+/// Returns a workflow without the `@v4` of each `uses: actions/checkout@v4`, which a bot can update every week.
+fn without_action_versions(workflow: &[u8]) -> Vec<String> {
+    let text = String::from_utf8_lossy(workflow);
+    let lines = text.lines().map(|line| match line.split_once('@') {
+        Some((action, _)) if action.trim_start_matches([' ', '-']).starts_with("uses:") => action,
+        _ => line,
+    });
+    lines.map(str::to_owned).collect()
+}
