@@ -7,14 +7,14 @@ use std::sync::Arc;
 use swarm_plan_core::source::Files;
 
 use crate::change::earlier::EarlierProject;
-use crate::change::read::OrLog;
+use crate::change::read::{self, OrLog};
 use crate::change::unused_inputs::StackText;
 use crate::change::{ChangeProximity, ChangeRequest, destination};
 use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{
     InputError, ParseCache, SharedFileSource, StackDeploy, Workspace, full_path, relative,
 };
-use crate::repository::discovery::{Inventories, Project, Reason};
+use crate::repository::discovery::{Inventories, Origin, Project, Reason};
 
 /// One base of a change.
 pub(super) struct ChangeBase {
@@ -164,7 +164,8 @@ impl ChangeBase {
             return ChangeProximity::Touched;
         }
 
-        let changes_script = old.script() != new.script();
+        let changes_script = old.script() != new.script()
+            || command_line(old, &*self.stacks.workspace.files) != command_line(new, tree);
         if changes_script || old.configuration_files().ne(new.configuration_files()) {
             return ChangeProximity::Reconfigured;
         }
@@ -210,6 +211,13 @@ impl ChangeBase {
         let same = (0..today.chosen.len()).filter(|at| is_same(*at)).map(|at| &today.chosen[at]);
         self.stacks.workspace.memory.copy_from(&today.workspace.memory, same);
     }
+}
+
+/// Returns the line of a script that has the deploy command of a stack, as it is written.
+fn command_line(deploy: &StackDeploy, files: &dyn Files) -> Option<String> {
+    let Some(Origin::Deployed { line, .. }) = &deploy.source.from else { return None };
+    let script = read::text(files, &deploy.source.root.join(deploy.script()?))?;
+    script.lines().nth(line.checked_sub(1)?).map(|it| it.trim().to_owned())
 }
 
 /// Finds the stack among `old_deploys` whose findings each of today's `chosen` stacks is compared with.

@@ -109,7 +109,7 @@ pub(crate) enum ChangeProximity {
     Unaffected,
     /// It is unchanged, but the rest of the change can give it a new finding, as when another stack takes its port.
     Bystander,
-    /// It deploys the same specs, but with other settings, policies or nodes, or from another script.
+    /// It deploys the same specs, but with other settings, policies or nodes, or with another script or command.
     Reconfigured,
     /// It is new, it is deployed in another way, or a file that it reads has changed.
     Touched,

@@ -131,7 +131,8 @@ impl DeployInputs {
             let name = Namespace(&self.name).name_of(&service.name.value);
             let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
             let mode = mode.map_or("replicated", |it| it.value.as_str());
-            let is_other_mode = running.services.get(&name).is_some_and(|it| it.spec.mode.kind().as_str() != mode);
+            let is_other_mode =
+                running.services.get(&name).is_some_and(|it| it.spec.mode.kind().as_str() != mode);
             if is_other_mode && !mode.contains('$') {
                 running.services.remove(&name);
             }

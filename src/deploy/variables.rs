@@ -76,7 +76,11 @@ pub(super) fn of_deploy(
 fn unknown_inputs(deploy: &StackDeploy) -> Unknown {
     // In strict mode, nothing is unknown: a variable or file that is absent here is absent in the deploy too.
     let mut unknown = if deploy.options.strict {
-        Unknown { is_strict: true, ..Unknown::default() }
+        Unknown {
+            is_strict: true,
+            is_substituted: deploy.source.unknown.is_substituted,
+            ..Unknown::default()
+        }
     } else {
         deploy.source.unknown.clone()
     };

@@ -23,7 +23,10 @@ pub(crate) enum WatchNote {
     /// The managers with these host names are down.
     LostManagers(Vec<String>),
     /// The node with this host name is down, and had tasks of these services, which have not converged.
-    DeadNode { node: String, services: Vec<String> },
+    DeadNode {
+        node: String,
+        services: Vec<String>,
+    },
     /// These stacks and services changed while the command ran, but it does not deploy them.
     Foreign(Vec<String>),
     /// Like [`Self::Foreign`], for those that it may deploy. They are followed.

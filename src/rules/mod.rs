@@ -127,8 +127,10 @@ pub(crate) mod id {
     pub(crate) const FAILING_VERSION_DEPLOYED: &str = rollout::failing_version_deployed::RULE.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.id;
-    pub(crate) const CHANGED_CONTENTS: [&str; 2] = [swarm::config_content_changed::RULE.id, swarm::secret_content_changed::RULE.id];
-    pub(crate) const REPEATED_KEYS: [&str; 2] = [refusals::DUPLICATE_KEY.id, refusals::DUPLICATE_MERGE_KEY.id];
+    pub(crate) const CHANGED_CONTENTS: [&str; 2] =
+        [swarm::config_content_changed::RULE.id, swarm::secret_content_changed::RULE.id];
+    pub(crate) const REPEATED_KEYS: [&str; 2] =
+        [refusals::DUPLICATE_KEY.id, refusals::DUPLICATE_MERGE_KEY.id];
     pub(crate) const IMAGE_NOT_FOUND: &str = super::image::image_not_found::RULE.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
@@ -146,6 +148,12 @@ pub(crate) mod id {
     pub(crate) const ROUTE_REMOVED: &str = network::route_removed::RULE.id;
     pub(crate) const SECRET_FROM_VARIABLE: &str = secrets::secret_from_variable::RULE.id;
     pub(crate) const SINGLE_WRITER_START_FIRST: &str = rollout::single_writer_start_first::RULE.id;
+    pub(crate) const HARMFUL_START_FIRST: [&str; 4] = [
+        SINGLE_WRITER_START_FIRST,
+        rollout::host_port_start_first::RULE.id,
+        placement::max_replicas_start_first::RULE.id,
+        placement::update_start_first_blocked::RULE.id,
+    ];
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =

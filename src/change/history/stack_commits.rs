@@ -73,7 +73,11 @@ impl StackCommits {
         for path in paths.iter().chain(&link_targets) {
             // Git only sees that a submodule has changed, and not which of its files.
             let submodule = root_of(path, &Disk);
-            let path = if submodule != self.root && submodule.starts_with(&self.root) { &submodule } else { path };
+            let path = if submodule != self.root && submodule.starts_with(&self.root) {
+                &submodule
+            } else {
+                path
+            };
             let Ok(inside) = path.strip_prefix(&self.root) else { continue };
             let name = inside.to_string_lossy().replace('\\', "/");
             if !name.is_empty() && self.inputs.insert(name) {
@@ -84,7 +88,8 @@ impl StackCommits {
 
     /// Also selects the commits that change a deploy of the `project` for which discovery has found no stack.
     pub(crate) fn count_unfollowed_deploys(&mut self, project: &Project) {
-        let gaps = project.overview.gaps.iter().filter(|it| !prose::is_document(Path::new(&it.script)));
+        let gaps =
+            project.overview.gaps.iter().filter(|it| !prose::is_document(Path::new(&it.script)));
         self.unfollowed.extend(gaps.flat_map(|it| it.reads.iter().chain([&it.script])).cloned());
     }
 
@@ -108,11 +113,14 @@ impl StackCommits {
     /// Whether a commit changes one of the `files` in a way that can matter to a deploy.
     fn edits(&self, step: &CommitChanges, files: &BTreeSet<String>) -> bool {
         step.difference.changed.intersection(files).any(|path| {
-            let versions = || self.content(&step.parent, path).zip(self.content(&step.commit, path));
+            let versions =
+                || self.content(&step.parent, path).zip(self.content(&step.commit, path));
             if self.documents.contains(path) {
                 versions().is_none_or(|(old, new)| !prose::has_same_commands(&old, &new))
             } else if path.starts_with(".github/workflows/") {
-                versions().is_none_or(|(old, new)| without_action_versions(&old) != without_action_versions(&new))
+                versions().is_none_or(|(old, new)| {
+                    without_action_versions(&old) != without_action_versions(&new)
+                })
             } else {
                 true
             }
@@ -136,7 +144,8 @@ impl Iterator for StackCommits {
             if self.listed.is_empty() {
                 let tip = self.next.take()?;
                 // If Git fails at an old commit, it can still list the newer ones one by one.
-                let list = |most| history::steps_changing(&self.root, &tip, most, &self.pathspecs());
+                let list =
+                    |most| history::steps_changing(&self.root, &tip, most, &self.pathspecs());
                 let Some(steps) = list(BATCH_SIZE).or_else(|| list(1)) else {
                     return Some(Candidate::Unlisted(tip));
                 };

@@ -351,7 +351,6 @@ impl ChangeReach {
     }
 }
 
-
 /// Removes documentation from `files`. Also removes application files, unless the `rewritten-by` setting or a script
 /// mentions them, as in `python3 render.py`.
 fn keep_possible_inputs(files: &mut BTreeSet<String>, project: &Project) {

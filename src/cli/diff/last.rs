@@ -38,7 +38,12 @@ struct HistoryReview<'a> {
 }
 
 /// Prints the verdicts for the `wanted` number of commits. Whatever they are, the command passes.
-pub(super) fn run(wanted: usize, mut args: Arguments, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
+pub(super) fn run(
+    wanted: usize,
+    mut args: Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     let format = PlanFormat::from(args.format);
     if !matches!(format, PlanFormat::Human | PlanFormat::Json) {
         return Err(Error::usage("`--last` supports only the formats `human` and `json`"));
@@ -77,7 +82,9 @@ impl HistoryReview<'_> {
             self.search.follow(deploy, &files);
         }
 
-        let is_named = !self.args.sides.is_empty() || !self.args.stack.files.is_empty() || self.args.stack.name.is_some();
+        let is_named = !self.args.sides.is_empty()
+            || !self.args.stack.files.is_empty()
+            || self.args.stack.name.is_some();
         if !is_named && projects.here == self.root {
             self.search.count_unfollowed_deploys(projects.around(&self.root, SearchDepth::Whole)?);
         }
@@ -148,16 +155,23 @@ impl HistoryReview<'_> {
     }
 
     /// Compares the stacks in `projects` with a revision, and lets the search follow what they have read there.
-    fn compare_with(&mut self, revision: &str, projects: &mut OpenProjects) -> Result<ComparedChange, Error> {
+    fn compare_with(
+        &mut self,
+        revision: &str,
+        projects: &mut OpenProjects,
+    ) -> Result<ComparedChange, Error> {
         self.args.git = Some(revision.to_owned());
         let sides = match sides(&self.args, projects, self.global) {
-            Err(Error::Usage(_)) if self.lacks_stacks(projects)? => return Ok(ComparedChange::default()),
+            Err(Error::Usage(_)) if self.lacks_stacks(projects)? => {
+                return Ok(ComparedChange::default());
+            }
             sides => sides?,
         };
 
         for pair in &sides.pairs {
             if let OldSideSource::Revision { deploy: Some(old), files, .. } = &pair.old {
-                let has_other_script = pair.new.as_ref().is_some_and(|it| it.script() != old.script());
+                let has_other_script =
+                    pair.new.as_ref().is_some_and(|it| it.script() != old.script());
                 if pair.is_touched() || has_other_script {
                     self.search.follow(old, files);
                 }
@@ -180,8 +194,14 @@ impl HistoryReview<'_> {
         let mask = Mask::of((!self.args.stack.show_secrets).then_some(&[]));
         let subject = mask.prose(&history::subject_of(&self.root, &commit));
         match compared {
-            Ok(change) => CommitVerdict::new(commit, subject, change, ReportOptions::new(self.args.policy())),
-            Err(Error::Told) => CommitVerdict::unread(commit, subject, "its settings or its inventory cannot be read"),
+            Ok(change) => {
+                CommitVerdict::new(commit, subject, change, ReportOptions::new(self.args.policy()))
+            }
+            Err(Error::Told) => CommitVerdict::unread(
+                commit,
+                subject,
+                "its settings or its inventory cannot be read",
+            ),
             Err(error) => CommitVerdict::unread(commit, subject, &mask.prose(&error.to_string())),
         }
     }
@@ -191,7 +211,9 @@ impl HistoryReview<'_> {
 fn end_of_history(found: usize, root: &Path) -> String {
     let other = if found == 0 { "" } else { "other " };
     if history::is_shallow(root) {
-        format!("This shallow clone has no {other}commit that changes a stack. Run `git fetch --unshallow` to get more.")
+        format!(
+            "This shallow clone has no {other}commit that changes a stack. Run `git fetch --unshallow` to get more."
+        )
     } else {
         format!("The history has no {other}commit that changes a stack, except its first one.")
     }

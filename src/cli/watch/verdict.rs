@@ -170,11 +170,15 @@ fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
     unconverged.retain(|it| !evidence.refusals.contains_key(&it.service));
     let has_lost_task = |service: &str, node: &str| {
         let tasks = evidence.state.running.services.get(service).and_then(|it| it.tasks.as_ref());
-        tasks.iter().flat_map(|it| &it.all).any(|it| it.node == node && it.state == TaskState::Orphaned)
+        tasks
+            .iter()
+            .flat_map(|it| &it.all)
+            .any(|it| it.node == node && it.state == TaskState::Orphaned)
     };
 
     let mut notes = Vec::new();
-    for node in evidence.state.cluster.nodes.iter().filter(|it| it.state.value == NodeStatus::Down) {
+    for node in evidence.state.cluster.nodes.iter().filter(|it| it.state.value == NodeStatus::Down)
+    {
         let affected = unconverged.iter().filter(|it| has_lost_task(&it.service, &node.id.value));
         let services: Vec<_> = affected.map(|it| it.service.clone()).collect();
         if !services.is_empty() {

@@ -6,9 +6,9 @@
 //! `{"sha256": "…"}`, and any other value that [`crate::cluster::hide`] finds. The Engine never
 //! returns the content of a secret.
 
-use crate::cluster::running::database_outage::mark_crashes_without_database;
 use crate::cluster::hide;
 use crate::cluster::running::crashes::mark_tasks;
+use crate::cluster::running::database_outage::mark_crashes_without_database;
 use crate::source::read_json;
 use crate::value::sha256::hashed;
 use rustc_hash::{FxHashMap, FxHashSet};

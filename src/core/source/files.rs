@@ -140,7 +140,9 @@ impl Unreadable {
 impl From<&io::Error> for Unreadable {
     fn from(error: &io::Error) -> Self {
         match error.kind() {
-            io::ErrorKind::NotFound if error.to_string() == Self::LOCKED => Self::Other(Self::LOCKED.to_owned()),
+            io::ErrorKind::NotFound if error.to_string() == Self::LOCKED => {
+                Self::Other(Self::LOCKED.to_owned())
+            }
             io::ErrorKind::NotFound => Self::Missing,
             io::ErrorKind::PermissionDenied => Self::Forbidden,
             io::ErrorKind::IsADirectory => Self::IsDirectory,

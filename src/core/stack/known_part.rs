@@ -1,9 +1,9 @@
 //! Decides whether a fault in a text with an unknown part lies outside that part.
 
-use crate::stack::keys::Type;
 use crate::source::Span;
 use crate::stack::check::ViolationKind;
 use crate::stack::fault::Misread;
+use crate::stack::keys::Type;
 use crate::stack::{Fact, Problem, Stack};
 use crate::value::port;
 

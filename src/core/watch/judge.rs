@@ -305,7 +305,9 @@ impl<'a> ServiceView<'a> {
             return None;
         }
         self.tasks.iter().copied().find(|it| {
-            it.state < TaskState::Running && self.context.is_down(&it.node) && !self.context.predates_deploy(it)
+            it.state < TaskState::Running
+                && self.context.is_down(&it.node)
+                && !self.context.predates_deploy(it)
         })
     }
 
@@ -601,7 +603,8 @@ impl<'a> ServiceView<'a> {
 
         let stopping = self.stopping().next().map(|it| awaited(it, "stopping"));
         let lost = self.lost_while_starting().map(|it| awaited(it, "lost"));
-        let task = lost.or(stopping).or_else(|| unfinished.map(|it| awaited(it, it.state.as_str())));
+        let task =
+            lost.or(stopping).or_else(|| unfinished.map(|it| awaited(it, it.state.as_str())));
         Some(Stall { duration, is_hopeless: duration >= limit && !is_working, task })
     }
 }

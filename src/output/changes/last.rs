@@ -8,12 +8,11 @@ use serde::Serialize;
 use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
-use crate::rules;
-use crate::output::doubts::sentence;
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::verdict::Verdict;
 use crate::masking::escape::write_json;
 use crate::output::changes::report::{ComparedChange, DiffReport, Problem, ReportOptions};
+use crate::output::doubts::sentence;
 use crate::output::escaped;
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::reported_finding::verdict_word;
@@ -22,6 +21,7 @@ use crate::output::schema;
 use crate::output::status_symbols::Sign;
 use crate::output::style::Style;
 use crate::output::text::{prose_width, wrap_to};
+use crate::rules;
 
 const SCHEMA: &str = "swarm-plan/commits/1";
 
@@ -79,14 +79,21 @@ pub(crate) struct CommitVerdict {
 }
 
 impl CommitVerdict {
-    pub(crate) fn new(commit: String, subject: String, mut change: ComparedChange, options: ReportOptions) -> Self {
+    pub(crate) fn new(
+        commit: String,
+        subject: String,
+        mut change: ComparedChange,
+        options: ReportOptions,
+    ) -> Self {
         let judge = |change: &ComparedChange| {
             let verdict = Verdict::of(&change.entries(), options.policy);
             (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
         };
         let (whole_status, text) = judge(&change);
         let mut inherited_failures = change.take_inherited_problems();
-        inherited_failures.retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+        inherited_failures
+            .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+        change.defer_update_failures();
         let (status, effects) = judge(&change);
 
         let own = || change.problems().map(|(_, it)| it);
@@ -95,7 +102,9 @@ impl CommitVerdict {
             subject,
             verdict: verdict_word(whole_status.into()),
             text,
-            findings: StatusFindingJson::all(own().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new())),
+            findings: StatusFindingJson::all(
+                own().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new()),
+            ),
             own_verdict: verdict_word(status.into()),
             summary: sentence(&change.worst_own_problem().map_or(effects, describe)),
             status: Some(status),
@@ -128,9 +137,20 @@ impl CommitVerdict {
 }
 
 impl LastCommits {
-    pub(crate) fn new(commits: Vec<CommitVerdict>, unchecked: usize, shortfall: Option<String>) -> Self {
+    pub(crate) fn new(
+        commits: Vec<CommitVerdict>,
+        unchecked: usize,
+        shortfall: Option<String>,
+    ) -> Self {
         let older_errors = older_errors(&commits);
-        Self { schema: SCHEMA, version: env!("CARGO_PKG_VERSION"), commits, shortfall, older_errors, unchecked }
+        Self {
+            schema: SCHEMA,
+            version: env!("CARGO_PKG_VERSION"),
+            commits,
+            shortfall,
+            older_errors,
+            unchecked,
+        }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -171,7 +191,10 @@ impl LastCommits {
             remarks.push(format!("Add `--format json` to see {rest}."));
         }
         if self.unchecked > 0 {
-            let commits = count(self.unchecked, if self.commits.is_empty() { "commit" } else { "other commit" });
+            let commits = count(
+                self.unchecked,
+                if self.commits.is_empty() { "commit" } else { "other commit" },
+            );
             remarks.push(format!("Not checked: {commits} with an unknown effect on a deploy."));
         }
         remarks.extend(self.shortfall.clone());
@@ -217,7 +240,8 @@ impl LastCommits {
 
 /// Returns the message of a problem. A row has no notes, so it also names the clients that reject a repeated key.
 fn describe(problem: &Problem) -> String {
-    let is_repeated_key = problem.block.rule.is_some_and(|it| rules::id::REPEATED_KEYS.contains(&it));
+    let is_repeated_key =
+        problem.block.rule.is_some_and(|it| rules::id::REPEATED_KEYS.contains(&it));
     let clients = if is_repeated_key { ", which Docker 28 and later reject" } else { "" };
     format!("{}{clients}", problem.block.message)
 }
@@ -233,9 +257,15 @@ fn older_errors(commits: &[CommitVerdict]) -> Vec<String> {
                 continue;
             }
 
-            let location = problem.block.locations.first().map(|it| format!("{}:{} ", it.path, it.line));
+            let location =
+                problem.block.locations.first().map(|it| format!("{}:{} ", it.path, it.line));
             errors.entry(message).or_insert_with(|| {
-                format!("{} ({}in {})", describe(problem), location.unwrap_or_default(), commit.short_hash())
+                format!(
+                    "{} ({}in {})",
+                    describe(problem),
+                    location.unwrap_or_default(),
+                    commit.short_hash()
+                )
             });
         }
     }

@@ -31,8 +31,12 @@ pub(super) fn scaling(change: &Change) -> Option<(u64, u64)> {
 
 /// Returns the variables that decide whether a service restarts, or else those that decide whether it changes at all.
 pub(super) fn deciding_variables(change: &Change) -> Vec<&String> {
-    let of_tasks = change.fields.iter().filter(|it| it.path.starts_with("TaskTemplate") || it.path.starts_with("EndpointSpec"));
-    let values: String = of_tasks.flat_map(|it| it.old.iter().chain(&it.new)).map(ToString::to_string).collect();
+    let of_tasks = change
+        .fields
+        .iter()
+        .filter(|it| it.path.starts_with("TaskTemplate") || it.path.starts_with("EndpointSpec"));
+    let values: String =
+        of_tasks.flat_map(|it| it.old.iter().chain(&it.new)).map(ToString::to_string).collect();
     let (restarting, others): (Vec<_>, Vec<_>) =
         change.depends_on.iter().partition(|name| values.contains(&format!("${{{name}}}")));
     if restarting.is_empty() { others } else { restarting }

@@ -185,6 +185,8 @@ struct TaskStatus {
     between_crashes: Option<bool>,
     /// Not a field of Docker: the task worked until something else ended it, such as a reboot of its node.
     interrupted: Option<bool>,
+    /// Not a field of Docker: the task crashed while this database was down, which is running again.
+    missed_database: Option<String>,
 }
 
 #[derive(JsonSchema)]

@@ -41,8 +41,7 @@ pub(super) fn external_objects(
     for (kind, key, name) in networks.chain(secrets).chain(configs) {
         let name = name.as_ref().unwrap_or(key).value.clone();
         let was_used = used_before.contains(&name);
-        let is_newly_used =
-            knows_past && used_after.contains(&name) && !was_used;
+        let is_newly_used = knows_past && used_after.contains(&name) && !was_used;
         objects.insert((kind, key.value.clone()), ExternalObject { name, is_newly_used, was_used });
     }
     objects

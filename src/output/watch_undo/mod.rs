@@ -40,7 +40,8 @@ impl WatchEvidence {
     /// Returns how to undo the deploy of a service, or `None` unless its own new version has failed.
     pub(super) fn undo(&self, progress: &Progress) -> Option<Undo> {
         let undo = self.undo_of_release(progress);
-        let blames_release = matches!(undo, Some(Undo::Run { .. })) || progress.state == State::RolledBack;
+        let blames_release =
+            matches!(undo, Some(Undo::Run { .. })) || progress.state == State::RolledBack;
         if blames_release && let Some(reason) = self.outage_behind(progress) {
             return Some(Undo::Withheld(reason));
         }
@@ -52,7 +53,9 @@ impl WatchEvidence {
         let name = &progress.service;
         if let Some(callee) = self.callee_to_blame(progress) {
             return Some(if progress.state == State::RolledBack {
-                format!("{name} depends on {callee}, which is down. Get {callee} running before you deploy again.")
+                format!(
+                    "{name} depends on {callee}, which is down. Get {callee} running before you deploy again."
+                )
             } else {
                 format!(
                     "{name} depends on {callee}, which is down, so its previous version might fail too. \

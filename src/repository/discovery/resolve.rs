@@ -219,7 +219,8 @@ impl Resolver<'_, '_> {
 
         let ending = format!("/{}", wanted.trim_start_matches("./"));
         let is_meant = |file: &&String| {
-            path::name(file) == path::name(wanted) && (wanted.starts_with(['/', '~']) || format!("/{file}").ends_with(&ending))
+            path::name(file) == path::name(wanted)
+                && (wanted.starts_with(['/', '~']) || format!("/{file}").ends_with(&ending))
         };
         let namesakes: Vec<_> = self.world.stack_files.keys().filter(is_meant).collect();
         if namesakes.len() < 2 {
@@ -227,10 +228,12 @@ impl Resolver<'_, '_> {
         }
 
         let script = &self.deploy.path;
-        let writers: FxHashSet<_> = self.facts.made.iter().map(|it| &it.by).filter(|it| *it != script).collect();
+        let writers: FxHashSet<_> =
+            self.facts.made.iter().map(|it| &it.by).filter(|it| *it != script).collect();
         let texts = writers.into_iter().filter_map(|it| self.world.tree.text(it));
         let senders: Vec<_> = texts.filter(|it| locate::sends(it, script)).collect();
-        let mut sent = namesakes.into_iter().filter(|file| senders.iter().any(|it| locate::sends(it, file)));
+        let mut sent =
+            namesakes.into_iter().filter(|file| senders.iter().any(|it| locate::sends(it, file)));
         sent.next().filter(|_| sent.next().is_none()).cloned()
     }
 

@@ -141,7 +141,8 @@ impl Files for Checkout {
         match self {
             Self::Side(tree) => {
                 // An encrypted file is read from the work tree, which may no longer have it.
-                let is_undecryptable = || !path.exists() && tree.has_file(path) && tree.is_ignored(path);
+                let is_undecryptable =
+                    || !path.exists() && tree.has_file(path) && tree.is_ignored(path);
                 tree.has_pattern_for(path) || git::is_withheld(path) || is_undecryptable()
             }
             _ => Disk.is_ignored(path),

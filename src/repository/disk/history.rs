@@ -44,12 +44,21 @@ pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<CommitChanges> {
 
 /// Like [`steps_to`], for the last `most` commits that match one of Git's `pathspecs`, if there are any. Other paths are
 /// left out of their changes. Returns `None` if Git fails.
-pub(crate) fn steps_changing(root: &Path, tip: &str, most: usize, pathspecs: &[String]) -> Option<Vec<CommitChanges>> {
+pub(crate) fn steps_changing(
+    root: &Path,
+    tip: &str,
+    most: usize,
+    pathspecs: &[String],
+) -> Option<Vec<CommitChanges>> {
     const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false -c log.follow=false log --first-parent -m --no-renames \
         --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
 
     let most = format!("--max-count={most}");
-    let args: Vec<_> = LOG.split(' ').chain([&most, tip, "--"]).chain(pathspecs.iter().map(String::as_str)).collect();
+    let args: Vec<_> = LOG
+        .split(' ')
+        .chain([&most, tip, "--"])
+        .chain(pathspecs.iter().map(String::as_str))
+        .collect();
     let log = answer(root, &args)?;
 
     // No path has two slashes in a row.
@@ -62,7 +71,6 @@ pub(crate) fn steps_changing(root: &Path, tip: &str, most: usize, pathspecs: &[S
     });
     Some(steps.collect())
 }
-
 
 /// Returns the first line of a commit's message.
 pub(crate) fn subject_of(root: &Path, commit: &str) -> String {

@@ -29,7 +29,8 @@ pub(super) fn env_file(
     }
 
     let message = format!("env file {} {}", word::path(path), unreadable(reason));
-    let words = words(message, help_for_missing_file(span, reason, is_ignored, found)).mild(is_ignored);
+    let words =
+        words(message, help_for_missing_file(span, reason, is_ignored, found)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
         return words.note(
             "Portainer writes `stack.env` only for Compose stacks. A Swarm stack needs the file in the \
@@ -40,7 +41,12 @@ pub(super) fn env_file(
 }
 
 /// Returns the advice for the missing file whose path is at `span`. `is_ignored` is true if Git ignores the path.
-fn help_for_missing_file(span: Span, reason: &Unreadable, is_ignored: bool, found: &Findings) -> String {
+fn help_for_missing_file(
+    span: Span,
+    reason: &Unreadable,
+    is_ignored: bool,
+    found: &Findings,
+) -> String {
     if reason.is_locked() {
         return "run `git-crypt unlock` before the deploy".to_owned();
     }

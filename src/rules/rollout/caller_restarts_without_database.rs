@@ -81,20 +81,20 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::namespace::Namespace;
 
-use crate::rules::rollout::prospect::changes_tasks;
-use crate::rules::rollout::partial_release::PartialRelease;
 use crate::models::services::{
     command_line, is_checked, may_be_job, named, rolls_back, start_first, update,
 };
 use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::rollout::partial_release::PartialRelease;
+use crate::rules::rollout::prospect::changes_tasks;
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
@@ -149,7 +149,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let name = named(caller);
         let database = code(Namespace(diff.name).strip(database));
-        let partial_release = (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, found));
+        let partial_release =
+            (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, found));
         let message =
             format!("{name} will restart while {database} is down; if it exits then, {impact}");
         let finding = found.report(&caller.name, message);
@@ -171,10 +172,14 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Returns the databases that are down in the running swarm, or that go down as one of the restarted `stores`, by their full names.
-fn unavailable_databases<'a>(stores: &[RestartedService<'a>], diff: &'a Diff) -> BTreeMap<&'a str, Outage> {
+fn unavailable_databases<'a>(
+    stores: &[RestartedService<'a>],
+    diff: &'a Diff,
+) -> BTreeMap<&'a str, Outage> {
     let live = diff.running.services.values().filter(|_| diff.running.is_whole);
     let down = live.filter(|it| it.is_database() && it.is_down());
-    let mut databases: BTreeMap<_, _> = down.map(|it| (it.spec.name.as_str(), outage_of(it, diff))).collect();
+    let mut databases: BTreeMap<_, _> =
+        down.map(|it| (it.spec.name.as_str(), outage_of(it, diff))).collect();
 
     for restart in stores.iter().filter(|it| it.is_outage()) {
         if store(restart.service).is_some_and(|it| it.kind == Kind::Database) {
@@ -198,12 +203,17 @@ fn outage_of(database: &RunningService, diff: &Diff) -> Outage {
 
 /// Whether a client has something to lose. If the outage has already broken it, the deploy might be the repair.
 fn replaces_working_version(client: &RestartedService, diff: &Diff) -> bool {
-    let is_down = diff.running.services.get(&client.change.name).is_some_and(RunningService::is_down);
+    let is_down =
+        diff.running.services.get(&client.change.name).is_some_and(RunningService::is_down);
     !is_down && client.change.retry().is_none()
 }
 
 /// Returns what a failed start leaves behind, unless the service recovers by itself.
-fn lasting_impact(restart: &RestartedService, outage: Outage, stack: &Stack) -> Option<&'static str> {
+fn lasting_impact(
+    restart: &RestartedService,
+    outage: Outage,
+    stack: &Stack,
+) -> Option<&'static str> {
     let service = restart.service;
     if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
         return None;

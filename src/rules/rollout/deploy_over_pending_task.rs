@@ -70,13 +70,13 @@
 //!
 //! SwarmKit, `manager/scheduler/scheduler.go`. Observed on Engine 28.5.2.
 
-use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::cluster::running::{RunningService, RunningTask};
+use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::words::code;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::{may_be_job, named, replicas};
+use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};

@@ -30,7 +30,11 @@ impl PartialRelease {
             // A new task of a service whose database is down might not start.
             match down_callee(&change.name, diff, found) {
                 Some(callee) => {
-                    obstacle = Some(format!("{} depends on {}, which is down", code(&change.name), code(&callee)));
+                    obstacle = Some(format!(
+                        "{} depends on {}, which is down",
+                        code(&change.name),
+                        code(&callee)
+                    ));
                 }
                 None => keys.extend(change.key.as_deref()),
             }
@@ -39,7 +43,8 @@ impl PartialRelease {
             return obstacle.map(Self::Impossible);
         }
         if !stack.unknown.is_final() {
-            let reason = "the deploy might change or add to the stack files before Docker reads them";
+            let reason =
+                "the deploy might change or add to the stack files before Docker reads them";
             return Some(Self::Impossible(reason.to_owned()));
         }
 
@@ -68,7 +73,9 @@ impl PartialRelease {
                 finding.help(help + command);
             }
             Self::Impossible(reason) => {
-                finding.essential_note(format!("The other changes cannot be released on their own, because {reason}."));
+                finding.essential_note(format!(
+                    "The other changes cannot be released on their own, because {reason}."
+                ));
             }
         }
     }

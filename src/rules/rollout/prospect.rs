@@ -32,7 +32,8 @@ impl RecoveryProspect {
         let last_failure = running.versions().last_failure()?;
 
         if let Some(database) = last_failure.missed_database() {
-            let note = format!("It failed while {} was down, which is running again.", code(database));
+            let note =
+                format!("It failed while {} was down, which is running again.", code(database));
             return Some(Self { is_likely_fix: true, note });
         }
         if last_failure.lacks_image() {

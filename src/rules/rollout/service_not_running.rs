@@ -142,7 +142,9 @@ fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
         RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
         RetryKind::RolledBackByHand => {
             return Some(Trouble {
-                message: format!("this version of {name} was rolled back before, with `docker service rollback`"),
+                message: format!(
+                    "this version of {name} was rolled back before, with `docker service rollback`"
+                ),
                 help: format!("deploy a fix, or the version that is running now\n{IF_FIXED}"),
                 is_retried: false,
             });

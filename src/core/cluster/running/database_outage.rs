@@ -114,7 +114,11 @@ impl RunningDatabase {
         let earlier = ended.into_iter().filter_map(|task| {
             let times = TaskTimes::of(task)?;
             // A dead node never reports the end of its task.
-            Some(if is_running(task) { TaskTimes { changed: current.created, ..times } } else { times })
+            Some(if is_running(task) {
+                TaskTimes { changed: current.created, ..times }
+            } else {
+                times
+            })
         });
         Some(Self {
             spec: spec_of(service)?,
@@ -135,7 +139,8 @@ impl RunningDatabase {
 
         let shows_outage =
             !self.earlier.is_empty() || created <= crash.changed || self.updated_at > crash.created;
-        let was_running = |it: &TaskTimes| it.created <= crash.created && crash.changed <= it.changed;
+        let was_running =
+            |it: &TaskTimes| it.created <= crash.created && crash.changed <= it.changed;
         is_before_start && shows_outage && !self.earlier.iter().any(was_running)
     }
 }

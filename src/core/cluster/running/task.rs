@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::cluster::running::database_outage;
 use crate::cluster::TaskState;
 use crate::cluster::running::activity::{self, FORGOTTEN, NODE_DOWN, TaskActivity};
 use crate::cluster::running::crashes::{BETWEEN_CRASHES, BETWEEN_CRASHES_MARK, INTERRUPTED_MARK};
+use crate::cluster::running::database_outage;
 use crate::cluster::running::expectation::{REASSIGNED, is_crash, is_failed_pull};
 use crate::swarm::spec::TaskSpec;
 

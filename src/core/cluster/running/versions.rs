@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::local_volumes;
-use crate::image::{self, Kind};
 use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
+use crate::image::{self, Kind};
+use crate::plan::local_volumes;
 use crate::swarm::lifetime::Lifetime;
 use crate::swarm::spec::{ContainerSpec, Mode, Mount, ServiceSpec, TaskSpec};
 

@@ -65,7 +65,11 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
         // An automatic rollback erases the previous spec, but `docker service rollback` swaps the two.
         let by_hand = Retry { error: String::new(), kind: RetryKind::RolledBackByHand };
         let is_by_hand = pair.old.previous.is_some();
-        return Some(if is_by_hand { ServiceNote::Retry(by_hand) } else { ServiceNote::RolledBack });
+        return Some(if is_by_hand {
+            ServiceNote::Retry(by_hand)
+        } else {
+            ServiceNote::RolledBack
+        });
     }
     stops_last_working_task(pair, versions).then_some(ServiceNote::StopsLastWorkingTask)
 }
@@ -112,8 +116,9 @@ fn kind(
 
     // A resumed update stops old tasks in any order, but a new tag starts a new update.
     let is_protected = waits_for_health(pair) && is_retagged(pair, &pair.old.spec.task_template);
-    let stops_serving =
-        versions.serving().next().is_some() && !is_protected && !change.remarks.contains(&Remark::RunsAgain);
+    let stops_serving = versions.serving().next().is_some()
+        && !is_protected
+        && !change.remarks.contains(&Remark::RunsAgain);
     if !stops_serving {
         return RetryKind::Other;
     }
@@ -149,7 +154,8 @@ fn fails_again(pair: &ServicePair, versions: ServiceVersions, failure: &RunningT
 
 /// Whether the deploy sends the image of this version under another name, as a job does that tags every commit.
 fn is_retagged(pair: &ServicePair, version: &TaskSpec) -> bool {
-    let [old, new] = [version, &pair.new.task_template].map(|it| it.container_spec.image.split_once('@'));
+    let [old, new] =
+        [version, &pair.new.task_template].map(|it| it.container_spec.image.split_once('@'));
     old.zip(new).is_some_and(|((old_name, old_digest), (new_name, new_digest))| {
         old_digest == new_digest && old_name != new_name
     })

@@ -184,7 +184,11 @@ fn effect(pair: &ServicePair, template: Option<&TaskSpec>, after: &ServiceSpec) 
         None => rollout::effect(&pair.before(), after),
         Some(template) => existing::compare_template(pair.old, template, pair.new).effect,
     };
-    if effect == Effect::KeepWhereAllowed && are_all_unplaced(pair) { Effect::Replace } else { effect }
+    if effect == Effect::KeepWhereAllowed && are_all_unplaced(pair) {
+        Effect::Replace
+    } else {
+        effect
+    }
 }
 
 /// Like [`replaced`], for a service whose tasks are not listed.

@@ -158,9 +158,10 @@ impl ReviewedComparison<'_> {
             _ if matches!(words::scaling(change), Some((0, 1..))) => {
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
             }
-            Outcome::Restart if self.starts_from_nothing(change) => {
-                with_scaling(change, self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")))
-            }
+            Outcome::Restart if self.starts_from_nothing(change) => with_scaling(
+                change,
+                self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")),
+            ),
             Outcome::Restart => with_scaling(change, self.restart_effect(change)),
             Outcome::Unknown if words::may_restart(change) => {
                 with_scaling(change, possible_restart(change))
@@ -355,7 +356,8 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
 
 fn possible_restart(change: &Change) -> Effect {
     if !change.depends_on.is_empty() {
-        let names: Vec<_> = words::deciding_variables(change).iter().map(|it| format!("`{it}`")).collect();
+        let names: Vec<_> =
+            words::deciding_variables(change).iter().map(|it| format!("`{it}`")).collect();
         let text = format!("might restart, depending on the value of {}", either(&names));
         return Effect::new(EffectKind::MightRestart, text);
     }

@@ -25,13 +25,13 @@ use std::cmp::Reverse;
 
 use indexmap::IndexSet;
 
-use crate::rules;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict, Weight};
 use crate::output::PlanFormat;
 use crate::output::changes::{JsonShape, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::not_checked;
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The most unchanged stacks whose errors are shown if nothing else is.
@@ -194,7 +194,6 @@ impl<'a> DiffReport<'a> {
             counts,
         }
     }
-
 }
 
 /// Returns the sentences that name the compared commits. Each names its stack, unless it applies to all changed ones.
@@ -246,7 +245,8 @@ fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<Weight> {
     for (_, Problem { weight, block, .. }) in shown {
         let counts = policy.rejects(*weight) || weight.is_notable() && weight.is_of_change();
         // Alternative files of one stack declare the same config, which was edited only once.
-        let is_about_content = block.rule.is_some_and(|it| rules::id::CHANGED_CONTENTS.contains(&it));
+        let is_about_content =
+            block.rule.is_some_and(|it| rules::id::CHANGED_CONTENTS.contains(&it));
         let key = block
             .conflict
             .clone()

@@ -19,8 +19,10 @@ impl ReviewedComparison<'_> {
     pub(super) fn keeps_old_tasks(&self, change: &Change) -> bool {
         let Some(spec) = self.spec(change) else { return false };
         let mut findings = self.review.status_findings.iter().filter(|it| it.service == change.key);
-        let never_runs = has_health_check(spec) || findings.any(|it| it.rule == rules::id::IMAGE_NOT_FOUND);
-        let resumes_update = matches!(change.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing));
+        let never_runs =
+            has_health_check(spec) || findings.any(|it| it.rule == rules::id::IMAGE_NOT_FOUND);
+        let resumes_update =
+            matches!(change.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing));
         spec.starts_first() && never_runs && !resumes_update
     }
 }

@@ -120,10 +120,15 @@ pub(super) fn of_comparison(
     if !reviewed.diff.succeeds() {
         // The specs of a deploy that stops can lack an edit, for example one with an unknown variable.
         let mut edited = as_written(writer);
-        let has_lost_declaration = reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
+        let has_lost_declaration =
+            reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
         edited.retain(|it| {
             let has_row = rows.iter().any(|row| row.noun == it.noun && row.names == it.names);
-            let is_needed = if it.noun == SERVICE { it.effect.kind == EffectKind::Changed } else { has_lost_declaration };
+            let is_needed = if it.noun == SERVICE {
+                it.effect.kind == EffectKind::Changed
+            } else {
+                has_lost_declaration
+            };
             is_needed && !has_row
         });
         rows.extend(edited);
@@ -246,7 +251,8 @@ impl RowBuilder<'_> {
             if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
                 edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
             }
-            let fails_unnoticed = row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
+            let fails_unnoticed =
+                row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
             if row.effect.kind.is_noticed() && !fails_unnoticed {
                 row.affected = self.affected_by(change, image);
             }

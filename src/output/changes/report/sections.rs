@@ -165,7 +165,9 @@ fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStac
     let shortened = few(&stack.about.files);
     // The file that tells two deploys apart is usually the last one.
     let is_ambiguous = all.iter().any(|it| {
-        it.about.name == stack.about.name && it.about.files != stack.about.files && few(&it.about.files) == shortened
+        it.about.name == stack.about.name
+            && it.about.files != stack.about.files
+            && few(&it.about.files) == shortened
     });
     let files = if is_ambiguous { listed(&stack.about.files) } else { shortened };
 

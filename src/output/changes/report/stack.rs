@@ -196,8 +196,14 @@ impl ComparedStack {
 
         // A service that leaves the file usually has a finding instead of a row.
         let findings = problems.iter().filter_map(|it| it.finding.as_ref());
-        let keys: BTreeSet<_> = findings.flat_map(|it| &it.cause.removed_service).map(|it| Namespace(&about.name).strip(it)).collect();
-        rows.extend(keys.into_iter().map(|it| Row::new(SERVICE, it.to_owned(), Effect::without_claim(true, false))));
+        let keys: BTreeSet<_> = findings
+            .flat_map(|it| &it.cause.removed_service)
+            .map(|it| Namespace(&about.name).strip(it))
+            .collect();
+        rows.extend(
+            keys.into_iter()
+                .map(|it| Row::new(SERVICE, it.to_owned(), Effect::without_claim(true, false))),
+        );
 
         let notes = Vec::from_iter(notes);
         Self {
@@ -251,7 +257,8 @@ impl ComparedStack {
     pub(super) fn is_same_deploy_as(&self, other: &Self) -> bool {
         [self, other].iter().all(|it| it.qualifier.as_ref().is_some_and(|it| it.names_command))
             && self.about.from != other.about.from
-            && (&self.about.name, &self.about.files, &self.rows) == (&other.about.name, &other.about.files, &other.rows)
+            && (&self.about.name, &self.about.files, &self.rows)
+                == (&other.about.name, &other.about.files, &other.rows)
     }
 
     /// Returns the effect on each of its services.

@@ -61,10 +61,14 @@ fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
 
     let [.., of_script, _] = &settings;
     let only_names_script = |text: &String| {
-        of_script.contains(text) && environment(text).is_none() && settings.iter().filter(|it| it.contains(text)).count() == 1
+        of_script.contains(text)
+            && environment(text).is_none()
+            && settings.iter().filter(|it| it.contains(text)).count() == 1
     };
-    let mut all: Vec<_> =
-        all.into_iter().map(|text| Qualifier { names_command: only_names_script(&text), text }).collect();
+    let mut all: Vec<_> = all
+        .into_iter()
+        .map(|text| Qualifier { names_command: only_names_script(&text), text })
+        .collect();
     if let Origin::Deployed { path, line } | Origin::Settings { path, line } = &stack.from {
         all.extend(
             path_endings(path).map(|it| Qualifier {

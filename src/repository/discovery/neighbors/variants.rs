@@ -87,7 +87,8 @@ fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
 /// Describes the labels of the service that a `file` is named after, such as `site` in `site-simple.yml`, if it has any.
 fn main_labels(stack: &NeighborStack, file: &Path) -> Option<String> {
     let in_name = words(&file.file_name()?.to_string_lossy());
-    let service = stack.services.iter().map(|it| &it.service).find(|it| in_name.contains(&it.name.value))?;
+    let service =
+        stack.services.iter().map(|it| &it.service).find(|it| in_name.contains(&it.name.value))?;
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
     let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
     let folder = file.parent()?.display();
@@ -177,7 +178,8 @@ impl StackTraits {
         self.is_guessed
             && other.is_guessed
             && !self.services.is_empty()
-            && (self.services == other.services || self.main_labels.is_some() && self.main_labels == other.main_labels)
+            && (self.services == other.services
+                || self.main_labels.is_some() && self.main_labels == other.main_labels)
     }
 
     /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.

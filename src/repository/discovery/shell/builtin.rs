@@ -40,7 +40,9 @@ impl ShellInterpreter<'_, '_> {
             "exit" => state.flow = ShellFlow::Ended,
             "return" => state.flow = ShellFlow::Returned,
             "continue" | "break" => state.flow = ShellFlow::Next,
-            "shift" => (0..first.parse().unwrap_or(1).min(MAX_ARGUMENTS)).for_each(|_| shift(&mut state)),
+            "shift" => {
+                (0..first.parse().unwrap_or(1).min(MAX_ARGUMENTS)).for_each(|_| shift(&mut state))
+            }
             "unset" if first != "-f" => unset(&mut state, words),
             "xargs" => return self.xargs(&state, words),
             "find" => {
@@ -230,7 +232,8 @@ fn set(state: &mut ShellState, words: &[String]) {
 
 /// Returns the argument with this index after the options, as in `cd -P -- "$here"`. It is empty if there is none.
 fn operand(words: &[String], index: usize) -> &str {
-    let mut operands = words.iter().map(String::as_str).skip_while(|it| matches!(*it, "-P" | "-L" | "--"));
+    let mut operands =
+        words.iter().map(String::as_str).skip_while(|it| matches!(*it, "-P" | "-L" | "--"));
     operands.nth(index).unwrap_or_default()
 }
 
@@ -258,7 +261,8 @@ fn shift_unknown_arguments(state: &mut ShellState) {
         state.variables.insert(name, &placeholder::after_shift(value));
     }
     if !state.folders.iter().all(|it| placeholder::is_known(it)) {
-        state.folders = state.folders.iter().map(|it| placeholder::after_shift(it)).collect::<Vec<_>>().into();
+        state.folders =
+            state.folders.iter().map(|it| placeholder::after_shift(it)).collect::<Vec<_>>().into();
     }
 
     // A condition can have settled any of the arguments.

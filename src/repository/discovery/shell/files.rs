@@ -126,13 +126,18 @@ impl ShellInterpreter<'_, '_> {
             let from =
                 ProgramOutput { sources: vec![state.source(source)], ..ProgramOutput::default() };
             let name = path::name(source.rsplit(':').next().unwrap_or_default());
-            let copy = if !is_folder {
-                target.to_owned()
-            } else if target.is_empty() {
+            let in_folder = if target.is_empty() {
                 name.to_owned()
             } else {
                 format!("{}/{name}", target.trim_end_matches('/'))
             };
+            // Only the other host knows whether the target of `scp app.env host:/srv/app` is a directory.
+            let might_be_folder =
+                !is_local && name.contains('.') && !path::name(target).contains('.');
+            if might_be_folder && !is_folder {
+                self.facts.wrote(self.place, state, &in_folder, from.clone());
+            }
+            let copy = if is_folder { in_folder } else { target.to_owned() };
             self.facts.wrote(self.place, state, &copy, from);
         }
     }

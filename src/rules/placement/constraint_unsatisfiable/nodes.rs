@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::plan::{Fix, Shortage};
 use swarm_plan_core::cluster::{Cluster, Node, NodeStatus};
+use swarm_plan_core::plan::{Fix, Shortage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -61,7 +61,8 @@ fn find_culprit<'a>(
     let together = || (0..constraints.len()).find(|&last| leave_no_node(&constraints[..=last]));
     let parsed = &constraints[alone.or_else(together)?];
 
-    let mut unavailable = cluster.nodes.iter().filter(|node| !node.is_ready() && matches_all(node, constraints));
+    let mut unavailable =
+        cluster.nodes.iter().filter(|node| !node.is_ready() && matches_all(node, constraints));
     Some(Culprit {
         parsed,
         fails_alone: alone.is_some(),
@@ -137,7 +138,12 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
             (1, false) => "it does not accept new tasks",
             (_, false) => "they do not accept new tasks",
         };
-        finding.note(format!("The constraints match {names}, but {obstacle}."));
+        let note = format!("The constraints match {names}, but {obstacle}.");
+        if culprit.are_down {
+            finding.essential_note(note);
+        } else {
+            finding.note(note);
+        }
     }
 
     if culprit.fails_alone {

@@ -69,7 +69,9 @@ impl<'a> DataHomes<'a> {
             if is_down { ", which is down" } else { "" }
         );
         let help = if is_down {
-            format!("bring {home} back, and keep the service there\nor restore a backup on the new node before the deploy")
+            format!(
+                "bring {home} back, and keep the service there\nor restore a backup on the new node before the deploy"
+            )
         } else {
             format!("copy the {kind} to the new node before the deploy")
         };
@@ -82,7 +84,9 @@ impl<'a> DataHomes<'a> {
     /// Reports a service that already runs elsewhere, because it can no longer run where it did at first.
     fn check_past_move(&self, found: &mut Findings) {
         let versions = self.running.versions();
-        let Some(task) = versions.first_served().find(|it| self.is_closed(&it.node)) else { return };
+        let Some(task) = versions.first_served().find(|it| self.is_closed(&it.node)) else {
+            return;
+        };
         let earlier = self.running.made_from(versions.version_of(task));
         let storage = node_storage(&earlier, self.new, self.service, self.deployment.stack);
         let Some(NodeStorage { name, kind, .. }) = storage else { return };
@@ -126,7 +130,10 @@ impl<'a> DataHomes<'a> {
     /// Returns the names of the nodes on which the service has run, and no longer can.
     fn abandoned_nodes(&self) -> Vec<String> {
         let used: BTreeSet<_> = self.running.versions().served().map(|it| &it.node).collect();
-        used.into_iter().filter(|it| self.is_closed(it)).map(|it| self.node_name(it).to_owned()).collect()
+        used.into_iter()
+            .filter(|it| self.is_closed(it))
+            .map(|it| self.node_name(it).to_owned())
+            .collect()
     }
 
     /// Whether the new spec cannot run on the node with this id.

@@ -71,7 +71,6 @@ mod restart;
 mod returns;
 mod reverted;
 
-use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::plan::local_volumes;
@@ -79,11 +78,12 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::namespace::Namespace;
 
-use crate::rules::storage::data_left_behind::home::DataHomes;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
 use crate::rules::shared::data::data_mounts;
+use crate::rules::storage::data_left_behind::home::DataHomes;
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-left-behind",
@@ -193,7 +193,10 @@ fn in_other_stack<'a>(
         // A project that gets a new name usually renames its images too.
         let has_same_volume = data_mounts(old).any(|before| {
             let key = Namespace(owner).key_of(&before.source);
-            key.is_some() && data_mounts(new).any(|it| it.target == before.target && Namespace(diff.name).key_of(&it.source) == key)
+            key.is_some()
+                && data_mounts(new).any(|it| {
+                    it.target == before.target && Namespace(diff.name).key_of(&it.source) == key
+                })
         });
         old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name)
             && (program(old) == program(new) || has_same_volume)

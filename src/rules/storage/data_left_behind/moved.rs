@@ -75,7 +75,11 @@ pub(super) struct AddedConstraints {
 }
 
 impl AddedConstraints {
-    pub(super) fn between(old: &ServiceSpec, new: &ServiceSpec, service: &Named<Service>) -> Option<Self> {
+    pub(super) fn between(
+        old: &ServiceSpec,
+        new: &ServiceSpec,
+        service: &Named<Service>,
+    ) -> Option<Self> {
         let before = constraints(old);
         let after = constraints(new);
         let is_added = |constraint: &Constraint| !before.iter().any(|old| is_same(old, constraint));

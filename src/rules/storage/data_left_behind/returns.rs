@@ -11,7 +11,6 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
 
-
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
 /// Returns whether it did. Copying the volume would overwrite the older data there.
 pub(super) fn to_earlier_node(
