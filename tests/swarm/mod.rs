@@ -16,6 +16,7 @@ mod halts;
 mod harm;
 mod hopeless;
 mod images;
+mod incidents;
 mod inventory;
 mod live;
 mod loss;

@@ -20,5 +20,5 @@ diff("replicas: 2", "replicas: 4").exits(0).lacks("rollback")
 diff("team: a", "team: b").says("cannot go back to example/api:2@sha256:(ab){6}\\.")
 # After `docker service rollback`, the previous spec is the version that was given up.
 service["UpdateStatus"] = {"State": "rollback_completed"}
-diff("api:1", "api:3").lacks("same version")
-diff("api:1", "api:2").says("same version")
+diff("api:1", "api:3").lacks("was rolled back before")
+diff("api:1", "api:2").says("was rolled back before")

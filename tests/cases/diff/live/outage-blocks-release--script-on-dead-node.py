@@ -17,4 +17,4 @@ past_task(engine, "shop_backup", "complete", 900, 893, node="cedar")
 past_task(engine, "shop_backup", "ready", 893, 893, node="cedar")
 engine.node("cedar")["Status"]["State"] = "down"
 put("stack.yml", STACK.replace("site:1", "site:2"))
-run("diff --live --new --fail-on warning --images=false shop").exits(0).says("cedar is down")
+run("diff --live --new --fail-on warning --images=false shop").exits(0).says("`cedar`, but it is down")
