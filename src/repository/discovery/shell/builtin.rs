@@ -41,7 +41,7 @@ impl ShellInterpreter<'_, '_> {
             "return" => state.flow = ShellFlow::Returned,
             "continue" | "break" => state.flow = ShellFlow::Next,
             "shift" => {
-                (0..first.parse().unwrap_or(1).min(MAX_ARGUMENTS)).for_each(|_| shift(&mut state))
+                (0..first.parse().unwrap_or(1).min(MAX_ARGUMENTS)).for_each(|_| shift(&mut state));
             }
             "unset" if first != "-f" => unset(&mut state, words),
             "xargs" => return self.xargs(&state, words),

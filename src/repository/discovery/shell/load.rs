@@ -17,6 +17,7 @@ use crate::repository::discovery::shell::filter::{filtered, xargs};
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter, distinct};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
+use crate::repository::discovery::words::{environment, words};
 use crate::repository::discovery::world::{DiscoveryFiles, PathMatch, has_glob};
 
 /// The most files that one path stands for, and the most absent files that a state remembers.
@@ -46,7 +47,8 @@ impl ShellInterpreter<'_, '_> {
     ) -> Vec<ShellState> {
         // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
         let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
-        let found = if has_blank { Vec::new() } else { self.find(&state, path) };
+        let mut found = if has_blank { Vec::new() } else { self.find(&state, path) };
+        found.retain(|it| !is_mistaken_for_env_file(path, &it.path));
         if found.is_empty() {
             if exports {
                 state.miss_env_file(path);
@@ -527,4 +529,16 @@ fn is_library(file: &str) -> bool {
     let name = path::name(file);
     !name.contains("env")
         && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
+}
+
+/// Whether `file` is a script such as `build.sh`, which only matches because the path `wanted` is a variable such as
+/// `$ENV_FILE`.
+fn is_mistaken_for_env_file(wanted: &str, file: &str) -> bool {
+    let [StringPart::Variable(variable, default)] = placeholder::parts(wanted)[..] else {
+        return false;
+    };
+    variable.to_ascii_lowercase().contains("env")
+        && is_library(file)
+        && !default.is_some_and(is_library)
+        && words(path::name(file)).iter().all(|it| environment(it).is_none())
 }
