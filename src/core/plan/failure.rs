@@ -6,11 +6,11 @@
 use crate::cluster::{Cluster, NodeStatus};
 use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
-use crate::plan::local_data::left_behind;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum};
 use crate::scheduler::{Next, Options, Standing};
 use crate::sentence::Sentence;
+use crate::swarm::local_data::left_behind;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -24,7 +24,6 @@ mod fix;
 mod frozen;
 mod job;
 mod load;
-mod local_data;
 mod lookup;
 #[doc(hidden)]
 pub mod maintenance;
@@ -56,6 +55,11 @@ mod what_if;
 mod why;
 
 #[doc(hidden)]
+pub use crate::swarm::local_data::{
+    data_mounts, holds, host_directory, is_data_directory, is_scratch, is_system_path, left_behind,
+    local_volumes, moved_directory,
+};
+#[doc(hidden)]
 pub use address::AddressUsage;
 pub use address::{Addresses, INGRESS, addresses_of};
 #[doc(hidden)]
@@ -74,11 +78,6 @@ pub use fix::{Fix, Remedy};
 pub use frozen::FrozenValue;
 pub use job::Job;
 pub use load::{Load, Share};
-#[doc(hidden)]
-pub use local_data::{
-    data_mounts, holds, host_directory, is_data_directory, is_scratch, is_system_path, left_behind,
-    local_volumes, moved_directory,
-};
 #[doc(hidden)]
 pub use one_shot::OneShot;
 pub use order::Waits;

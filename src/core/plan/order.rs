@@ -2,10 +2,10 @@
 
 use crate::cluster::Cluster;
 use crate::plan::fix::{CPU_STEP, Fix, MEMORY_STEP, Remedy, largest_fitting};
-use crate::plan::local_data::left_behind;
 use crate::plan::pending::{Reason, grouped};
 use crate::scheduler::{self, DeployPosition, Options, OrderMatters, SearchSpace};
 use crate::sentence::Sentence;
+use crate::swarm::local_data::left_behind;
 use crate::swarm::spec::{Reservations, ServiceSpec};
 use crate::value::shared_paths::SharedPaths;
 

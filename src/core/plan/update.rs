@@ -3,10 +3,10 @@
 
 use crate::plan::crash::Crash;
 use crate::plan::fix::Remedy;
-use crate::plan::local_data::left_behind;
 use crate::plan::pending::Reason;
 use crate::plan::timeline_index::TimelineIndex;
 use crate::rollout::{self, Course, DeadEnd, DeadEndKind, Place};
+use crate::swarm::local_data::left_behind;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::shared_paths::SharedPaths;
 

@@ -7,6 +7,7 @@ pub mod facts;
 pub mod images;
 #[doc(hidden)]
 pub mod lifetime;
+pub(crate) mod local_data;
 mod location;
 pub mod manager;
 pub mod newer;

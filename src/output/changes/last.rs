@@ -85,16 +85,16 @@ impl CommitVerdict {
         mut change: ComparedChange,
         options: ReportOptions,
     ) -> Self {
-        let judge = |change: &ComparedChange| {
+        let verdict_of = |change: &ComparedChange| {
             let verdict = Verdict::of(&change.entries(), options.policy);
             (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
         };
-        let (whole_status, text) = judge(&change);
+        let (whole_status, text) = verdict_of(&change);
         let mut inherited_failures = change.take_inherited_problems();
         inherited_failures
             .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
         change.defer_update_failures();
-        let (status, effects) = judge(&change);
+        let (status, effects) = verdict_of(&change);
 
         let own = || change.problems().map(|(_, it)| it);
         Self {

@@ -10,8 +10,8 @@ use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
 use crate::image::{self, Kind};
-use crate::plan::local_volumes;
 use crate::swarm::lifetime::Lifetime;
+use crate::swarm::local_data::local_volumes;
 use crate::swarm::spec::{ContainerSpec, Mode, Mount, ServiceSpec, TaskSpec};
 
 /// What the tasks of one version, or of one slot, show.
