@@ -2,7 +2,6 @@
 
 use std::fmt::Write;
 
-use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::inventory;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::plural::in_column;
@@ -15,6 +14,7 @@ use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
 use crate::analysis::requests::Entrances;
 use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
 use crate::lsp::check::CheckSnapshot;
+use crate::output::forecast::rounded_duration;
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]
@@ -115,7 +115,7 @@ fn describe_update(update: &Update, lost: Option<String>) -> String {
         Some(done) if !update.never_ends() => {
             let effect =
                 lost.unwrap_or_else(|| format!("at least {} running", update.course.min_running));
-            format!("an update will take about {}, {effect}", time(done))
+            format!("an update will take about {}, {effect}", rounded_duration(done))
         }
         _ => "update cannot finish".to_owned(),
     }

@@ -16,7 +16,7 @@ pub mod explain;
 pub(crate) mod finding;
 mod finding_metadata;
 mod fingerprint;
-mod forecast;
+pub(crate) mod forecast;
 mod github;
 mod gitlab;
 mod json;

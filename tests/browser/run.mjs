@@ -334,7 +334,7 @@ const tests = {
     assert.equal(await box("traefik", "port").innerText(), "ports 80, 443");
     assert.deepEqual(await box("api").locator(".networks > span").allInnerTexts(), ["app", "data", "edge"]);
     assert.deepEqual(await marks(), {
-      "api": "↻ some requests fail (Traefik)\n! needs cache", "cache": "↻ down for 15s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
+      "api": "↻ requests can fail for up to 26s\n! needs cache", "cache": "↻ down for 15s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
     });
     await page.locator("#map select").selectOption({ label: "without w1" });
     assert.equal((await marks()).db, "✗ stays down");

@@ -4,7 +4,6 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{
     Change, Diff, Field, Object, Outcome, Reach, Remark, ServiceNote, Stage,
@@ -16,6 +15,7 @@ use crate::output::changes::report::Problem;
 use crate::output::changes::restart::RestartImpact;
 use crate::output::changes::words::top_key;
 use crate::output::changes::{Comparison, ReviewedComparison, words};
+use crate::output::forecast::rounded_duration;
 use crate::output::plan::nowhere;
 use crate::output::text::few;
 
@@ -237,7 +237,11 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
     if update.never_ends() {
         return Some("cannot finish".to_owned());
     }
-    update.course.done_at.filter(|it| *it > 0).map(|it| format!("takes about {}", time(it)))
+    update
+        .course
+        .done_at
+        .filter(|it| *it > 0)
+        .map(|it| format!("takes about {}", rounded_duration(it)))
 }
 
 /// Names the keys that restart tasks or might restart them, such as `image changed`.

@@ -158,11 +158,16 @@ impl UpdateForecast {
             UpdateEffect::Seamless => "no downtime",
             UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),
             UpdateEffect::Rolling if self.has_health_check.is_none() => {
-                "no downtime, given a health check"
+                "no downtime if the image has a health check"
             }
             UpdateEffect::Rolling => "no downtime if it starts instantly",
             UpdateEffect::Loses(Downtime::Unready) => "requests fail: no health check",
-            UpdateEffect::Loses(Downtime::StaleRoutes { .. }) => "some requests fail (Traefik)",
+            UpdateEffect::Loses(Downtime::StaleRoutes { length: None, .. }) => {
+                "Traefik drops some requests"
+            }
+            UpdateEffect::Loses(Downtime::StaleRoutes { length: Some(length), .. }) => {
+                return format!("requests can fail for up to {}", time(*length));
+            }
             UpdateEffect::Loses(Downtime::UntilRefresh(length)) => {
                 return format!("down for up to {}", time(*length));
             }
@@ -196,9 +201,11 @@ impl UpdateForecast {
         };
         match self.length {
             UpdateLength::Simulated(length) if self.is_slow() => {
-                format!("{batch}, {order}, takes {}", rounded(length))
+                format!("{batch}, {order}, takes {}", rounded_duration(length))
             }
-            UpdateLength::Simulated(length) => format!("{batch}, {order}, {}", rounded(length)),
+            UpdateLength::Simulated(length) => {
+                format!("{batch}, {order}, {}", rounded_duration(length))
+            }
             UpdateLength::AtLeast(length) if self.is_slow() => {
                 format!("{batch}, {order}, takes over {}", time(length))
             }
@@ -211,7 +218,7 @@ impl UpdateForecast {
 }
 
 /// Returns an estimate in milliseconds without false precision, as in `86s`, `2 min` or `4h1m`.
-fn rounded(length: u64) -> String {
+pub(crate) fn rounded_duration(length: u64) -> String {
     let seconds = length.saturating_add(500) / 1000;
     match (seconds + 30) / 60 {
         _ if seconds < 100 => format!("{seconds}s"),

@@ -8,7 +8,7 @@ services:
   migrate: {image: "example/schema:1", environment: {DB_HOST: db}, deploy: {mode: replicated-job}}
   db: {image: "example/db:1"}
 END
-run plan -c stack.yml shop; says 'first deploy db, then migrate, then api and worker, then web'
-run plan -c stack.yml shop --show updates; says 'shop_api\.1 ░[^ ]+ shop_db:'
+run plan -c stack.yml shop; says 'db 1 any node 1 .*migrate 1 any node 2 .*api 1 any node 3 .*worker 1 any node 3 .*web 1 any node 4'
+run plan -c stack.yml shop --show updates; says 'shop_api 1st ░[^ ]+ shop_db 1st'
 run plan -c stack.yml shop --format json
 holds 'report["safe_order"] == [["shop_db"], ["shop_migrate"], ["shop_api", "shop_worker"], ["shop_web"]]'

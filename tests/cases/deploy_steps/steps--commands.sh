@@ -11,7 +11,7 @@ echo 'docker --context live stack deploy --prune --with-registry-auth -c stack.y
 commit
 sed -i 's/:1.0/:1.1/; /old:/d' stack.yml
 run diff main; lacks 'only db|in parallel'
-run diff main --show updates; says 'shop_db\.1 ░[^ ]+ shop_web:'; says 'in parallel.* db before web'
+run diff main --show updates; says 'shop_db 1st ░[^ ]+ shop_web 1st'; says 'in parallel.* db before web'
 run diff main --format json; says '"safe_order": \[ \[ "shop_db" \], \[ "shop_web" \] \]'
 for format in markdown html; do run diff main --show steps --format $format; says 'only db shop'; done
 run diff main --show steps; lacks 'deploy --prune|only api'; says 'docker --context live service rm shop_old && .*only db'

@@ -9,7 +9,7 @@ END
 echo TAG=1.4 > prod.env
 echo 'set -a; . ./prod.env; docker stack deploy -c stack.yml shop' > deploy.sh
 commit
-run plan; says 'Deploy store before api if both change\.'
+run plan; says 'store 1 any node 1 .*api 1 any node 2 .*mailer 1 any node any'
 echo TAG=1.5 > prod.env
 run diff HEAD --show steps; says 'only one step'; lacks 'only api'
 sed -i 's/2\.1/2.2/' stack.yml

@@ -121,8 +121,28 @@ pub(super) fn write(
     }
 
     explain(&listed_failures, page)?;
+    write_reasons(plan, &listed_failures, page)?;
     rebalance(plan, swarm, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
+}
+
+/// Says why a service does not recover from the failure of a single node, which no table has room for.
+fn write_reasons(plan: &Plan, failures: &[&Failure], page: &mut TerminalPage) -> io::Result<()> {
+    let mut explained = BTreeSet::new();
+    for failure in failures.iter().filter(|it| matches!(it.lost, Lost::Node(_))) {
+        for task in &failure.moves {
+            if explained.len() < MOST
+                && !explained.contains(&task.service)
+                && let Some(reason) = words::reason(plan, task)
+            {
+                explained.insert(task.service);
+                let (name, event) =
+                    (plan.services[task.service].name, words::lost(plan, &failure.lost));
+                page.line(0, &format!("{name} will not recover if {event}: {reason}."))?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Writes at least one table, each with as many of the `services` as fit. The last also has the column for the managers.

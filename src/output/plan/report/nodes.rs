@@ -1,6 +1,6 @@
 //! The table of nodes: how full each is, and what its failure does.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
@@ -252,7 +252,17 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
         Outage::WithoutHostPath => format!("move{s} without {its} data, unless the nodes share it"),
         Outage::NotRestarted => format!("{is} not restarted"),
         Outage::UntilNodeReturns => format!("{is} down until the node returns"),
-        Outage::PortMoves => format!("take{s} {its} host ports to another node"),
+        Outage::PortMoves => {
+            let endpoints = hits
+                .iter()
+                .filter_map(|it| planned.plan.services[it.service].spec.endpoint_spec.as_ref());
+            let on_host = endpoints
+                .flat_map(|it| &it.ports)
+                .filter(|it| !it.is_ingress() && it.published_port > 0);
+            let ports: BTreeSet<_> =
+                on_host.map(|it| format!("port {}", it.published_port)).collect();
+            return format!("{} will move away with {subject}", few(&Vec::from_iter(ports)));
+        }
         Outage::FewerTasks => format!("run{s} fewer tasks"),
         Outage::UntilReplaced => format!(
             "{is} down for {}",

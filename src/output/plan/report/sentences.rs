@@ -23,8 +23,15 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
             "A single task is updated stop-first, unless its row says start-first.".to_owned(),
         );
     }
-    if services.rows().any(|it| matches!(it.downtime, Some(Downtime::UntilRefresh(_)))) {
-        sentences.push("\"Up to\" includes the time until Traefik finds the new task.".to_owned());
+    if services.rows().any(|it| {
+        matches!(
+            it.downtime,
+            Some(Downtime::UntilRefresh(_) | Downtime::StaleRoutes { length: Some(_), .. })
+        )
+    }) {
+        sentences.push(
+            "\"Up to\" includes the requests that fail while Traefik switches tasks.".to_owned(),
+        );
     }
     if services.has_order {
         sentences.push(

@@ -174,6 +174,9 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
                 risks[0].short_cause()
             ),
         }
+    } else if let Some(error) = others.iter().find(|it| it.severity == Severity::Error) {
+        // A closed port is certain, but keeps no task from running.
+        format!("{result}, but {}", error.message)
     } else if missing.is_empty() {
         result + &data_at_risk(&others)
     } else if let [only] = planned.missing_objects {

@@ -19,7 +19,7 @@ pub(super) use address::{KEEP_ADDRESS, dead_address};
 pub(super) use failure::{affected, after_deploy, breach, chance, hit, limit, lost, lost_short};
 pub(super) use holder::holders;
 pub(super) use lack::{lack, lacks, needs};
-pub(super) use loss::{is_harmless, is_worth_listing, starts_with_empty_volume, summary};
+pub(super) use loss::{is_harmless, is_worth_listing, reason, starts_with_empty_volume, summary};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::order;

@@ -19,7 +19,7 @@ stack 'deploy: {replicas: 2}'
 run check --show all; lacks inferred
 run check -s shop.example --format json; holds '[it["rule"] for it in errors] == ["service-name-invalid"]'
 echo 'nodes: {alder: manager, birch: worker}' > two.yml
-run plan -n two.yml --show updates; says 'shop_app.[12] birch'
+run plan -n two.yml --show updates; says 'app 2/2 every node.* birch 1 .* 2nd ░'
 commit
 stack 'deploy: {replicas: 2, placement: {preferences: [spread: node.id]}}'
 run diff --git HEAD; says node.id; lacks descriptor

@@ -40,7 +40,7 @@ run check -v; says 'if you add a node, `db` might start there with an empty volu
 
 mistake s/x86_64/amd64/ stack.yml
 run check; exits 1; says 'report the architecture `x86_64`'
-run plan; exits 1; says 'shop_web 0/1'
+run plan; exits 1; says ' web 0/1'
 
 mistake 's/^      labels:/    labels:/' stack.yml
 run check --fail-on warning; exits 1; says 'deploy\.labels'; says 404

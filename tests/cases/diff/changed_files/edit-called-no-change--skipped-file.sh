@@ -13,4 +13,4 @@ services:
 END
 commit
 sed -i 's/:1.0/:1.1/; s/Zr8k/Ju5d/; s/Hq4n/Wc9e/' tools/services.yml
-for format in human markdown html; do run diff HEAD --format $format; says 'cache:1.0.*1.1'; lacks 'Q2vLp0Xw|T7bMs1Yc'; done
+for format in human markdown html; do run diff HEAD --format $format; says 'cache:(<del>)?1.0.*1.1'; lacks 'Q2vLp0Xw|T7bMs1Yc'; done

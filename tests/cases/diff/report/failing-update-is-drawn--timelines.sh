@@ -3,4 +3,4 @@
 sed -i s/16/17/ prod.env
 sed -i 's/1.28/1.29/; s/api:1.0/api:1.1/' stack.yml
 run diff HEAD --format html; says 'id="plans"'; lacks '░|▒'
-run diff HEAD --show updates; says 'wiki_api\.1 \w+ ░'; lacks 'wiki_db\.1'
+run diff HEAD --show updates; says 'wiki_api 1st ░'; lacks 'wiki_db 1st'

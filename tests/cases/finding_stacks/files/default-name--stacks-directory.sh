@@ -3,10 +3,10 @@
 echo 'services: {web: {image: "nginx:1.28", deploy: {mode: global}}}' | put stacks/monitoring.yml
 commit
 
-run plan; says 'monitoring_web'
-run plan monitoring; says 'monitoring_web'
-run plan -c stacks/monitoring.yml; says 'monitoring_web'
-run plan -s metrics; says 'metrics_web'
+run plan; verdict '✓ monitoring:'
+run plan monitoring; verdict '✓ monitoring:'
+run plan -c stacks/monitoring.yml; verdict '✓ monitoring:'
+run plan -s metrics; verdict '✓ metrics:'
 
 sed -i s/1.28/1.29/ stacks/monitoring.yml
 run diff HEAD --format json; holds 'list(outcomes) == ["monitoring_web"]'
@@ -20,4 +20,4 @@ run diff HEAD stacks/monitoring.yml -s other --check ../saved.json; exits 1; say
 run diff HEAD stacks/monitoring.yml -s stacks --check ../saved.json; exits 0
 
 mv stacks wiki
-run plan -c wiki/monitoring.yml; says 'wiki_web'
+run plan -c wiki/monitoring.yml; verdict '✓ wiki:'

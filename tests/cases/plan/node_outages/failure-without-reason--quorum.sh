@@ -8,6 +8,6 @@ services:
 volumes: {db: {}, files: {}}
 YAML
 echo 'nodes: {oak: {role: manager}, elm: {}}' | put nodes.yml
-run plan; says '1 of 2 running until oak returns \(no quorum\)'; says 'down until elm returns'
-says 'Without a quorum, tasks keep running'; lacks 'not recover'
-run plan --show failures; says 'shop_db and shop_files will not recover if elm fails: their data is on elm'
+run plan; says 'oak 1 no quorum: Swarm cannot replace tasks'; says 'elm 3 db and files are down until the node returns'
+lacks 'not recover'
+run plan --show failures; says 'shop_db will not recover if elm fails: its data is on elm.*shop_files will not recover'

@@ -22,7 +22,7 @@ END
     run check stack.yml --format json
     holds '[it["rule"] for it in errors] == ["unplaceable-task"]'
     holds 'not any(it["rule"] == "placement-order-dependent" for it in warnings)'
-    run plan stack.yml; exits 1; says 'more tasks'
+    run plan stack.yml; exits 1; says 'do not fit in any order'; lacks placement-order-dependent
 
     # A service that fits on no node takes no room, so it does not hide the risk for the others.
     put stack.yml <<END

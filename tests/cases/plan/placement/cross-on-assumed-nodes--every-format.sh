@@ -17,8 +17,8 @@ for options in "" "--show all" "--down manager-1"; do
     done
 done
 run plan; verdict '!'; says 'your nodes might not be enough for shop_web'; says '! needs a spare node'
-run plan --show nodes; says '1/2 !'; says '! cannot finish'
-run plan --format markdown; lacks 'if one node fails|will lose its quorum if'; says 'your nodes are not known'
+run plan --show nodes; says '1/2 .*! 1 pending'; says '! cannot finish'
+run plan --format markdown; lacks 'if it fails|no quorum'; says 'your nodes are not known'
 
 echo 'nodes: {m1: {role: manager}}' | put nodes.yml
-run plan; exits 1; says '1/2 ✗'; says '✗ cannot finish'
+run plan; exits 1; says '1/2 .*✗ 1 pending'; says '✗ cannot finish'

@@ -1,4 +1,4 @@
-# With many services, equal rows are joined, and no sentence introduces a table that is not there.
+# With many services, each still has its row.
 . "$LIB/lib.sh"
 {
     echo 'services:'
@@ -7,8 +7,7 @@
 echo 'MODE=live' > .env
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
-run plan; says 'shop_web1 and 39 more'; lacks 'this table|shop_web7'
-run plan -v; says 'shop_web7'
+run plan; says 'web1 1 any node.* web7 1 any node'
 
 echo 'nodes: {m1: {role: manager}}' | put nodes.yml
-run plan; says '40 services have no problems'; lacks 'this table'
+run plan; says 'web1 1/1 m1.* web7 1/1 m1'

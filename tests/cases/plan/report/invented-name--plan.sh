@@ -24,14 +24,14 @@ for format in markdown human; do
     run plan -s shop --format $format; exits 0
     says 'Not checked: placement, because your nodes are not known'; lacks "$invented|[0-9]s\b"
 done
-says 'shop_web 3 - no downtime'
-says 'shop_db 1 node.labels.db == 1, 1 GiB down until the new task starts'
-says 'shop_agent per node - one node at a time'
-says 'shop_gate 2 free port 443'
-run plan -s shop --show updates; says 'takes about'; lacks "$invented"
+says 'web 3 any node no downtime'
+says 'db 1 node.labels.db == 1, 1 GiB down while it restarts'
+says 'agent per node any node stays up on the other nodes \(1 at a time'
+says 'gate 2 free port 443'
+run plan -s shop --show updates; says '1st ░'; lacks "$invented"
 
-run plan -s shop -v; says 'shop_agent per node'; says "This plan assumes 2 nodes.*$invented"
+run plan -s shop -v; says 'agent per node'; says "This plan assumes 2 nodes.*$invented"
 run plan -s shop --format json; holds 'report["assumed_nodes"] and len(report["nodes"]) == 2'
 
 sed -i '/gate:$/,$d' stack.yml
-run plan -s shop; verdict ✓; says 'all 3 services can be updated \(1 with downtime\)'
+run plan -s shop; verdict ✓; says 'all 3 services can be updated; updates interrupt db'

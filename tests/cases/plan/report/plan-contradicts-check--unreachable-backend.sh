@@ -18,8 +18,8 @@ services:
 networks: {public: {}, inner: {}}
 END
 echo 'nodes: {m1: {role: manager}}' | put nodes.yml
-run plan; says shop_web; lacks 'while Traefik switches tasks'
+run plan; says 'web 1/1'; lacks 'while Traefik switches tasks'
 sed -i 's/\[inner\]/[public]/' stack.yml
 run plan; says 'while Traefik switches tasks'
 sed -i /server.port/d stack.yml
-run plan; says shop_web; lacks 'while Traefik switches tasks'
+run plan; says 'web 1/1'; lacks 'while Traefik switches tasks'

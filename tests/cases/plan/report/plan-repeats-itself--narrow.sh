@@ -1,4 +1,4 @@
-# At 80 columns, a plan has one table, and one chart with one scale.
+# At 80 columns, a plan has one table of services, and one chart with one scale.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -8,5 +8,5 @@ services:
 END
 echo '{managers: [manager-1, manager-2, manager-3], workers: [worker-1]}' > nodes.yml
 export COLUMNS=80
-run plan --show updates; once SERVICE; once ' 0s '; once '× down'; says 'shop_web.4 worker-1'
-run plan --color always; says $'\e''\[33mdown until'
+run plan --show updates; once SERVICE; once ' 0s '; once '× down'; says 'shop_web 1st .* 4th ░'
+run plan --color always; says $'\e''\[2m1 at a time'

@@ -1,4 +1,4 @@
-# Each service has one row at 80 columns, and what does not fit moves to a footnote.
+# Each service has one row at 80 columns, and what does not fit is wrapped.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -15,9 +15,8 @@ END
 printf 'nodes:\n' | put nodes.yml
 printf '  swarm-0%s: {role: manager}\n' 1 2 3 >> nodes.yml
 COLUMNS=80 run plan -c stack.yml -n nodes.yml monitoring; exits 0
-says 'SERVICE TASKS NODES DURING AN UPDATE IF ONE NODE FAILS'
-says 'monitoring_node-exporter 3/3 all 3 2 of 3 stay up'
-says 'monitoring_prometheus 1/1 swarm-01 down for 12s stays down'
-says 'monitoring_dashboard 2/2 2 nodes no downtime \[1\]'
-says '\[1\] Only if the image has a health check'
+says 'SERVICE TASKS NODES ROLLING UPDATE'
+says 'node-exporter 3/3 every node 2 of 3 stay up'
+says 'prometheus 1/1 swarm-01 down for 15s'
+says 'dashboard 2/2 swarm-01, swarm-02 no downtime if the image has a health check'
 [ "$(grep -c '.\{81\}' <<< "$out")" = 0 ] || fail 'a line is wider than 80 columns'

@@ -9,7 +9,7 @@ services:
     environment: {JAVA_OPTS: -Xmx2070m}
     deploy: {resources: {reservations: {memory: 2080M}, limits: {memory: 2060M}}}
 END
-run plan; says '2048 MiB of memory free \(2080 MiB needed'
+run plan; says 'no node has 2080 MiB.*has only 2048 MiB'
 run check -v
 says 'reserves 2080 MiB of memory, but its limit is 2060 MiB'
 says 'can use 2070 MiB, but the memory limit is 2060 MiB'

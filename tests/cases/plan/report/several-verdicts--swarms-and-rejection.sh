@@ -11,8 +11,8 @@ ends_with() {
     [ "$(grep -cE '^(✓|✗|!|\?) ' <<< "$out")" = 1 ] || fail "\`$last\` does not have exactly one verdict"
     tail -n 1 <<< "$stdout" | grep -qE -- "$1" || fail "\`$last\` does not end with /$1/"
 }
-run plan; exits 0; ends_with '^✓ 3 swarms: all 3 tasks can run$'; once 'For the swarm that runs wiki:'
-run ports; exits 0; ends_with '^! .*80/tcp'
+run plan; exits 0; ends_with '^✓ 3 swarms: all 3 tasks can run; updates interrupt web '; once 'For the swarm that runs wiki:'
+run ports; exits 0; ends_with '^✓ .*80/tcp'
 
 echo "services: {web: {image: 'example/wiki:1.4', replica: 2, prots: []}}" | put wiki.yml
 for command in plan ports 'plan --maintenance'; do

@@ -1,8 +1,7 @@
-# Services that reserve different amounts share a row, which must not claim that they need nothing.
+# Services that reserve different amounts each show their own.
 . "$LIB/lib.sh"
 echo 'services:' > stack.yml
 for number in $(seq 14); do
     echo "  app$number: {image: 'app:1', deploy: {resources: {reservations: {memory: ${number}0M}}}}" >> stack.yml
 done
-run plan -c stack.yml; says 'and 13 more 1 varies \(use -v\)'
-run plan -c stack.yml -v; says 'app14 1 140'
+run plan -c stack.yml; says 'app1 1 10 MiB'; says 'app14 1 140'

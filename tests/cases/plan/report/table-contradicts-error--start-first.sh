@@ -9,9 +9,9 @@ services:
 volumes: {data: {}}
 YAML
 for options in "" "--show updates" "--format markdown"; do
-    run plan $options; exits 1; says '2 copies'; says '✗ see the error'; lacks 'no downtime'
+    run plan $options; exits 1; says '2 copies'; says '✗ two copies share the data'; lacks 'no downtime'
 done
-run plan --show nodes; says 'shop_db 1/1'
+run plan --show nodes; says ' db 1/1'
 
 sed -i 's/postgres:16/postgres:18/; s/start-first/stop-first/' stack.yml
-run plan --show nodes; exits 1; says 'will not start'; says 'shop_db \?/1 ✗ see the error'
+run plan --show nodes; exits 1; says 'will not start'; says 'db \?/1 manager-1 ✗ '

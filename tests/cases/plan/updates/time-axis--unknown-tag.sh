@@ -4,4 +4,4 @@ echo 'services: {api: {image: "example/api:${TAG}", environment: {LEVEL: info}}}
 echo 'TAG=$(git describe) docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 sed -i s/info/debug/ stack.yml
-run diff main --show updates; says 'shop_api\.1 ░'
+run diff main --show updates; says 'shop_api 1st ░'

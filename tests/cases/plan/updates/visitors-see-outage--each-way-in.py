@@ -47,7 +47,7 @@ slow = plan({"one": (13, 13), "two": (13, 26), "virtual": (0, 0), "mesh": (15, 1
 slow.says("no downtime if the image has a health check").says("down for 15s on each node").says("down until shop_front restarts")
 DIFF = "diff -n nodes.yml -s shop stack.yml new.yml"
 for report in (slow, run(DIFF + " --show all")):
-    report.says("down for up to 13s while Traefik switches tasks")
+    report.says("down for up to 13s.* while Traefik switches tasks")
     report.expect(report.stdout.count("refreshSeconds: 1") == 1, "does not give the remedy once")
 for report in (run(DIFF), run(DIFF + " --format markdown")):
     report.says("down for up to 13s while Traefik switches tasks").lacks("refreshSeconds")

@@ -8,7 +8,7 @@ for name in wiki board; do
     echo "docker stack deploy -c stack.yml $name" | put $name/deploy.sh
 done
 commit
-run plan; exits 0; says wiki_wiki; says board_board
+run plan; exits 0; says 'board 1 any.*wiki 1 any'; verdict '✓ 2 stacks'
 sed -i s/8081/8080/ board/stack.yml; git add -A
 hook board/stack.yml; says 8080
 run diff --git HEAD; says wiki
