@@ -208,7 +208,7 @@ mod tests {
             shown(true, &["✓ shop", ": all 7 tasks can run\n"]),
             "ok shop: all 7 tasks can run\n"
         );
-        assert_eq!(shown(true, &["↻ restart  w1\u{a0}×2\n"]), "* restart  w1 x2\n");
+        assert_eq!(shown(true, &["↻ restart  w1 ×2\n"]), "* restart  w1 x2\n");
         assert_eq!(shown(false, &["✓ shop"]), "✓ shop");
     }
 

@@ -264,9 +264,9 @@ impl ColumnTable {
     }
 
     fn longest_word(&self, column: usize) -> usize {
-        let words = self
-            .cells(column)
-            .flat_map(|(indent, it)| it.text.split(' ').map(move |word| indent + word.width()));
+        let words = self.cells(column).filter_map(|(indent, it)| {
+            it.text.replace(" ×", "_×").split(' ').map(|word| indent + word.width()).max()
+        });
         words.max().unwrap_or_default()
     }
 }
@@ -274,8 +274,18 @@ impl ColumnTable {
 /// Wraps a text after its semicolons or commas if possible, or else between words, or else inside a long name.
 fn wrap(text: &str, width: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
-    add_wrapped(text, width, &["; ", ", ", " ", "_", "-", ".", ""], &mut lines);
-    lines.iter().map(|it| it.trim_end().to_owned()).filter(|it| !it.is_empty()).collect()
+    // A count stays with its name, as in `w1 ×2`.
+    add_wrapped(
+        &text.replace(" ×", "\u{a0}×"),
+        width,
+        &["; ", ", ", " ", "_", "-", ".", ""],
+        &mut lines,
+    );
+    lines
+        .iter()
+        .map(|it| it.trim_end().replace("\u{a0}×", " ×"))
+        .filter(|it| !it.is_empty())
+        .collect()
 }
 
 /// Appends `text` to the `lines`. If it is too long for a line of its own, it is split at the first of the `separators`.

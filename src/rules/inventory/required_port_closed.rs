@@ -79,6 +79,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
     can_be_info: true,
+    in_table: Some("a firewall blocks a required port"),
     ..Rule::DEFAULT
 };
 

@@ -53,6 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     is_of_absence: true,
+    in_table: Some("the database needs a password"),
     ..Rule::DEFAULT
 };
 

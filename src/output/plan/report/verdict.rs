@@ -176,7 +176,7 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
         }
     } else if let Some(error) = others.iter().find(|it| it.severity == Severity::Error) {
         // A closed port is certain, but keeps no task from running.
-        format!("{result}, but {}", error.message)
+        format!("{result}, but {}", error.short_cause())
     } else if missing.is_empty() {
         result + &data_at_risk(&others)
     } else if let [only] = planned.missing_objects {

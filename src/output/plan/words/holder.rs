@@ -80,7 +80,7 @@ fn tasks(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
 
     let one = |(name, (tasks, each)): (&&str, &(usize, String))| match tasks {
         1 => format!("{name}{each}"),
-        more => format!("{name}\u{a0}×{more}{each}"),
+        more => format!("{name} ×{more}{each}"),
     };
     counts.iter().map(one).collect()
 }

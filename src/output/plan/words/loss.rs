@@ -155,7 +155,7 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
         // With several stacks, the name of the stack is not the title, and has to stay.
         let name = plan.services[*service].name;
         let name = Namespace(plan.stack).strip(name);
-        if *tasks == 1 { name.to_owned() } else { format!("{name}\u{a0}×{tasks}") }
+        if *tasks == 1 { name.to_owned() } else { format!("{name} ×{tasks}") }
     };
     let line = |((_, word), services): (&(u8, &str), &BTreeMap<usize, usize>)| {
         format!("{word}: {}", services.iter().map(name).collect::<Vec<_>>().join(", "))

@@ -100,5 +100,5 @@ fn tasks_per_node(nodes: impl Iterator<Item = u32>) -> BTreeMap<u32, usize> {
 
 /// Returns `w2 ×2` for several tasks. The no-break space keeps the count on the same line as the name.
 pub(in crate::output::plan) fn times(name: &str, tasks: usize) -> String {
-    if tasks == 1 { name.to_owned() } else { format!("{name}\u{a0}×{tasks}") }
+    if tasks == 1 { name.to_owned() } else { format!("{name} ×{tasks}") }
 }

@@ -30,7 +30,7 @@ says 'agent per node any node stays up on the other nodes \(1 at a time'
 says 'gate 2 free port 443'
 run plan -s shop --show updates; says '1st ░'; lacks "$invented"
 
-run plan -s shop -v; says 'agent per node'; says "This plan assumes 2 nodes.*$invented"
+run plan -s shop -v; says 'agent 2/2 every node'; says "This plan assumes 2 nodes.*$invented"
 run plan -s shop --format json; holds 'report["assumed_nodes"] and len(report["nodes"]) == 2'
 
 sed -i '/gate:$/,$d' stack.yml

@@ -5,4 +5,4 @@ echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 { echo 'services:'; service warehouse 128; } > stack.yml
 COLUMNS=80 run plan; says 'kind_of_storage .*== solid'; says '128 MiB'
 { echo 'services:'; for n in $(seq 14); do service "warehouse$n" "$((100 + n))"; done; } > stack.yml
-COLUMNS=80 run plan; says 'warehouse14 1 node.labels.kind_of_storage .*== solid, 114 MiB'
+COLUMNS=80 run plan; says 'warehouse14 1 node.labels.kind_of_storage == .*solid, 114 MiB'
