@@ -60,38 +60,42 @@ pub(crate) fn word(loss: &str, stack: &str) -> String {
     own.replace(|it: char| it.is_whitespace() || it.is_control() || ",[]`".contains(it), "_")
 }
 
-/// Removes and returns the findings that comments accept. The comments that apply to the line of a finding must name
-/// all of its losses.
+/// Removes and returns the findings that ignore comments accept as intentional, and marks those comments as used.
+///
+/// The comments that cover the line of a finding must name every word in its `losses`, so that an old comment can't
+/// hide the next change. `ignore[image-major-jump: 17]` accepts the upgrade to 17, but not a later one to 18.
 pub(crate) fn accept(
     directives: &mut [Directive],
-    stack: &str,
+    stack_name: &str,
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<JudgedFinding>,
 ) -> Vec<Silenced> {
-    let places = places_of_losses(directives, stack);
+    let names_by_word = places_of_losses(directives, stack_name);
     // Finds the name in a comment that accepts one loss of a finding.
     let accepting_name = |finding: &JudgedFinding, loss: &String| {
-        let candidates = places.get(&(finding.span.source, finding.rule, loss.clone()))?;
-        let applies =
+        let candidates = names_by_word.get(&(finding.span.source, finding.rule, loss.clone()))?;
+        let covers_line =
             |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));
-        candidates.iter().copied().find(applies)
+        candidates.iter().copied().find(covers_line)
     };
 
     let mut accepted = Vec::new();
     let mut used = Vec::new();
     findings.retain(|finding| {
         let names = finding.losses.iter().map(|loss| accepting_name(finding, loss));
-        let Some(found) = names.collect::<Option<Vec<_>>>() else { return true };
-        let Some(first) = found.first() else { return true };
+        // Keep the finding if any of its words is not named, or if it has none.
+        let Some(accepting) = names.collect::<Option<Vec<_>>>() else { return true };
+        let Some(first) = accepting.first() else { return true };
 
         accepted.push(Silenced {
             diagnostic: finding.diagnostic.clone(),
             reason: directives[first.directive].reason,
         });
-        used.extend(found);
+        used.extend(accepting);
         false
     });
 
+    // Otherwise, `unused-ignore` would report these comments.
     for NameIndex { directive, name } in used {
         directives[directive].names[name].standing = Standing::Used;
     }

@@ -7,6 +7,14 @@ use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
 use crate::rules::framework::rule::{Group, Rule, Stops};
 
 /// Something that a finding rests on, and that the files do not prove.
+///
+/// For example, `${PORT:-99999}` is an invalid port only if the deploy doesn't set `PORT`, which is `Default`.
+/// [`decide`] limits the severity for each assumption:
+///
+/// - Most allow a warning at most.
+/// - `Possible`, `MoreNodes`, `LeftOutStack`, `Reachable` and `NotInOtherFiles` allow info at most.
+/// - `NoBaseFile` and `StandIn` hide the finding. So does `UnreadLinesDoNotMatter`, unless the rule reports
+///   unchecked edits, and `WholeStack`, if an unseen file could resolve the finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Assumption {
     /// Something that is usually true, such as that a program reads a file. The rule says what, in its own words.
@@ -125,7 +133,9 @@ impl Assumption {
         )
     }
 
-    /// Returns the note that tells the user of it.
+    /// Returns the note that tells the user what a finding assumes. `stops` is what fails if the finding holds.
+    ///
+    /// There is none for the assumptions that rules explain in their own words, or that usually hide the finding.
     pub(crate) fn note(&self, stops: Stops) -> Option<String> {
         let note = match self {
             Self::MoreNodes(assumed) => {
@@ -187,17 +197,18 @@ impl Assumption {
 
 /// Sets the level of a finding from its assumptions and the settings, and adds a note for each assumption.
 ///
-/// `rule` is `None` for a policy. `configured` takes the usual level of the rule and that of the finding. It returns the level that the
+/// `rule` is `None` for a policy. `configured_level` takes the usual level of the rule and that of the finding. It returns the level that the
 /// settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
     stated: Finding,
     rule: Option<&Rule>,
-    configured: impl Fn(Severity, Severity) -> Option<Severity>,
+    configured_level: impl Fn(Severity, Severity) -> Option<Severity>,
 ) -> (JudgedFinding, FindingVisibility) {
-    let mut usual = rule.map_or(stated.severity, |it| it.severity);
+    let mut usual_level = rule.map_or(stated.severity, |it| it.severity);
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
-    // Only a milder case has a lower level so far. One that is less certain has an assumption.
-    let usual_stops = if stated.severity < usual { Stops::Nothing } else { impact.stops() };
+    // Assumptions are not applied yet, so a level below the rule's can only mean a milder case, which stops
+    // nothing.
+    let usual_stops = if stated.severity < usual_level { Stops::Nothing } else { impact.stops() };
     let stops = stated.stated_stops.unwrap_or(usual_stops);
     let mut finding = JudgedFinding::new(stated, stops, impact.of_finding(stops));
 
@@ -209,23 +220,26 @@ pub(crate) fn decide(
             finding.assumptions.push(assumption);
             continue;
         };
-        // A team that knows what runs may make these findings errors again.
+        // The hook can't know whether the base commit is what runs, so it only warns. Record whether `diff` would
+        // report an error. The usual level drops too, so that a team that knows what runs can configure an error
+        // again.
         if assumption == Assumption::BaseRuns {
             finding.is_error_in_diff = finding.severity == Severity::Error
-                && configured(usual, Severity::Error) == Some(Severity::Error);
-            usual = usual.min(limit);
+                && configured_level(usual_level, Severity::Error) == Some(Severity::Error);
+            usual_level = usual_level.min(limit);
         }
         assumption.apply(limit, &mut finding);
     }
 
     // Such a finding has its full level only in the change that adds it.
     if finding.is_mild_unless_added {
-        finding.level_if_added = configured(usual, finding.severity);
+        finding.level_if_added = configured_level(usual_level, finding.severity);
         finding.at_most(Severity::Info);
     }
+    // This comes before the settings: making a warning an error there doesn't make it certain.
     finding.is_certain = finding.severity == Severity::Error;
 
-    match configured(usual, finding.severity) {
+    match configured_level(usual_level, finding.severity) {
         Some(level) if !is_hidden => {
             finding.severity = level;
             finding.is_error_in_diff &= level == Severity::Warning;

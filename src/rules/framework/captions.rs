@@ -102,7 +102,11 @@ impl<'a> ExampleBlock<'a> {
     }
 }
 
-/// Returns a page as readers see it. Each of the `reports` follows one of its bad examples.
+/// Turns the Markdown `source` of a rule's page into the page that readers see.
+///
+/// The source has whole files, so that the tests can run them. Here they get captions, and those from `## Fix` on
+/// become diffs against the example where possible. `reports` has the output to show after each bad example, in
+/// order.
 pub(crate) fn captioned_page(source: &str, reports: &[String]) -> String {
     // The parts between fences are alternately prose and code, and the last one is prose.
     let parts: Vec<_> = source.split("\n```").collect();

@@ -58,7 +58,13 @@ impl fmt::Display for Severity {
     }
 }
 
-/// A finding of a rule.
+/// The part of a finding that users see: its texts, its locations and its fix.
+///
+/// For a volume with `target: data`, `rule` is `mount-target-relative`, `span` covers `data`, `message` says that
+/// no task can start, and `help` and `fix` both suggest `/data`.
+///
+/// The library returns findings in this form. Inside the program, a `Finding` wraps it with the facts that decide
+/// how it is reported, such as its cause and its assumptions.
 #[derive(Clone, Debug)]
 pub struct Diagnostic {
     /// The ID of the rule.

@@ -29,11 +29,11 @@ pub(crate) struct InFile {
     pub values: u64,
 }
 
-/// Returns, for each finding, the index of the copy that stands for it. That is the first, unless it is only the
-/// other side of a conflict.
+/// Returns, for each finding, the index of its *holder*: the copy that is reported for all of them.
 ///
-/// Each finding comes with the index of its stack, and whether it is such another side. The findings of one stack
-/// are never copies of each other.
+/// Copies arise if two stacks use the same file, or if both report one conflict, such as a port that both publish.
+/// Each item has the index of its stack, its keys, and whether another stack reports its conflict at a better
+/// place. The first copy without that flag is preferred. The findings of one stack are never copies of each other.
 pub(crate) fn first_holders<'a>(
     findings: impl Iterator<Item = (usize, &'a CopyKeys, bool)>,
 ) -> Vec<usize> {
@@ -42,14 +42,14 @@ pub(crate) fn first_holders<'a>(
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
 
     let mut holders = vec![0; findings.len()];
-    let mut counts = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
+    let mut occurrences_in_stack = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
     let mut first_in_file = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
     let mut first_of_conflict = FxHashMap::default();
     for (index, (stack, copies, _)) in findings {
         // The second equal finding of a stack is a copy of the second in another.
-        let count: &mut usize = counts.entry((stack, &copies.in_file)).or_default();
-        *count += 1;
-        let first = *first_in_file.entry((&copies.in_file, *count)).or_insert(index);
+        let occurrence: &mut usize = occurrences_in_stack.entry((stack, &copies.in_file)).or_default();
+        *occurrence += 1;
+        let first = *first_in_file.entry((&copies.in_file, *occurrence)).or_insert(index);
         if first != index {
             holders[index] = holders[first];
             continue;
@@ -58,8 +58,8 @@ pub(crate) fn first_holders<'a>(
         // A finding holds itself, unless another stack has already reported its conflict.
         holders[index] = index;
         if let Some(conflict) = &copies.conflict {
-            let (reporter, first) = *first_of_conflict.entry(conflict).or_insert((stack, index));
-            if reporter != stack {
+            let (reporting_stack, first) = *first_of_conflict.entry(conflict).or_insert((stack, index));
+            if reporting_stack != stack {
                 holders[index] = first;
             }
         }

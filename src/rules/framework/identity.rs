@@ -56,36 +56,40 @@ pub(crate) struct MarkedText {
 }
 
 impl FindingIdentity {
-    /// Returns the identity of a finding about `subject`. Its parts are hashes, and [`step`] adds a text to a hash.
+    /// Returns the hashes that recognize a finding about `subject` in another version. `marked` is the text at its
+    /// span.
+    ///
+    /// The `subject` hash includes the service or the stacks, and `content` leaves them out. If `web` is renamed to
+    /// `app`, a finding about one of its mounts therefore keeps its `content`. [`step`] adds a text to a hash.
     pub(crate) fn of(subject: &FindingSubject, marked: MarkedText) -> Self {
         // A name can be a part of a password that Docker takes for a variable.
-        let of_name = if marked.is_secret { IdentityPrivacy::All } else { IdentityPrivacy::None };
-        let named = |subject, content| Self {
+        let name_privacy = if marked.is_secret { IdentityPrivacy::All } else { IdentityPrivacy::None };
+        let identity_of_name = |subject, content| Self {
             subject,
             value: None,
             content: Some(content),
             image: None,
             mounted_file: None,
-            privacy: of_name,
+            privacy: name_privacy,
         };
 
         match subject {
             FindingSubject::Key { service, path } => {
                 // The content mixes the path with the text. That of a secret is the same under any key.
-                let place = if marked.is_secret { 0 } else { *path };
+                let path_in_content = if marked.is_secret { 0 } else { *path };
                 Self {
                     subject: step(*path, service.as_deref().unwrap_or_default()),
                     value: marked.value,
-                    content: Some(place.rotate_left(1) ^ marked.text),
+                    content: Some(path_in_content.rotate_left(1) ^ marked.text),
                     image: None,
                     mounted_file: None,
                     privacy: marked.privacy,
                 }
             }
-            FindingSubject::Named(name) => named(*name, *name),
+            FindingSubject::Named(name) => identity_of_name(*name, *name),
             FindingSubject::Shared { claim, stacks } => {
                 let claim = step(0, claim);
-                named(stacks.iter().fold(claim, |hash, it| step(hash, it)), claim)
+                identity_of_name(stacks.iter().fold(claim, |hash, it| step(hash, it)), claim)
             }
         }
     }

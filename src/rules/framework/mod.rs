@@ -1,4 +1,15 @@
 //! The types that rules are made of. The public ones are re-exported at the root of the crate.
+//!
+//! Start with `rule/`, which defines a rule and calls its checks, and then read `finding/`, which has the stages of
+//! a finding. The other modules follow a finding from its rule to the report:
+//!
+//! - `diagnostic` has what the user sees, and `edit/` builds its fix. `change` has more input for rules about
+//!   changes.
+//! - `collected` gathers the findings of a stack, `found` limits their number, and `shared_cause` combines them.
+//! - `assumption` decides the severity. `suppression` and `acceptance` apply ignore comments.
+//! - `paths`, `identity` and `age` relate a finding to another version, and `duplicates` to other stacks.
+//!
+//! Apart from these, `captions` prepares the page of a rule, and `invisible` detects invisible characters.
 
 pub(crate) mod acceptance;
 pub(crate) mod age;

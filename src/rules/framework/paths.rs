@@ -97,6 +97,9 @@ impl<'a> SpanPaths<'a> {
 
     /// Returns the hash of the path of a span, and what the span marks. Outside the stack files, as in an env file
     /// or the inventory, the name at the start of the line takes the place of the path.
+    ///
+    /// The path is the chain of keys that leads to the span, such as `environment` and `DB_PASSWORD`. Unlike a line
+    /// number, it survives edits elsewhere in the file, so the identity of a finding is built from it.
     pub(crate) fn locate(&mut self, span: Span, service: Option<&str>) -> (u64, MarkedText) {
         let written = self.texts.at(span).trim_matches(['"', '\'']);
         let file = self.files.iter().find(|it| it.source == span.source);
@@ -115,7 +118,8 @@ impl<'a> SpanPaths<'a> {
             return (path, marked);
         }
 
-        // A key of several lines can be indented in another way.
+        // The span is in a secret, which is identified by its own text. Whitespace is left out, so that indenting a
+        // private key of several lines doesn't make it a new leak.
         let text = written.split_whitespace().fold(0, step);
         (
             path,
@@ -330,8 +334,11 @@ impl Part<'_> {
         }
     }
 
-    /// Returns the value that makes a finding at `marked`, a part of `node`, this fault and no other. Tags, amounts
-    /// and whole commands change while their fault stays, so they are no such values.
+    /// Returns the part of `node` whose change makes a finding a different one. `marked` is the text at its span.
+    ///
+    /// For example, mounting `/root` instead of `/etc` is a new problem, so a mount has its source. Tags, amounts
+    /// and whole commands change while their problem stays, so they don't count. With `None`, the path alone
+    /// decides.
     fn value<'t>(&self, node: &'t Node, marked: &'t str) -> Option<Cow<'t, str>> {
         let value = match (self.kind, node.as_text()) {
             // `app` in `registry/app:1.2`.
@@ -346,6 +353,7 @@ impl Part<'_> {
             (Kind::Port, None) => return scalar(node.get("published")?),
             (Kind::Constraint, Some(text)) => return Some(text.replace(' ', "").into()),
             (Kind::Command | Kind::Other, Some(whole)) => {
+                // In `MODE=debug`, this is `debug`, unless the finding marks only the name `MODE`.
                 let (name, _) = whole.split_once('=').unwrap_or_default();
                 let value = marked.rsplit('=').next()?;
                 let is_word = !value.contains(char::is_whitespace) && value != name;

@@ -85,26 +85,29 @@ pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Di
     found
 }
 
-/// Parses the `text` after `swarm-plan:`, such as `ignore[rule] reason`. It starts at the offset `at` of its file.
+/// Parses the `text` after `swarm-plan:`, such as `ignore[rule] reason`. It starts at the offset `text_start` of its file.
+///
+/// A malformed comment still gives a directive, so that `malformed-ignore` can report it, but it covers no lines.
 fn directive(
     id: SourceId,
     layout: &mut Layout,
     comment: Comment,
     text: &str,
-    at: usize,
+    text_start: usize,
 ) -> Directive {
     let verb_end = text.find('[').unwrap_or(text.len());
     let verb = text[..verb_end].trim();
-    let (names, closed) = names(id, text, verb_end, at);
+    let (names, has_closing_bracket) = names(id, text, verb_end, text_start);
     let line = layout.source.line_of(comment.span.start());
     let whole_file = verb == "ignore-file";
 
+    // `ignore this[rule]` has a wrong verb, whereas `ignore this` only lacks its rules.
     let first_word = verb.split_whitespace().next();
     let has_known_verb = matches!(first_word, Some("ignore" | "ignore-file"));
     let has_words_before_names = first_word != Some(verb) && !names.is_empty();
     let malformed = if !has_known_verb || has_words_before_names {
         Some(Malformed::Verb)
-    } else if names.is_empty() || !closed {
+    } else if names.is_empty() || !has_closing_bracket {
         Some(Malformed::NoRules)
     } else if whole_file && line > layout.first_key {
         Some(Malformed::NotAtTop)
@@ -118,8 +121,8 @@ fn directive(
         None if comment.own_line => layout.block_below(line),
         None => line..line + 1,
     };
-    let after = text.find(']').map_or(text.len(), |it| it + 1);
-    let reason = Span::new(id, at + after, comment.span.end());
+    let reason_start = text.find(']').map_or(text.len(), |it| it + 1);
+    let reason = Span::new(id, text_start + reason_start, comment.span.end());
     Directive { span: comment.span, lines, names, reason, malformed }
 }
 
@@ -168,9 +171,10 @@ impl<'a> Layout<'a> {
         Self { source, next, first_key, blocks: BTreeMap::new() }
     }
 
-    /// Returns the next line with content and the lines nested under it. A list can have the same
-    /// indentation as its key.
+    /// Returns the lines that an ignore comment on its own `line` covers: the next line with content, and all that
+    /// is nested under it. Above `web:`, that is the whole service.
     fn block_below(&mut self, line: usize) -> Range<usize> {
+        // `next` skips blank lines and comments, so those never end a block.
         let first = self.next[line + 1];
         if first == self.source.lines() {
             return 0..0;
@@ -185,6 +189,7 @@ impl<'a> Layout<'a> {
         let mut end = self.next[first + 1];
         while end < self.source.lines() {
             let (line_indent, text) = self.indentation(end);
+            // YAML allows `- 80:80` at the same indentation as its key `ports:`.
             let is_own_item = line_indent == indent && is_key && is_item(text);
             let is_nested = line_indent > indent || is_own_item;
             if !is_nested {
@@ -222,13 +227,13 @@ pub(crate) fn silence(
     all.map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
 }
 
-/// Splits findings into those that the directives silence, each with the explanation, and the others. `place`
-/// returns the rule and the span of a finding.
+/// Splits findings into those that ignore comments silence, each with the span of the comment's reason, and the
+/// others. Marks the rule names that silence something as used. The order of the findings can change.
 pub(crate) fn split<T>(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
     mut findings: Vec<T>,
-    place: impl Fn(&T) -> (&'static str, Span),
+    rule_and_span: impl Fn(&T) -> (&'static str, Span),
 ) -> (Vec<(T, Span)>, Vec<T>) {
     let mut sweeps = sweeps(directives);
     let mut silenced = Vec::new();
@@ -237,13 +242,13 @@ pub(crate) fn split<T>(
         return (silenced, findings);
     }
 
-    // A sweep needs its lines in ascending order.
+    // A sweep is a cursor over the comments for one rule in one file, and it only moves forward.
     findings.sort_by_key(|finding| {
-        let (_, span) = place(finding);
+        let (_, span) = rule_and_span(finding);
         span
     });
     for finding in findings {
-        let (rule, span) = place(&finding);
+        let (rule, span) = rule_and_span(&finding);
         let sweep = sweeps.get_mut(&(span.source, rule.to_owned()));
         match sweep.and_then(|it| it.reason(line_of(span), directives)) {
             Some(reason) => silenced.push((finding, reason)),

@@ -68,6 +68,9 @@ impl Site<'_> {
     }
 
     /// Replaces a mapping or list with one line of YAML.
+    ///
+    /// For example, `external:` with `name: x` below it becomes `external: true`. Returns `None` for a scalar, an
+    /// alias, or a block that doesn't start below its key.
     pub fn collapse(&self, yaml: &str) -> Option<Patch> {
         let node = self.node();
         let is_nested = node.as_map().is_some() || node.as_list().is_some();

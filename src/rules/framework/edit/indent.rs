@@ -7,11 +7,14 @@ use crate::rules::framework::edit::{Patch, Site, layout};
 impl Site<'_> {
     /// Moves the `entries` of `container`, a mapping at or below this entry, so that they follow this entry at its level.
     /// Returns `None` unless all are in block style.
+    ///
+    /// This repairs keys that are indented too far. If `ports` has slipped under `environment`, calling this on
+    /// `environment` makes `ports` its next sibling.
     pub(crate) fn release(&self, entries: &[Entry], container: &Node) -> Option<Patch> {
         let own_key = self.key()?.span.start();
         let first_key = entries.first()?.key.span.start();
         let own_column = self.block_column(own_key)?;
-        let column = self.block_column(first_key)?;
+        let moved_column = self.block_column(first_key)?;
         if self.is_in_flow() || self.is_flow(self.node()) || self.is_flow(container) {
             return None;
         }
@@ -22,14 +25,17 @@ impl Site<'_> {
             patch = patch.changing(entry.key.span).adding(self.container_span(), &entry.key.text);
         }
 
+        // `start..end` has the lines that move, and `own_end` is the end of this whole entry.
         let start = layout::line_start(self.text, first_key);
-        let lines = self.lines_of_entries(start, entries.last()?.key.span.start(), column);
-        let end = layout::next_line(self.text, *lines.last()?);
+        let moved_lines = self.lines_of_entries(start, entries.last()?.key.span.start(), moved_column);
+        let end = layout::next_line(self.text, *moved_lines.last()?);
         let own_start = layout::line_start(self.text, own_key);
         let own_lines = self.lines_of_entries(own_start, own_key, own_column);
         let own_end = layout::next_line(self.text, *own_lines.last()?);
 
-        let moved = unindented(self.text.get(start..end)?, column.checked_sub(own_column)?);
+        let moved = unindented(self.text.get(start..end)?, moved_column.checked_sub(own_column)?);
+        // The lines after the moved ones still belong to this entry, so they go first. At the end of the file, they
+        // may lack a line break.
         let staying = self.text.get(end..own_end.max(end))?;
         let text = if staying.is_empty() || staying.ends_with('\n') {
             format!("{staying}{moved}")

@@ -147,7 +147,8 @@ impl Site<'_> {
         Some(Patch::edit(old, text).changing(old_key).adding(self.container_span(), key))
     }
 
-    /// Adds an entry to this mapping.
+    /// Adds `key: value` at the end of this mapping, in the mapping's own style. Returns `None` for an alias, whose
+    /// text is elsewhere, and for a value that is neither a mapping nor empty.
     fn insert_entry(&self, key: &str, value: New) -> Option<Patch> {
         let node = self.node();
         if node.place.via.is_some() {
@@ -157,11 +158,12 @@ impl Site<'_> {
         let entry = New::Map(vec![(key.to_owned(), value)]);
         match &node.value {
             Value::Map(_) if self.is_flow(node) => {
-                let last = own_entries(node).last();
-                let last = last.map(|it| written(&it.node).end().max(it.key.span.end()));
+                let last_entry = own_entries(node).last();
+                let last_entry = last_entry.map(|it| written(&it.node).end().max(it.key.span.end()));
+                // The entry goes between the braces that are already there, so it drops its own.
                 let text = entry.flow();
                 let text = text.strip_prefix('{')?.strip_suffix('}')?;
-                Some(self.insert_in_flow(node, last, text).adding(node.span(), key))
+                Some(self.insert_in_flow(node, last_entry, text).adding(node.span(), key))
             }
             Value::Map(_) => {
                 let column = self.key_column(node.span().start())?;

@@ -21,10 +21,12 @@ impl Site<'_> {
             let patch = Patch::edit(self.span(key.end(), end), format!(": {brackets}"));
             return Some(patch.changing(value));
         }
+        // In `{a: 1, ports: }` or `- ports:`, the key doesn't have the line to itself.
         if self.is_in_flow() || !layout::before(self.text, key.start()).trim().is_empty() {
             return self.remove();
         }
 
+        // Of `ports: # none yet`, the comment stays. Without one, the whole line goes.
         let rest_of_line = self.text.get(end..layout::line_end(self.text, end))?;
         let removed = match rest_of_line.find('#') {
             Some(comment) => self.span(key.start(), end + comment),

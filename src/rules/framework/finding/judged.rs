@@ -6,7 +6,18 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Impact, Stops};
 
-/// A finding after its assumptions and the settings have been applied.
+/// A [`Finding`] whose severity has been adjusted for uncertainty and for the user's settings.
+///
+/// A rule reports a problem as if it were certain. `assumption::decide` then takes two steps:
+///
+/// - Each assumption caps the severity, or hides the finding. For example, an error about `${PORT:-99999}` becomes
+///   a warning if the deploy may set `PORT`.
+/// - The settings raise or lower the result, or turn the rule off.
+///
+/// The severity therefore doesn't say whether a deploy fails. `stops` says what fails if the finding holds, and
+/// `is_certain` says whether it was still an error before the second step.
+///
+/// This type dereferences to `stated`, which is changed in place, so `stated.severity` is the adjusted severity.
 #[derive(Clone, Debug)]
 pub(crate) struct JudgedFinding {
     pub stated: Finding,

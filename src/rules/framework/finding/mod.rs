@@ -5,6 +5,9 @@
 //! | [`Finding`] | A rule | The texts, the subject, the cause and the assumptions |
 //! | [`JudgedFinding`] | [`decide`](super::assumption::decide) | The final severity, and what the problem stops |
 //! | [`TrackedFinding`] | The end of the analysis of a stack | The identities that match it in another version, and its age |
+//!
+//! Two more types carry a finding to the user. `RepositoryFinding` in `deploy/report/` adds the stacks that share
+//! it and whether a baseline accepts it. `FindingBlock` is the form that `output/finding/` prints.
 
 mod judged;
 mod text;
@@ -24,7 +27,13 @@ use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::Stops;
 use crate::rules::framework::shared_cause::SharedCause;
 
-/// What a rule states about a problem.
+/// What a rule states about a problem, before assumptions and settings adjust its severity.
+///
+/// It dereferences to its [`Diagnostic`], which is for people. The other fields are for later steps, which combine
+/// findings by `cause`, match them across versions by `subjects`, and lower them for their `assumptions`.
+///
+/// For example, a change from `postgres:16` to `postgres:17` has `17` in `losses`. The comment
+/// `# swarm-plan: ignore[image-major-jump: 17]` then accepts this upgrade, but not a later one to 18.
 #[derive(Clone, Debug)]
 pub(crate) struct Finding {
     /// The texts, the locations and the fix.

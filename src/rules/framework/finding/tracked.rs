@@ -12,7 +12,11 @@ use crate::rules::framework::duplicates::{CopyKeys, InFile};
 use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::identity::FindingIdentity;
 
-/// A finding as the analysis of a stack returns it. Its rule and its identities tell it from others, not its wording.
+/// A [`JudgedFinding`] that can be recognized in another version of its stack, to tell whether it is new.
+///
+/// Its rule and its identities tell it from others, not its wording or its line. For example, a finding about the
+/// mount `/etc:/host` keeps its identity if lines are added above it, or if the mount is rewritten in the long
+/// form. With `/root:/host`, the identity has another value.
 #[derive(Clone, Debug)]
 pub(crate) struct TrackedFinding {
     pub judged: JudgedFinding,

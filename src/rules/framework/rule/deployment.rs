@@ -14,6 +14,14 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 /// A stack and the swarm that it is deployed to.
+///
+/// This is the input of the checks that need more than the stack files. For example, to report that `replicas: 5`
+/// doesn't fit, a rule finds the pending tasks in `schedule`, and the line to point at in `stack`.
+///
+/// Use [`Self::spec`], which reads `all`, to see what a service asks for. `specs` lacks some services, and
+/// [`Self::scheduled`] returns `None` for those.
+///
+/// Stack discovery has a type of the same name, which only says where the inputs of a stack are.
 #[derive(Clone, Copy, Debug)]
 pub struct Deployment<'a> {
     pub cluster: &'a Cluster,

@@ -27,7 +27,13 @@ pub(super) struct FindingOverrides {
     pub(super) cause: FindingCause,
 }
 
-/// A finding that is not reported yet.
+/// A builder that says how one finding differs from the usual finding of its rule. [`Self::report`] ends it.
+///
+/// - [`Self::milder`] is for a case that does less harm, such as tasks of a job that only wait for their turn.
+/// - [`Self::assuming`] is for a case that does the same harm but might not occur, such as a CPU limit that only
+///   some of the nodes reject.
+/// - [`Self::stopping`] says what fails, without changing the severity. For example, a fault in Traefik's settings
+///   stops tasks only if it keeps Traefik from starting.
 #[must_use]
 pub(crate) struct Draft<'f, 'a> {
     found: &'f mut Findings<'a>,

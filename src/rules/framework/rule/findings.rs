@@ -26,7 +26,13 @@ use swarm_plan_core::stack::fact::Fact;
 
 use crate::rules::framework::rule::{Options, Rule, SimulationView};
 
-/// Collects the findings of one rule, and gives it access to its options and the source files.
+/// The context of one running rule, which each check receives as `found`.
+///
+/// A check reports through it, and asks it for the rule's options, the source text and the [`Site`] for a fix. The
+/// list of findings is in `out`.
+///
+/// `found.report(place, message).help(…)` reports the usual finding of the rule. Start with [`Self::draft`] instead
+/// if this case is milder or less certain, or has a subject or a cause of its own.
 #[derive(Debug)]
 pub(crate) struct Findings<'a> {
     rule: &'static str,
@@ -217,47 +223,53 @@ impl<'a> Findings<'a> {
         self.add(at, message, facts)
     }
 
-    /// Records a finding with its `facts`, and with those of the service or problem that is being checked.
+    /// Records a finding, and returns it so that the rule can add help and a fix.
+    ///
+    /// `overrides` holds what the rule has stated on its draft. The service and the loader's problem that are being
+    /// checked are filled in here, so that no rule has to repeat them.
     pub(super) fn add(
         &mut self,
         at: Spot,
         message: Sentence,
-        facts: FindingOverrides,
+        overrides: FindingOverrides,
     ) -> &mut Finding {
-        // Limiting the findings sorts them, so it waits until there are twice as many as are listed.
+        // A rule lists at most `MOST` findings, and the rest are only counted. Applying that limit sorts them, so
+        // it waits until there are twice as many.
         if self.out.listed.len() - self.before >= 2 * MOST {
             self.out.settle(self.before);
             self.is_full |= self.out.listed.len() - self.before >= MOST;
         }
 
         let Self { rule, severity, .. } = *self;
-        let severity = facts.level.map_or(severity, |it| it.min(severity));
+        let severity = overrides.level.map_or(severity, |it| it.min(severity));
         let diagnostic = Diagnostic::new(rule, severity, at.span, message.shortened());
         let mut finding = Finding::new(diagnostic);
 
-        finding.subjects.extend(facts.subject);
-        finding.assumptions = facts.assumptions;
-        finding.cause = facts.cause;
-        finding.is_mild_unless_added = facts.is_mild_unless_added;
-        finding.stated_stops = facts.stops;
-        finding.losses = facts.losses;
-        finding.origin = facts.origin.unwrap_or(self.origin);
+        finding.subjects.extend(overrides.subject);
+        finding.assumptions = overrides.assumptions;
+        finding.cause = overrides.cause;
+        finding.is_mild_unless_added = overrides.is_mild_unless_added;
+        finding.stated_stops = overrides.stops;
+        finding.losses = overrides.losses;
+        finding.origin = overrides.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
         if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
             finding.cause.missing_object = Some(name.clone());
         }
-        if let Some(caveat) = facts.caveat {
+        if let Some(caveat) = overrides.caveat {
             finding.essential_note(caveat);
         }
         if let Some(problem) = self.problem {
             add_docker_notes(problem, &mut finding);
         }
 
+        // A value from an alias is reported at its anchor, so show the alias too.
         if let Some(via) = at.via {
             finding.related(via, "used here");
         }
 
+        // `quote_docker` does nothing while this is set.
         self.discarded = None;
         let index = self.out.listed.len();
         self.out.listed.push(finding);

@@ -1,6 +1,15 @@
 //! What the findings of a rule prevent or cost.
 
 /// What the usual finding of a rule does. It decides the status in `plan` and `diff`, and the order in a report.
+///
+/// For a new rule, ask what happens if the user deploys anyway, and take the first that applies:
+///
+/// - The command fails, as for `service-mode-changed`: `StopsDeploy`.
+/// - Tasks don't run, as for `unplaceable-task`: `StopsTasks`.
+/// - They run but don't do their job, as for `route-removed`: `Breaks`.
+/// - Strangers get access, as for `database-without-password`: `Exposes`.
+///
+/// [`Stops`] and [`Impact`] describe a single finding instead of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RuleImpact {
     /// It neither stops, breaks nor exposes anything.
@@ -37,6 +46,10 @@ impl RuleImpact {
 }
 
 /// What a finding costs, from least to most. Reports are in the reverse order.
+///
+/// [`RuleImpact::of_finding`] derives it. A finding that stops the deploy is a `Refusal`, and one that stops tasks
+/// is a `Failure`. For one that stops nothing, the rule decides: `Minor` gives `Other`, `Exposes` gives `Exposure`,
+/// and the rest give `Failure`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Impact {
     Other,
@@ -49,6 +62,10 @@ pub(crate) enum Impact {
 }
 
 /// The part of a deploy that does not work because of a finding.
+///
+/// Changing `deploy.mode` of a running service stops the `Deploy`. Reserving more memory than any node has stops
+/// the `Tasks`, although the command succeeds. A password in `environment` stops `Nothing`. Unlike the severity,
+/// this doesn't depend on the settings or on how certain the finding is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stops {
     /// The deploy ends and its tasks run, as with a leaked secret or a broken policy.

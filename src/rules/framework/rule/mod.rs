@@ -1,4 +1,8 @@
 //! Defines [`Rule`], a constant with a rule's properties and check function, and runs rules.
+//!
+//! Start with `definition`, whose properties come from `group` and `impact`. `run` calls each check with its input,
+//! such as a service or a [`Deployment`]. The check reports through `findings`, or through `draft` if a finding
+//! differs from the usual one of its rule. `refusal` adds Docker's own error.
 
 mod correction;
 mod definition;
