@@ -3,6 +3,9 @@
 //! Such advice is a [`SuggestedAction`], and [`SuggestedAction::losses`] says what following it would cost. [`SuggestedAction::in_help`] prints it
 //! with that cost, and [`SuggestedAction::offer`] withholds it unless it costs nothing. `tests/advice.rs` fails for a help that
 //! goes around them.
+//!
+//! Start with the actions in this file, and their costs in `loss`. `workload`, `routes`, `dependents`, `needs`,
+//! `nodes` and `rename` work out which costs apply. `remedies` words the fixes that the simulation has tried.
 
 pub(crate) mod dependents;
 mod loss;
@@ -44,6 +47,13 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Findings;
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
+///
+/// For example, "add a constraint" is a `Move`. If the service has a local volume, the cost is that its data has to
+/// be copied first. There are three ways to deal with that:
+///
+/// - [`Self::in_help`] returns the help of a finding, with the warning about the data as a note.
+/// - [`Self::advise`] appends the warning to the advice, for places that take a single text.
+/// - [`Self::offer`] returns `None`, so that an automatic fix doesn't add the constraint.
 #[derive(Debug)]
 pub(crate) enum SuggestedAction<'a> {
     /// Remove a service. Holds the services of its stack that can take over its routes.

@@ -21,7 +21,11 @@ pub(crate) enum NodeChange<'a> {
 }
 
 impl NodeChange<'_> {
-    /// Applies the change to the `nodes`. Returns the services that then have no node, or else data that may stay behind.
+    /// Returns the cost of making this change to the nodes with the indexes `nodes`, by trying it on copies of
+    /// them.
+    ///
+    /// For example, promoting the only worker leaves no node for a service with `node.role == worker`. If every
+    /// service keeps a node, the cost is the local data of the first one that may have to move.
     pub(super) fn loss(
         self,
         nodes: &[u32],
@@ -29,13 +33,13 @@ impl NodeChange<'_> {
         services: &[&ServiceSpec],
     ) -> Option<ActionCost> {
         let ready = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
-        let (chosen, others): (Vec<_>, Vec<_>) =
+        let (chosen, unchanged_nodes): (Vec<_>, Vec<_>) =
             ready.partition(|(_, index)| nodes.contains(index));
         let changed: Vec<_> =
             chosen.iter().map(|(node, _)| (&node.value, self.applied_to(node))).collect();
 
-        let mut stopped = Vec::new();
-        let mut data = None;
+        let mut without_node = Vec::new();
+        let mut data_left_behind = None;
         for spec in services {
             let constraints = constraints(spec);
             let fits = |node: &Node| constraints.iter().all(|it| it.matches(&node.facts()));
@@ -44,19 +48,19 @@ impl NodeChange<'_> {
                 continue;
             }
 
-            let keeps_node = others.iter().any(|(node, _)| fits(node))
+            let keeps_node = unchanged_nodes.iter().any(|(node, _)| fits(node))
                 || changed.iter().any(|(_, after)| fits(after));
             if keeps_node {
-                data = data.or_else(|| Workload::of_spec(spec).local_data);
-            } else if !stopped.contains(&spec.name) {
-                stopped.push(spec.name.clone());
+                data_left_behind = data_left_behind.or_else(|| Workload::of_spec(spec).local_data);
+            } else if !without_node.contains(&spec.name) {
+                without_node.push(spec.name.clone());
             }
         }
 
-        if stopped.is_empty() {
-            data.map(ActionCost::DataOnNode)
+        if without_node.is_empty() {
+            data_left_behind.map(ActionCost::DataOnNode)
         } else {
-            Some(ActionCost::Tasks(stopped))
+            Some(ActionCost::Tasks(without_node))
         }
     }
 
@@ -96,11 +100,13 @@ impl Drain<'_> {
         }
         losses.extend(Workload::of_spec(plan.services[hit.service].spec).data_in_task());
 
+        // Fewer tasks run in the end than before the drain.
         if restored < hit.before {
             losses.push(ActionCost::TasksForGood(hit.before - restored));
         }
         losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(ActionCost::Address));
 
+        // Callers and routes notice only if no task is left until the replacements start.
         let goes_down = hit.at_once == 0;
         if goes_down {
             let AffectedDependents { callers, routes } =
@@ -144,7 +150,7 @@ pub(crate) fn misspelled_label<'a>(
     cluster: &'a Cluster,
 ) -> Option<(&'a str, &'a str)> {
     // `db1` and `db2` are usually both meant.
-    let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
+    let without_digits = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
     let values: Vec<&str> =
         cluster.nodes.iter().filter_map(|it| it.labels.get(name)).map(String::as_str).collect();
     if values.iter().any(|it| it.eq_ignore_ascii_case(value)) {
@@ -156,12 +162,13 @@ pub(crate) fn misspelled_label<'a>(
         let is_doubled = |it: &&str| value == it.repeat(2);
         return nearest(value, values.iter().copied())
             .or_else(|| values.iter().copied().find(is_doubled))
-            .filter(|it| letters(it) != letters(value))
+            .filter(|it| without_digits(it) != without_digits(value))
             .map(|it| (name, it));
     }
 
+    // No node has a label of this name, so look for a similar name among the labels with this value.
     let labels = cluster.nodes.iter().flat_map(|it| &it.labels);
     let names =
         labels.filter(|(_, own)| own.eq_ignore_ascii_case(value)).map(|(name, _)| name.as_str());
-    nearest(name, names).filter(|it| letters(it) != letters(name)).map(|it| (it, value))
+    nearest(name, names).filter(|it| without_digits(it) != without_digits(name)).map(|it| (it, value))
 }
