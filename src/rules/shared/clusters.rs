@@ -17,7 +17,10 @@ use crate::rules::storage::replicas_unconnected::has_links;
 /// The members of a cluster, in the order of the stack.
 pub(crate) type Members<'a> = Vec<&'a Named<Service>>;
 
-/// Returns the clusters of a stack. No service is in two of them.
+/// Returns the groups of services that form a cluster, such as `etcd1`, `etcd2` and `etcd3`. No service is in two.
+///
+/// Members have the same image repository. Two unrelated databases have that too, so each group is narrowed down by
+/// its `Family`, and by the services that settings name.
 pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
     let mut by_image: BTreeMap<&str, Members> = BTreeMap::new();
     for service in stack.services.iter().filter(|it| !may_be_job(it) && replicas(it) != Some(0)) {
@@ -25,16 +28,17 @@ pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
             by_image.entry(image::repository(&written.value)).or_default().push(service);
         }
     }
-    by_image.retain(|_, alike| alike.len() > 1);
+    by_image.retain(|_, same_image| same_image.len() > 1);
+    // Without candidates, there is no need to search all settings for names.
     if by_image.is_empty() {
         return Vec::new();
     }
 
     let mentions = Mentions::of(stack);
     let mut found = Vec::new();
-    for alike in by_image.into_values() {
+    for same_image in by_image.into_values() {
         let mut groups: BTreeMap<Family, Members> = BTreeMap::new();
-        for service in alike {
+        for service in same_image {
             groups.entry(Family::of(service)).or_default().push(service);
         }
 

@@ -63,44 +63,47 @@ impl NeighborKey for JoinedNetwork {
 /// The maximum number of labels that one fix moves.
 const MOST_LABELS: usize = 100;
 
-/// Moves the labels that `is_meant` selects to a new `deploy.labels`. Returns `None` if the labels
+/// Moves the labels that `should_move` selects to a new `deploy.labels`. Returns `None` if the labels
 /// contain comments, which would be lost.
+///
+/// `should_move` gets the key in a mapping, and the whole `name=value` in a list. The new labels keep that form.
 pub(crate) fn labels_to_deploy(
     found: &Findings,
     service: &Named<Service>,
-    is_meant: impl Fn(&str) -> bool,
+    should_move: impl Fn(&str) -> bool,
 ) -> Option<Patch> {
     let labels = found.site(service.name.span())?.child("labels")?;
-    let (meant, count) = match &labels.node().value {
+    let (moving, label_count) = match &labels.node().value {
         Value::Map(map) => {
-            let names = map.entries.iter().filter(|it| is_meant(&it.key.text));
+            let names = map.entries.iter().filter(|it| should_move(&it.key.text));
             let sites: Option<Vec<_>> = names.map(|it| labels.child(&it.key.text)).collect();
             (sites?, map.entries.len())
         }
         Value::List(items) => {
-            let names = items.iter().filter(|it| it.as_text().is_some_and(&is_meant));
+            let names = items.iter().filter(|it| it.as_text().is_some_and(&should_move));
             let sites: Option<Vec<_>> = names.map(|it| labels.find(it.span())).collect();
             (sites?, items.len())
         }
         _ => return None,
     };
 
-    let can_move = meant.iter().all(Site::is_single) && !labels.as_written().contains('#');
-    if !can_move || meant.len() > MOST_LABELS {
+    let can_move = moving.iter().all(Site::is_single) && !labels.as_written().contains('#');
+    if !can_move || moving.len() > MOST_LABELS {
         return None;
     }
 
     let value = |it: &Site| New::Inline(it.as_written().to_owned());
     let entry = |it: &Site| Some((it.key()?.text.clone(), value(it)));
     let new = match labels.node().as_list() {
-        Some(_) => New::List(meant.iter().map(value).collect()),
-        None => New::Map(meant.iter().map(entry).collect::<Option<_>>()?),
+        Some(_) => New::List(moving.iter().map(value).collect()),
+        None => New::Map(moving.iter().map(entry).collect::<Option<_>>()?),
     };
 
-    let removed = if meant.len() == count {
+    // If all labels move, the key goes too, or it would be left without a value.
+    let removed = if moving.len() == label_count {
         labels.remove()?
     } else {
-        let (first, rest) = meant.split_first()?;
+        let (first, rest) = moving.split_first()?;
         rest.iter().try_fold(first.remove()?, |patch, label| patch.and(label.remove()?))?
     };
     removed.and(labels.up()?.insert(&["deploy", "labels"], new)?)

@@ -1,4 +1,8 @@
 //! What the rules of several groups share.
+//!
+//! Each file covers one topic, so start from the rule that uses it. Most answer a question about a service, as
+//! `health`, `data` and `listening` do. `fixes` and `tmpfs` build patches, and `claims` and `traefik/` report
+//! findings.
 
 pub(crate) mod amounts;
 pub(crate) mod built;

@@ -72,6 +72,7 @@ impl Dependencies {
             })
             .collect();
 
+        // With both kinds of edges in one graph, a circle that has a declared edge shows a possible contradiction.
         let mut graph = Graph::default();
         let declared =
             self.needs.iter().flat_map(|(user, needed)| needed.iter().map(move |it| (user, it)));
@@ -85,6 +86,7 @@ impl Dependencies {
 
         for ((caller, callee), edge) in edges.into_iter().zip(guessed) {
             let is_disputed = circle_of_edge(edge).is_some_and(|it| disputed.contains(&it));
+            // In such a circle, drop a connection only if the callee already has to wait for the caller.
             if !is_disputed || !self.all_before(vec![&callee]).contains(caller.as_str()) {
                 self.add(caller, callee);
             }
@@ -221,6 +223,9 @@ impl Dependencies {
 
     /// Puts each of the `updated` services in one step, after all that it needs, also through services that
     /// are not updated. Each member of a cluster has a step of its own, and any other circle shares one.
+    ///
+    /// If `web` needs `api`, and `api` needs `db`, updating `web` and `db` gives `[[db], [web]]`. A *circle* is a
+    /// group of services that all need each other, or a single service that is in no such group.
     pub(crate) fn steps<'a>(&self, updated: &BTreeSet<&'a str>) -> Vec<Vec<&'a str>> {
         let mut graph = Graph::default();
         let nodes: Vec<usize> = updated.iter().map(|it| graph.node(self.unit(it))).collect();
@@ -240,6 +245,7 @@ impl Dependencies {
             }
         }
 
+        // Members that run take turns, so that their cluster stays up. Those that are down can share a step.
         let mut steps: BTreeMap<_, Vec<&str>> = BTreeMap::new();
         for (service, node) in updated.iter().zip(nodes) {
             let turn = if !self.is_member(service) {

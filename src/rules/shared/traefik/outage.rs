@@ -30,7 +30,11 @@ impl JudgedFinding {
         id.stack == stack && self.service.as_ref() == Some(&id.service)
     }
 
-    /// Takes over the lost `routes` that its fault disables. It must be a new finding of the stack called `stack`.
+    /// Attributes to this finding the changes of `routes` that its fault causes, and marks them as explained. It
+    /// must be a new finding of the stack called `stack`.
+    ///
+    /// For example, a misspelled middleware disables its router. The finding about the typo then names the route
+    /// that goes down, which needs no finding of its own.
     pub(crate) fn explain<'r>(
         &mut self,
         stack: &str,
@@ -45,26 +49,26 @@ impl JudgedFinding {
             return;
         }
 
-        let mut names = Vec::new();
-        let mut is_exposed = false;
+        let mut lost_routes = Vec::new();
+        let mut loses_protection = false;
         for route in routes {
             let Some(fault) = self.cause.route_faults.iter().find(|it| route.faults.contains(it))
             else {
                 continue;
             };
-            let goes = route.change == RouteEvent::Goes;
+            let is_removed = route.change == RouteEvent::Goes;
             // A misspelled middleware also looks like a lost login.
             let is_misspelled =
                 matches!(fault, RouteFault::Reference(_)) && route.change != RouteEvent::LosesTls;
-            if goes || is_misspelled {
-                names.push(route.name.clone());
-                is_exposed |= !goes && route.certain;
+            if is_removed || is_misspelled {
+                lost_routes.push(route.name.clone());
+                loses_protection |= !is_removed && route.certain;
             }
-            route.is_explained |= goes || is_misspelled || !route.certain;
+            route.is_explained |= is_removed || is_misspelled || !route.certain;
         }
 
-        self.take_down(names);
-        if is_exposed {
+        self.take_down(lost_routes);
+        if loses_protection {
             self.add_effect("the router no longer has the middleware that protected it".to_owned());
         }
     }

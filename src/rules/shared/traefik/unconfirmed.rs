@@ -99,38 +99,41 @@ struct NewUse<'a> {
 }
 
 /// Reports the new names in the labels of a stack that replace or resemble one that has worked.
+///
+/// The names are those of entry points, middlewares and certificate resolvers. If the files don't show whether
+/// Traefik has `websecur`, the evidence of a typo is that other labels have `websecure`.
 pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
-    let mut new = undecided_names(stack);
-    if new.is_empty() {
+    let mut new_names = undecided_names(stack);
+    if new_names.is_empty() {
         return;
     }
 
     // A name has worked if a running service or another stack has it.
     let neighbors = stack.neighborhood();
-    let earlier = running_labels(diff);
-    let mut known: BTreeSet<_> = earlier.values().flatten().flat_map(Name::all_in).collect();
-    new.retain(|name, _| {
-        !known.contains(name)
+    let old_labels_by_service = running_labels(diff);
+    let mut working_names: BTreeSet<_> = old_labels_by_service.values().flatten().flat_map(Name::all_in).collect();
+    new_names.retain(|name, _| {
+        !working_names.contains(name)
             && neighbors.services(name.clone()).next().is_none()
             && neighbors.strangers(name).all(|it| stack.service(&it.service.name).is_some())
     });
-    if new.is_empty() {
+    if new_names.is_empty() {
         return;
     }
 
     // The names in other stacks are candidates for what was meant.
     let others = neighbors.all();
-    known.extend(
+    working_names.extend(
         others
             .services()
             .take(MAX_SEARCHED)
             .flat_map(|it| Name::all_in(&TraefikLabels::of(&it.service))),
     );
 
-    let unconfirmed = new.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
+    let unconfirmed = new_names.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
         let first_user = Namespace(diff.name).name_of(&uses[0].entry.service);
-        let old = earlier.get(first_user.as_str());
-        check(name, uses, old.map_or(&[], |it| &it[..]), &known, stack)
+        let old = old_labels_by_service.get(first_user.as_str());
+        check(name, uses, old.map_or(&[], |it| &it[..]), &working_names, stack)
     });
     report_among(&unconfirmed.collect::<Vec<_>>(), FaultTopic::Unconfirmed, stack, found);
 }
@@ -174,17 +177,20 @@ fn replaced(NewUse { entry, node }: &NewUse, old: &[TraefikLabels]) -> Vec<Name>
     had.filter(|it| !kept.contains(it)).collect()
 }
 
-/// Judges a name that occurs nowhere else. `old` has the earlier labels of the service with its first use.
+/// Returns a fault if a Traefik name that nothing has used so far looks like a mistake, such as the entry point
+/// `websecur` in place of `websecure`.
+///
+/// `old_labels` has the earlier labels of the first service that uses it, and `working_names` the names that have worked.
 fn check(
     name: &Name,
     uses: &[NewUse],
-    old: &[TraefikLabels],
-    known: &BTreeSet<Name>,
+    old_labels: &[TraefikLabels],
+    working_names: &BTreeSet<Name>,
     stack: &Stack,
 ) -> Option<TraefikFault> {
-    let first = uses.first()?;
+    let first_use = uses.first()?;
     let text = name.text.as_str();
-    let at = &first.node.value_at;
+    let at = &first_use.node.value_at;
     let is_reported = faults(stack).iter().any(|fault| {
         fault.at.place.span == at.place.span
             && fault.certainty > FaultCertainty::Possible
@@ -195,8 +201,8 @@ fn check(
     }
 
     // The name that was meant is one that this label had before, or a known one that is spelled alike.
-    let replaced = replaced(first, old);
-    let mut others = known.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
+    let replaced = replaced(first_use, old_labels);
+    let mut others = working_names.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
     let meant = if replaced.is_empty() {
         others.find(|it| is_misspelling(it, text) && !CUSTOMARY.contains(&text))
     } else {
@@ -216,7 +222,7 @@ fn check(
         return None;
     }
 
-    Some(unconfirmed_fault(name, first, meant))
+    Some(unconfirmed_fault(name, first_use, meant))
 }
 
 /// Returns the fault for the `first` use of a name that Traefik might not have.
