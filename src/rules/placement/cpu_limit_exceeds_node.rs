@@ -105,9 +105,11 @@ fn small_nodes<'a>(
     Some(SmallNodes { names, limit, most, has_others: nodes.len() < candidates })
 }
 
+/// Reports that the CPU limit `written_limit` exceeds the CPUs of the `small` nodes. If the service can use other nodes
+/// too, its tasks might never land on a small one, so the finding is not certain.
 fn report(
     service: &Named<Service>,
-    written: &Text,
+    written_limit: &Text,
     small: &SmallNodes,
     deployment: &Deployment,
     found: &mut Findings,
@@ -122,7 +124,7 @@ fn report(
     );
 
     let finding =
-        found.draft().assuming_if(small.has_others, Assumption::Likely).report(written, message);
+        found.draft().assuming_if(small.has_others, Assumption::Likely).report(written_limit, message);
     finding
         .note(
             "Swarm ignores limits when it chooses a node. The node then rejects the task, and \

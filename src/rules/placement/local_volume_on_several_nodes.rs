@@ -72,6 +72,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a single replica with a local volume whose constraints still allow several nodes, as
+/// `node.role == worker` does with two workers.
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // `local-volume-unpinned` reports services without a constraint.
     if replicas(service) != Some(1) || service.constraints().is_empty() {
@@ -80,9 +82,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
 
     // Caches and proxies can create their files again.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
-    let data = known.and_then(|it| data_mount(service, &it));
-    let written = service.volumes.iter().filter(|it| is_writable(it));
-    let mut mounts = data.into_iter().chain(written);
+    let known_data_mount = known.and_then(|it| data_mount(service, &it));
+    let writable = service.volumes.iter().filter(|it| is_writable(it));
+    let mut mounts = known_data_mount.into_iter().chain(writable);
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
 
     let nodes = eligible(service, deployment.cluster);
@@ -93,8 +95,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let names = nodes_named(nodes.iter().map(|it| it.name.value.as_str()));
     let message =
         format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len());
+    // Only the data directory of a known program is certain to hold something worth keeping.
     let finding =
-        found.draft().assuming_if(data.is_none(), Assumption::Possible).report(volume, message);
+        found.draft().assuming_if(known_data_mount.is_none(), Assumption::Possible).report(volume, message);
     finding.note(format!("The constraints allow {names}.")).help(
         SuggestedAction::Move(Workload::of(service, deployment.stack))
             .in_help("add a constraint that only the node with the data meets"),

@@ -79,14 +79,17 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     report_blocked(is_meant, deployment, &causes, help, found);
 }
 
+/// Reports a `start-first` update that probably has no node for its extra task, judging by the assumed nodes.
 fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };
-    let FieldValue::Known(most) = service.max_replicas_per_node() else { return };
+    let FieldValue::Known(max_per_node) = service.max_replicas_per_node() else { return };
 
     let nodes = &stack.surroundings.nodes;
+    // With at most 2 on each node, 4 replicas fill 2 nodes. With 3 replicas, one node always has room for a new
+    // task.
     let full_nodes = replicas(service)
-        .filter(|it| it.checked_rem(most.value) == Some(0))
-        .map(|it| it / most.value);
+        .filter(|it| it.checked_rem(max_per_node.value) == Some(0))
+        .map(|it| it / max_per_node.value);
     let assumption = match full_nodes {
         Some(1) if nodes.probably_confine(service) => Assumption::OneNode,
         Some(count @ 2..) if nodes.probably_fill(service, count) => Assumption::NoSpareNode,

@@ -1,4 +1,9 @@
 //! Rules for the placement of tasks on the nodes of the inventory.
+//!
+//! Start with `placing`, which finds the first obstacle of a service, so that only one rule reports it.
+//! `unplaceable_task` reports the tasks that stay pending without such an obstacle. `updating` simulates updates,
+//! `tried_help` gets advice from the simulation, and `unknown` says what rests on unknown values. The rest are
+//! rules.
 
 pub(super) mod constraint_pins_to_one_node;
 pub(super) mod constraint_unsatisfiable;

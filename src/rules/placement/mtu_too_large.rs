@@ -72,10 +72,11 @@ const MTU_OPTION: &str = "com.docker.network.driver.mtu";
 /// The MTU that Docker assumes for the nodes' network by default.
 const DEFAULT_MTU: u32 = 1500;
 
+/// Reports each overlay network that the deploy creates with an MTU above the smallest one in the inventory.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let cluster = deployment.cluster;
-    let known = cluster.nodes.iter().filter_map(|it| Some((it, it.mtu.as_ref()?)));
-    let Some((node, least)) = known.min_by_key(|(_, mtu)| mtu.value) else { return };
+    let nodes_with_mtu = cluster.nodes.iter().filter_map(|it| Some((it, it.mtu.as_ref()?)));
+    let Some((node, smallest_mtu)) = nodes_with_mtu.min_by_key(|(_, mtu)| mtu.value) else { return };
     let node = code(&node.name.value);
     // A deploy does not change an existing network.
     let exists = |name: &str| cluster.networks.iter().flatten().any(|it| it.name.value == name);
@@ -83,13 +84,13 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 
     for network in overlays().filter(|it| !exists(&real_name(it, deployment))) {
         let option = network.driver_opts.iter().find(|it| it.name.value == MTU_OPTION);
-        let Ok(assumed) = option.map_or(Ok(DEFAULT_MTU), |it| it.value.value.parse()) else {
+        let Ok(network_mtu) = option.map_or(Ok(DEFAULT_MTU), |it| it.value.value.parse()) else {
             continue;
         };
-        if assumed > least.value {
+        if network_mtu > smallest_mtu.value {
             let place = option.map_or(network.name.place, |it| it.value.place);
-            let finding = found.report(place, message(&network.name, assumed, &node, least.value));
-            add_advice(finding, least);
+            let finding = found.report(place, message(&network.name, network_mtu, &node, smallest_mtu.value));
+            add_advice(finding, smallest_mtu);
         }
     }
 
@@ -97,8 +98,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let name = Namespace(deployment.name).name_of("default");
     let is_implicit = overlays().all(|it| it.name.value != "default")
         && deployment.specs.networks.contains_key(&name);
-    if is_implicit && !exists(&name) && least.value < DEFAULT_MTU {
-        add_advice(found.report(least, message(&name, DEFAULT_MTU, &node, least.value)), least);
+    if is_implicit && !exists(&name) && smallest_mtu.value < DEFAULT_MTU {
+        add_advice(found.report(smallest_mtu, message(&name, DEFAULT_MTU, &node, smallest_mtu.value)), smallest_mtu);
     }
 }
 

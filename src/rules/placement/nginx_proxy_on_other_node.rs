@@ -70,12 +70,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service with `VIRTUAL_HOST` that might have no task on a node where nginx-proxy runs. That proxy only
+/// sees the containers of its own node.
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {
         return;
     };
 
     let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
+    // With several proxies, it is unknown which one is meant to serve it.
     let [proxy] = PeerService::find(deployment.stack, ProxyKind::Nginx)[..] else { return };
     let proxy = proxy.service();
     let is_served = !ProxyKind::Nginx.runs_in(service) && !service.replicas().may_be(|it| *it == 0);
@@ -88,9 +91,10 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         return;
     }
 
-    let is_on_all = nodes.len() == 1
+    // In other cases, Swarm chooses among the eligible nodes, so none is certain to get a task.
+    let uses_every_eligible_node = nodes.len() == 1
         || service.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global));
-    let surely_has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
+    let surely_has_task = |name: &str| uses_every_eligible_node && nodes.iter().any(|it| it.name.value == name);
     let proxy_nodes = eligible(proxy, deployment.cluster);
     if let Some(node) = proxy_nodes.iter().find(|it| !surely_has_task(&it.name.value)) {
         let node = code(&node.name.value);

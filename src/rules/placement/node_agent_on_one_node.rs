@@ -59,6 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Directories with the logs of a node.
 const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];
 
+/// Reports an agent that only observes its own node, such as an exporter of node metrics, but is not global.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let mut sources = service.volumes.iter().filter_map(bind_source);
@@ -69,21 +70,21 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let moves = stack.surroundings.nodes.let_move(service);
+    let can_move = stack.surroundings.nodes.let_move(service);
     // Next to a global agent, a single one with a config of its own has another job.
-    let config = |it: &Service| Some(it.configs.first()?.source.as_ref()?.value.clone());
+    let first_config = |it: &Service| Some(it.configs.first()?.source.as_ref()?.value.clone());
     let is_global_twin = |other: &Named<Service>| {
         may_be_global(other)
             && other.image.as_ref().is_some_and(|it| it.value == image.value)
-            && config(other) != config(service)
+            && first_config(other) != first_config(service)
     };
-    if moves == HoldsOnNodes::No || stack.services.iter().any(is_global_twin) {
+    if can_move == HoldsOnNodes::No || stack.services.iter().any(is_global_twin) {
         return;
     }
 
     let name = code(&service.name.value);
     found
-        .given(moves)
+        .given(can_move)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
         .help(help(service));
 }

@@ -86,8 +86,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service whose tasks fit in some of the simulated deploys, but stay pending in another.
+///
+/// For example, small tasks that are placed first can spread over all nodes, and leave none with room for a large
+/// one.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(simulation) = found.simulation else { return };
+    // The indexes of the search refer to this schedule.
     let Some(schedule) = simulation.certain_schedule().or(deployment.schedule) else { return };
     if simulation.search().services_at_risk().is_empty() {
         return;

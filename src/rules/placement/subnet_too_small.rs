@@ -124,6 +124,7 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
     needs
 }
 
+/// Reports the networks that run out of addresses. It is milder if only the extra tasks of an update don't fit.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(usage) = found.simulation.map(SimulationView::addresses) else { return };
     let Deployment { specs, cluster, .. } = *deployment;

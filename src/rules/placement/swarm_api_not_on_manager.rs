@@ -79,6 +79,7 @@ pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
     mounted && (asks_own || asks_swarm || exposes_manager_endpoints(name, service))
 }
 
+/// Reports a program that needs the Swarm API, which only managers serve, but that must or might run on a worker.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
     if !needs_manager(service) {

@@ -84,6 +84,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The maximum number of distinct reasons that a finding lists.
 const MOST_REASONS: usize = 8;
 
+/// Reports a service whose tasks stay pending in the simulation, unless that could be due to an unknown value.
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(schedule) = deployment.schedule else { return };
     let Some(scheduled) = deployment.scheduled(service) else { return };
@@ -95,6 +96,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let has_unknown_needs = has_unknown_count(service)
         || has_unknown_generic_resource(service)
         || has_unknown_amount(service, deployment);
+    // An obstacle, such as a constraint that no node meets, is left to the more specific rules.
     if has_unknown_needs || first_obstacle(service, deployment).is_some() {
         return;
     }
@@ -116,6 +118,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
 }
 
+/// Reports the pending tasks of a service, with the reasons why the nodes reject them and the error that Docker
+/// shows.
 fn report(
     service: &Named<Service>,
     schedule: &Schedule,
@@ -126,32 +130,33 @@ fn report(
     let verdicts = verdicts(schedule, scheduled);
     let blame = blame(service, &verdicts);
     let tasks = pending_tasks(service, scheduled);
-    let why_all = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
+    let common_reason = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
 
-    let is_moving = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
-    let only_waits = scheduled.spec.mode.is_job() && is_moving;
+    // The tasks of a job end and free their room, so if one has a node, the others get their turn.
+    let has_placed_task = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
+    let only_waits = scheduled.spec.mode.is_job() && has_placed_task;
     let coverage = found.simulation.and_then(|it| it.search().coverage());
     // If the earlier files did not fit either, it is unknown which of their services was left waiting. The shortage is
     // not new then, even if the simulation of the earlier files has blamed another service.
     let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
-    let is_old =
+    let is_old_shortage =
         is_compared_with_files && found.simulation.is_some_and(SimulationView::keeps_pending_count);
     let help = tried_help(Shortage::Now, service, deployment, found);
     let finding = found
         .draft()
-        .of_every_restart_if(is_old)
+        .of_every_restart_if(is_old_shortage)
         .milder_if(only_waits, Severity::Info)
         .with_caveat(coverage.filter(|_| !only_waits).map(tried_orders))
-        .report(blame.place, format!("{tasks}{why_all}"));
+        .report(blame.place, format!("{tasks}{common_reason}"));
     if only_waits {
         finding.note("They can start when other tasks of the job have ended.");
     }
     note_reasons(finding, &verdicts, deployment);
 
-    let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
-    let sentence = sentence.unwrap_or_else(|| "no suitable node".into());
+    let docker_error = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
+    let docker_error = docker_error.unwrap_or_else(|| "no suitable node".into());
     finding.help(help.unwrap_or_else(|| blame.help.to_owned()));
-    found.quote_docker(sentence);
+    found.quote_docker(docker_error);
 }
 
 /// Says how many tasks of a service are pending.

@@ -25,21 +25,24 @@ use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
 const MOST_TASKS: usize = 20_000;
 
 /// Reports each `start-first` update that waits forever for one of `causes`. Only the services that
-/// `is_meant` selects are checked.
+/// `should_check` selects are checked.
+///
+/// Each cause comes with the words for the message. `help` is used if the simulation finds no remedy.
 pub(super) fn report_blocked(
-    is_meant: fn(&Named<Service>) -> bool,
+    should_check: fn(&Named<Service>) -> bool,
     deployment: &Deployment,
     causes: &[(DeadEndKind, &str)],
     help: &str,
     found: &mut Findings,
 ) {
     let settled = OnceCell::new();
-    for service in deployment.stack.services.iter().filter(|it| is_meant(it)) {
+    for service in deployment.stack.services.iter().filter(|it| should_check(it)) {
         let FieldValue::Known(order) = service.update_order() else { continue };
         if UpdateOrder::parse(order) != Some(UpdateOrder::StartFirst) {
             continue;
         }
 
+        // Try a future update of the deployed service first, and then the update that this deploy starts.
         let dead_end = find_dead_end(service, deployment, &settled)
             .or_else(|| dead_end_of_deploy(service, deployment, found));
         if let Some(end) = dead_end
@@ -47,14 +50,14 @@ pub(super) fn report_blocked(
         {
             let tried = tried_help(Shortage::InUpdate, service, deployment, found);
             // Free resources do not free a port.
-            let general = if end.kind == DeadEndKind::StartFirstHostPort {
+            let fallback_help = if end.kind == DeadEndKind::StartFirstHostPort {
                 "use `order: stop-first`"
             } else {
                 help
             };
             // A help from the simulation already says what `stop-first` costs.
             let help = tried.map_or_else(
-                || SuggestedAction::StopFirst(order.place, service).in_help(general),
+                || SuggestedAction::StopFirst(order.place, service).in_help(fallback_help),
                 Help::from,
             );
             report(service, order, &end, why, help, found);
@@ -82,12 +85,14 @@ fn find_dead_end<'a>(
 ) -> Option<DeadEnd> {
     let schedule = deployment.schedule?;
     let scheduled = deployment.scheduled(service)?;
+    // A service that doesn't fit even without an update is left to the rules about placement.
     if scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
         return None;
     }
     if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
         return None;
     }
+    // With a service of unknown size or place, the free room on the nodes is only a guess.
     if has_unknown_placement(service)
         || deployment.stack.services.iter().any(|it| disturbs_others(it))
     {

@@ -76,6 +76,7 @@ fn matches_all(node: &Node, constraints: &[ParsedConstraint]) -> bool {
     constraints.iter().all(|parsed| parsed.constraint.matches(&node.facts()))
 }
 
+/// Reports the constraint that leaves a service without a node, with a fix if it looks like a typo.
 fn report(
     service: &Named<Service>,
     culprit: &Culprit,
@@ -97,11 +98,13 @@ fn report(
             message: no_node_matches,
         });
     }
+    // A global service just gets no tasks, whereas those of a replicated one stay pending.
     let finding = draft
         .milder_if(may_be_global(service), Severity::Warning)
         .report(culprit.parsed.text.place, message(culprit));
     add_notes(finding, service, culprit);
 
+    // If an unavailable node matches, the constraint is spelled correctly.
     if let Some(spelling) = meant.filter(|_| culprit.unavailable.is_empty()) {
         finding.help(guess(spelling)).fix(Patch::risky(patch, change_to(meant)));
     } else {

@@ -109,7 +109,8 @@ pub(crate) const RULE: Rule = Rule {
 
 type Nodes<'a> = Vec<&'a Named<Node>>;
 
-/// Reports each fault once, at the first place that it affects.
+/// Reports each known bug of the nodes' Docker versions once, at the first place where the stack uses the affected
+/// feature on a node with such a version.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let ready: Nodes = ready_nodes(deployment.cluster).collect();
     for fault in FAULTS {
@@ -120,8 +121,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 
         for (place, nodes) in uses(fault.feature, deployment, &ready, found) {
             let faulty = running(&nodes, is_faulty);
-            let others = running(&nodes, |it| !is_faulty(it));
-            let peer = match (fault.feature, others.first()) {
+            let unaffected = running(&nodes, |it| !is_faulty(it));
+            // This kind of bug only occurs between an affected node and an unaffected one, so the message names
+            // both.
+            let peer_clause = match (fault.feature, unaffected.first()) {
                 (AffectedFeature::MixedEncryption, None) => continue,
                 (AffectedFeature::MixedEncryption, Some(other)) => {
                     format!(" with {}", described(other))
@@ -129,7 +132,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
                 _ => String::new(),
             };
             if !faulty.is_empty() {
-                report(fault, place, &faulty, &peer, found);
+                report(fault, place, &faulty, &peer_clause, found);
                 break;
             }
         }
@@ -241,6 +244,9 @@ fn members_by_network<'a>(
 }
 
 /// Returns the place of a call to a port of the routing mesh, and the caller's own nodes that it names.
+///
+/// An example is `http://host.docker.internal:8080`, if the stack publishes 8080. The list is empty if the host is
+/// none of the nodes that can run the caller.
 fn through_own_node<'a>(
     caller: &Named<Service>,
     call: &ServiceCall,
@@ -256,6 +262,7 @@ fn through_own_node<'a>(
         entry.published.as_ref().is_some_and(|published| published.value == port)
             && text(entry.mode.as_ref()) != "host"
     });
+    // A call with a target names a service, not a node.
     if !is_in_mesh || call.role != AddressRole::Connect || call.target().is_some() {
         return None;
     }
@@ -274,7 +281,11 @@ fn has_known_placement(service: &Service, stack: &Stack) -> bool {
     !constraints.any(|it| is_unknown(it, stack))
 }
 
-/// Returns the place and the nodes of an overlay network, if its `members` use `feature`.
+/// Returns where to report a Docker bug in `feature` for the network `key`, and the nodes that the network can
+/// span.
+///
+/// `members` are the services on it, of which there is at least one. Returns `None` unless it is known to be an
+/// overlay network whose traffic uses the feature.
 fn on_network<'a>(
     feature: AffectedFeature,
     key: &str,
@@ -284,8 +295,8 @@ fn on_network<'a>(
 ) -> Option<(Place, Nodes<'a>)> {
     let Deployment { stack, cluster, .. } = deployment;
     let declared = network(stack, key);
-    let texts = declared.iter().flat_map(|it| [&it.value.name, &it.driver]).flatten();
-    if key == "host" || texts.into_iter().any(|it| stack.is_unknown(it.span())) {
+    let name_and_driver = declared.iter().flat_map(|it| [&it.value.name, &it.driver]).flatten();
+    if key == "host" || name_and_driver.into_iter().any(|it| stack.is_unknown(it.span())) {
         return None;
     }
 
@@ -300,11 +311,12 @@ fn on_network<'a>(
         (text(declared.and_then(|it| it.driver.as_ref())), spec.is_encrypted())
     };
 
-    let is_shared = declared.is_some_and(|it| is_true(&it.external));
+    let is_external = declared.is_some_and(|it| is_true(&it.external));
+    // A single task has nobody to send encrypted traffic to.
     let is_used = match feature {
         AffectedFeature::Encryption | AffectedFeature::MixedEncryption => {
             let may_have_several_tasks =
-                is_shared || members.len() > 1 || replicas(members[0]) != Some(1);
+                is_external || members.len() > 1 || replicas(members[0]) != Some(1);
             is_encrypted && may_have_several_tasks
         }
         _ => members.len() > 1,
@@ -316,8 +328,8 @@ fn on_network<'a>(
     // Other stacks can use an external network on any node.
     let mut nodes = BTreeMap::new();
     for member in members {
-        let of_member = if is_shared { ready.clone() } else { eligible(member, cluster) };
-        nodes.extend(of_member.into_iter().map(|it| (it.name.value.as_str(), it)));
+        let member_nodes = if is_external { ready.clone() } else { eligible(member, cluster) };
+        nodes.extend(member_nodes.into_iter().map(|it| (it.name.value.as_str(), it)));
         if nodes.len() == ready.len() {
             break;
         }
