@@ -108,6 +108,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
+/// Reports a volume without a name, such as `- /data`, unless its path suggests temporary files.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
         let is_unnamed = !FieldValue::of(&mount.source).may_be(|it| !it.is_empty());

@@ -89,28 +89,31 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the host directories that a service needs although it can move to a node that lacks them.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let moves = stack.surroundings.nodes.let_move(service);
-    if moves == HoldsOnNodes::No || may_be_global(service) {
+    let can_move = stack.surroundings.nodes.let_move(service);
+    if can_move == HoldsOnNodes::No || may_be_global(service) {
         return;
     }
 
-    let mut needed: Vec<(&Text, &str)> =
+    let mut host_directories: Vec<(&Text, &str)> =
         service.volumes.iter().filter_map(|it| in_variable(it, stack, found)).collect();
     for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
         let written = found.text(source.span()).trim_start_matches(['"', '\'']);
         let is_system = SYSTEM.iter().any(|it| holds(it, &source.value)) || source.value == "/";
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
+        // The source text decides, because `./data` is absolute too once it is loaded. `relative-bind-mount`
+        // reports that.
         if written.starts_with('/') && !is_system && !is_shared {
-            needed.push((source, &source.value));
+            host_directories.push((source, &source.value));
         }
     }
 
-    for (source, directory) in needed {
+    for (source, directory) in host_directories {
         let message =
             format!("every node that can run {} must have {}", named(service), path(directory));
         found
-            .given(moves)
+            .given(can_move)
             .report_known_part(source, message)
             .note("Swarm does not create or copy it. Without it, the node will reject the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")

@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a database whose image refuses its first start without a variable such as `POSTGRES_PASSWORD`. With
+/// another entrypoint or command, the image's check might not run, so those are skipped.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let Some(known) = known(service).filter(|it| !it.is_copy()) else { return };
@@ -72,14 +74,14 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     }
 
-    let is_old = known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
+    let may_predate_requirement = known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
     let has_password =
         service.environment.iter().any(|set| enough.iter().any(|pattern| may_match(set, pattern)));
     // An env file that could not be read may set the password.
     let are_env_files_read =
         service.env_file.is_empty() || service.environment.iter().any(|it| it.env_file.is_some());
     let may_have_password = has_password || !are_env_files_read || has_unknown_variable(service);
-    if is_old || may_have_password {
+    if may_predate_requirement || may_have_password {
         return;
     }
 

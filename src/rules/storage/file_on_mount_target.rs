@@ -70,6 +70,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a config or a secret whose path is also needed as a directory, such as `target: /etc/app` next to a
+/// volume at `/etc/app` or `/etc/app/data`.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.volumes.is_empty() || may_be_on_windows(service) {
         return;
@@ -92,9 +94,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let directory = clean(Path::new(&target.value));
             directory.starts_with(&cleaned).then(|| (mount, target, directory == cleaned))
         });
-        let Some((mount, target, is_same)) = conflict else { continue };
+        let Some((mount, target, is_same_path)) = conflict else { continue };
 
-        let may_be_file = is_same
+        // A bind mount can be a single file, and the stack file doesn't show whether it is.
+        let may_be_file = is_same_path
             && !matches!(
                 mount.mount_type(),
                 Some(MountType::Volume | MountType::Tmpfs | MountType::Cluster)

@@ -85,6 +85,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a change to a variable such as `POSTGRES_PASSWORD`, which the image only reads to set up an empty data
+/// directory.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {

@@ -74,16 +74,19 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports replicas that seem to share a local volume, although each node has its own.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
-    let one_each = may_have_one_per_node(service);
-    let moves = stack.surroundings.nodes.let_move(service);
-    if one_each || moves == HoldsOnNodes::No || second_writer(service, stack).is_some() {
+    let has_one_per_node = may_have_one_per_node(service);
+    let can_move = stack.surroundings.nodes.let_move(service);
+    // With one replica on each node, separate volumes are probably intended. `single-writer-many-replicas` reports
+    // programs that must not share their files at all.
+    if has_one_per_node || can_move == HoldsOnNodes::No || second_writer(service, stack).is_some() {
         return;
     }
 
-    let written = service.volumes.iter().filter(|it| is_writable(it));
-    let kept = written.filter(|it| !is_cache(it));
+    let writable = service.volumes.iter().filter(|it| is_writable(it));
+    let kept = writable.filter(|it| !is_cache(it));
     for (mount, volume) in kept.filter_map(|it| Some((it, local_volume(it, stack)?))) {
         let help = if has_certificates(service, mount, stack) {
             SuggestedAction::RunOne(service, stack).in_help(
@@ -100,7 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             named(service),
             code(&volume.value)
         );
-        found.given(moves).report(volume, message).help(help);
+        found.given(can_move).report(volume, message).help(help);
     }
 }
 

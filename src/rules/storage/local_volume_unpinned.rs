@@ -71,12 +71,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service that keeps data in a local volume, although Swarm can start its next task on another node.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let nodes = &stack.surroundings.nodes;
-    let moves = nodes.let_move(service);
+    let can_move = nodes.let_move(service);
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
-    let is_named = matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
-    if moves == HoldsOnNodes::No || is_named {
+    let is_left_to_other_rule = matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
+    if can_move == HoldsOnNodes::No || is_left_to_other_rule {
         return;
     }
 
@@ -92,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     );
     // For an unknown image, the volume may hold only files that can be recreated.
     let finding = found
-        .given(moves)
+        .given(can_move)
         .assuming(assumption)
         .assuming_if(data.is_none(), Assumption::Possible)
         .report(volume, message);

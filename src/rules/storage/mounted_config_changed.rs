@@ -99,6 +99,8 @@ const SETTINGS: [&str; 9] =
 /// The endings of files that hold settings or any other data.
 const DATA: [&str; 8] = ["config", "env", "json", "template", "toml", "xml", "yaml", "yml"];
 
+/// Reports the services whose bind-mounted configuration files have changed. The spec only has the path of such a
+/// file, so editing it restarts nothing.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let swarm = found.swarm();
     let change = found.change();

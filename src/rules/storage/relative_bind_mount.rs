@@ -111,16 +111,18 @@ fn report(
         path(source_part(found.text(source.span())))
     );
 
+    // `./data` works as long as the task runs on the machine that deploys, so the level depends on how likely it is
+    // to run elsewhere.
     let nodes = &stack.surroundings.nodes;
     let must_leave = nodes.force_off_manager(service);
-    let moves = if must_leave { HoldsOnNodes::Yes } else { nodes.let_move(service) };
+    let can_move = if must_leave { HoldsOnNodes::Yes } else { nodes.let_move(service) };
     let may_stay = !must_leave
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
-    let help = help(service, mount, moves, found);
+    let help = help(service, mount, can_move, found);
     let finding = found
-        .given(moves)
+        .given(can_move)
         .mild_unless_added_if(may_stay)
-        .milder_if(moves == HoldsOnNodes::No, Severity::Info)
+        .milder_if(can_move == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
     finding.note("Docker resolves the path on the machine that runs the deploy, not on the node.");
     finding.help(help);

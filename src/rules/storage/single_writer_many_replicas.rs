@@ -72,6 +72,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports several replicas of a program that needs its data directory to itself.
+///
+/// A single server should run 1 replica. The members of a cluster need separate nodes if each node has its own
+/// storage, and separate directories otherwise.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(SecondWriter { count, mount, product }) = second_writer(service, stack) else {
         return;
@@ -79,21 +83,21 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let written_count = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
 
     // Custom images are often built for clusters, whose members usually run on separate nodes.
-    let is_sure = known(service).is_some();
-    let is_apart = !is_sure || local_volume(mount, stack).is_some();
-    let shared = if is_apart { " if they run on the same node" } else { "" };
+    let is_known_image = known(service).is_some();
+    let is_separate_per_node = !is_known_image || local_volume(mount, stack).is_some();
+    let condition = if is_separate_per_node { " if they run on the same node" } else { "" };
 
     // With 1 replica, a cluster loses its quorum.
     let (help, fix) = if !is_cluster(service, product) {
         let run_one = SuggestedAction::RunOne(service, stack);
         let patch = match written_count {
-            Some(written) if is_sure && !written.place.is_interpolated() => {
+            Some(written) if is_known_image && !written.place.is_interpolated() => {
                 found.site(written.span()).and_then(|site| run_one.offer(site.write("1")?))
             }
             _ => None,
         };
         (run_one.in_help("run 1 replica"), Patch::risky(patch, "run 1 replica"))
-    } else if is_apart {
+    } else if is_separate_per_node {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
             version_for(MAX_REPLICAS_SINCE, found)
@@ -107,12 +111,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
 
     let message = format!(
-        "{count} replicas of {} will write to the same data directory{shared}",
+        "{count} replicas of {} will write to the same data directory{condition}",
         named(service)
     );
     let finding = found
         .draft()
-        .assuming_if(!is_sure, Assumption::Likely)
+        .assuming_if(!is_known_image, Assumption::Likely)
         .report(written_count.map_or(mount.place, |it| it.place), message);
     finding
         .related(mount.place.span, "the data directory")

@@ -68,17 +68,20 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each volume whose options change, once for all its services. Docker only applies the options when it
+/// creates the volume on a node.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let mut reported = FxHashSet::default();
     for change in diff.changes() {
         let kept = change.fields.iter().filter(|it| it.note == Some(FieldNote::VolumeKept));
-        let paths: Vec<&str> = kept.map(|it| it.path.as_str()).collect();
+        let changed_fields: Vec<&str> = kept.map(|it| it.path.as_str()).collect();
         let service = change.key.as_ref().and_then(|it| deployment.stack.service(it));
 
         for mount in service.iter().flat_map(|it| &it.volumes) {
             let target = mount.target.as_ref().map_or("", |it| it.value.as_str());
+            // The path of a changed field names its mount by the target, as in `Mounts[/data]`.
             let of_mount = |path: &str| path.contains(&format!("[{target}]"));
-            let is_changed = paths.iter().any(|it| of_mount(it));
+            let is_changed = changed_fields.iter().any(|it| of_mount(it));
             if !is_changed {
                 continue;
             }

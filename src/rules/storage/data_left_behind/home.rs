@@ -52,7 +52,8 @@ impl<'a> DataHomes<'a> {
         is_placement_known.then_some(Self { running, new, service, deployment, storage, homes })
     }
 
-    /// Reports that the service will leave a home, or has left one. Returns whether it will.
+    /// Reports that the service can no longer run on a *home*, a node that has its data, and returns `true`. If it
+    /// can still use all of them, checks whether it has moved earlier, and returns `false`.
     pub(super) fn check(&self, change: &Change, found: &mut Findings) -> bool {
         let Some(home) = self.homes.iter().find(|it| self.is_closed(it)) else {
             self.check_past_move(found);

@@ -98,6 +98,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Looks for the two ways in which a deploy separates a service from its data: it mounts other storage, or its task
+/// starts on another node.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         let Some(key) = &change.key else { continue };
@@ -107,6 +109,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
+        // The earlier version can have another name, or be in another stack.
         let previous = predecessor(change, diff)
             .or_else(|| in_other_stack(key, new, diff, deployment.stack))
             .or_else(|| replaced_service(new, diff));
@@ -116,6 +119,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         // Data belongs to a volume, whichever service has written it.
         let Some(old) = volume_writer(new, previous, diff).or(previous) else { continue };
+        // Go from the most specific explanation to the least: a return to an earlier node, a move off the node with
+        // the data, and last a restart that merely might move the task.
         let is_reported = returns::to_earlier_node(change, old, service, deployment, found)
             || match DataHomes::find(old, new, service, deployment) {
                 Some(homes) => homes.check(change, found),

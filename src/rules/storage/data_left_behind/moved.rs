@@ -38,13 +38,15 @@ pub(super) fn by_constraint(
         return false;
     }
 
-    let excludes = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
+    // A change from `node.hostname == a` to `node.hostname == b` is certain to move the task. A constraint that
+    // doesn't contradict the old ones may still allow its node.
+    let excludes_old_node = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
     let may_leave = old.name == new.name && may_move_tasks(change);
-    if !excludes && !may_leave {
+    if !excludes_old_node && !may_leave {
         return false;
     }
 
-    let verb = if excludes { "will start" } else { "might start" };
+    let verb = if excludes_old_node { "will start" } else { "might start" };
     let message = format!(
         "{} {verb} on another node without its data: the {kind} {} stays where it is",
         code(&service.name.value),
@@ -52,9 +54,10 @@ pub(super) fn by_constraint(
     );
 
     let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
-    // Any restart could have moved the service, and only its operator knows where it is.
+    // Pinning a service for the first time is the usual repair. Without the running tasks, only the operator knows
+    // whether the constraint names the right node.
     let gets_first_pin = !before.iter().any(pins) && after.iter().any(pins);
-    let is_repair = gets_first_pin && !excludes && !knows_tasks;
+    let is_repair = gets_first_pin && !excludes_old_node && !knows_tasks;
     let finding = found
         .draft()
         .giving_up(added.destinations)
@@ -116,20 +119,22 @@ pub(super) fn node_storage<'a>(
     service: &'a Named<Service>,
     stack: &'a Stack,
 ) -> Option<NodeStorage<'a>> {
-    let mut kept = service.volumes.iter().filter(|mount| {
+    // A mount continues a writable old one if it has the same target or the same source.
+    let mut kept_mounts = service.volumes.iter().filter(|mount| {
         let target = text(mount.target.as_ref());
         let source = mounts(new).iter().find(|it| it.target == target).map(|it| &it.source);
-        let is_old =
+        let is_predecessor =
             |it: &Mount| !it.read_only && (it.target == target || Some(&it.source) == source);
-        !is_scratch(target) && mounts(old).iter().any(is_old)
+        !is_scratch(target) && mounts(old).iter().any(is_predecessor)
     });
-    if let Some(volume) = kept.clone().find_map(|it| local_volume(it, stack)) {
+    if let Some(volume) = kept_mounts.clone().find_map(|it| local_volume(it, stack)) {
         let note = "Each node has its own local volume of this name, and a new one is empty.";
         return Some(NodeStorage { name: volume, kind: "volume", note });
     }
 
+    // A bind mount counts only if it is the data directory of a known program, and the nodes don't share it.
     let data = data_mount(service, &services::known(service)?)?;
-    let directory = host_path(kept.find(|it| std::ptr::eq(*it, data))?, stack)?;
+    let directory = host_path(kept_mounts.find(|it| std::ptr::eq(*it, data))?, stack)?;
     if stack.surroundings.shared_paths.holds(&directory.value) {
         return None;
     }

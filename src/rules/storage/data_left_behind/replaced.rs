@@ -33,6 +33,9 @@ struct Loss<'a> {
 }
 
 /// Reports the data of the `old` spec that the `new` one does not find.
+///
+/// For example, changing `db:/data` to `db2:/data` mounts an empty volume. If no mount is replaced, the program may
+/// still look in another directory than before.
 pub(super) fn check(
     change: &Change,
     old: &ServiceSpec,
@@ -66,6 +69,8 @@ pub(super) fn check(
     };
     let running = diff.running.services.get(&old.name);
     for loss in losses {
+        // Going back to earlier storage is no empty start. If the current storage was never used, nothing is lost
+        // at all.
         let reverted = running.and_then(|it| reverted_move(it, new, &loss));
         let (message, help) = match (reverted, &loss.destination) {
             (Some(RevertedMove::NeverUsed), _) => continue,
@@ -137,20 +142,23 @@ fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
 /// Finds each volume or directory that is replaced by another one, or by none.
 fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
     let mounts = &new.task_template.container_spec.mounts;
-    let was = DataDirectory::of(old);
-    let is = DataDirectory::of(new);
-    let stays =
-        was.as_ref().zip(is.as_ref()).is_some_and(|(was, is)| was.location() == is.location());
+    let old_directory = DataDirectory::of(old);
+    let new_directory = DataDirectory::of(new);
+    let keeps_location =
+        old_directory.as_ref().zip(new_directory.as_ref()).is_some_and(|(old_directory, new_directory)| old_directory.location() == new_directory.location());
 
     let mut losses = Vec::new();
     for before in data_mounts(old) {
-        let is_main = was.as_ref().is_some_and(|it| it.mount == Some(before));
+        // The main mount holds the program's data directory. It may change, as long as the directory stays in the
+        // same storage.
+        let is_main = old_directory.as_ref().is_some_and(|it| it.mount == Some(before));
         let is_kept = mounts.iter().any(|it| may_have_same_files(before, it));
-        if is_kept || is_main && stays || before.source.contains('$') {
+        if is_kept || is_main && keeps_location || before.source.contains('$') {
             continue;
         }
 
-        let successor = if is_main { is.as_ref().and_then(|it| it.mount) } else { None };
+        // A new version can keep its data at another target, so the target alone may not find the replacement.
+        let successor = if is_main { new_directory.as_ref().and_then(|it| it.mount) } else { None };
         let after = mounts.iter().find(|it| it.target == before.target).or(successor);
         let mut loss = lost_mount(before, after);
         if is_main {
@@ -205,32 +213,33 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
 
 /// Finds data that is in the task, or in a part of a mount where the program no longer looks.
 fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
-    let was = DataDirectory::of(old)?;
-    let is = DataDirectory::of(new)?;
+    let old_directory = DataDirectory::of(old)?;
+    let new_directory = DataDirectory::of(new)?;
     if is_other_version(old, new) {
         return None;
     }
 
-    let is_same_mount = was
+    let is_same_mount = old_directory
         .mount
-        .zip(is.mount)
+        .zip(new_directory.mount)
         .is_some_and(|(a, b)| (&a.source, &a.target) == (&b.source, &b.target));
-    let is_unchanged = is_same_mount && was.path == is.path;
-    if is_unchanged || was.location() == is.location() {
+    let is_unchanged = is_same_mount && old_directory.path == new_directory.path;
+    if is_unchanged || old_directory.location() == new_directory.location() {
         return None;
     }
 
-    let (reason, help) = match (was.location(), is.location()) {
+    // A directory without a location is on no mount. A location with a variable can't be compared.
+    let (reason, help) = match (old_directory.location(), new_directory.location()) {
         (Some(old), _) if old.contains('$') => return None,
         (None, _) => (
             ": the data is in the old task, and the new mount is empty".to_owned(),
-            format!("copy {} out of the running task before the deploy", path(was.path)),
+            format!("copy {} out of the running task before the deploy", path(old_directory.path)),
         ),
         (Some(old), new) => (
             format!(
                 ": the data is in {}, but it now looks in {}",
                 path(&old),
-                path(new.as_deref().unwrap_or(is.path))
+                path(new.as_deref().unwrap_or(new_directory.path))
             ),
             "keep its directory and the target of its mount\n\
              or copy the data before the deploy if the destination is empty"
@@ -238,8 +247,8 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         ),
     };
 
-    let storage = was.location().unwrap_or_else(|| was.path.to_owned());
-    Some(Loss { storage, after: is.mount, destination: is.location(), reason, help })
+    let storage = old_directory.location().unwrap_or_else(|| old_directory.path.to_owned());
+    Some(Loss { storage, after: new_directory.mount, destination: new_directory.location(), reason, help })
 }
 
 /// Whether the image has another program, or only a new version. Other rules report what that alone does to the data.

@@ -65,13 +65,15 @@ fn check(
     let mut kept =
         local_volumes(new).filter(|mount| local_volumes(old).any(|old| old.source == mount.source));
     let Some(volume) = kept.next() else { return };
-    let homes = nodes_with_tasks(&old.name, deployment);
-    let can_move = can_move(service, &homes, deployment);
+    let current_nodes = nodes_with_tasks(&old.name, deployment);
+    let can_move = can_move(service, &current_nodes, deployment);
     if can_move == HoldsOnNodes::No {
         return;
     }
 
-    let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
+    let written_mount = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
+    // If two versions of the files have the same placement, every restart has this risk, so the change doesn't add
+    // it.
     let could_already_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
@@ -81,7 +83,7 @@ fn check(
         .giving_up([format!("{}(restart)", volume.source)])
         .of_every_restart_if(could_already_move)
         .report(
-            written.map_or(service.name.place, |it| it.place),
+            written_mount.map_or(service.name.place, |it| it.place),
             format!(
                 "this {} might move {} to another node, where its volume {} is empty",
                 if old.name == new.name { "restart" } else { "deploy" },
@@ -92,7 +94,7 @@ fn check(
     finding.service = Some(service.name.value.clone());
     finding
         .note("Swarm does not keep a task on its node, and each node has its own local volumes.");
-    advise_pin(finding, old, new, &homes, deployment.cluster);
+    advise_pin(finding, old, new, &current_nodes, deployment.cluster);
 }
 
 /// Whether a new task can start on a node without the data. `homes` are the nodes of the running tasks.

@@ -35,17 +35,17 @@ pub(super) fn to_earlier_node(
 
     let name =
         |id: &str| cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value).to_owned();
-    let there = code(&name(target));
-    let now = code(&name(current));
+    let earlier_node = code(&name(target));
+    let current_node = code(&name(current));
     let message = format!(
-        "{} will return to {there}, where it ran before: both that node and {now} have a volume {}",
+        "{} will return to {earlier_node}, where it ran before: both that node and {current_node} have a volume {}",
         named(service),
         code(&volume.source)
     );
     let finding = found.draft().giving_up([name(target)]).report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
-    finding.note(format!("What it has written since it moved stays on {now}."));
+    finding.note(format!("What it has written since it moved stays on {current_node}."));
     finding
-        .help(format!("save what you need from {now}, but do not overwrite the volume on {there}"));
+        .help(format!("save what you need from {current_node}, but do not overwrite the volume on {earlier_node}"));
     true
 }

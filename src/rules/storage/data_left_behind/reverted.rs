@@ -17,8 +17,11 @@ pub(super) enum RevertedMove {
 }
 
 impl RevertedMove {
-    /// Returns `None` unless the service came from where the deploy takes it. `is_destination` tells whether a version
-    /// keeps its data there, and `is_origin` whether it keeps it where the current version does.
+    /// Tells whether the deploy takes a service back to storage that it has used before, as when a volume was
+    /// renamed from `db` to `db2` and is now renamed back. Returns `None` if it doesn't.
+    ///
+    /// `is_destination` tells whether a version keeps its data where the deploy will (`db`), and `is_origin`
+    /// whether it keeps it where the current version does (`db2`).
     pub(super) fn find(
         service: &RunningService,
         is_origin: impl Fn(&ServiceSpec) -> bool,
@@ -29,11 +32,12 @@ impl RevertedMove {
             versions.served().map(|it| service.made_from(versions.version_of(it))).collect();
 
         // After a rename and its revert, the same rename leads away from the data again.
-        let first_there = served.iter().position(&is_destination);
-        if first_there.is_some_and(|at| served[..at].iter().any(&is_origin)) {
+        let first_at_destination = served.iter().position(&is_destination);
+        if first_at_destination.is_some_and(|at| served[..at].iter().any(&is_origin)) {
             return None;
         }
 
+        // The release that moved the data never served, so the current storage has nothing to lose.
         if !served.iter().any(&is_origin)
             && before_failed_release(service).is_some_and(|it| is_destination(&it))
         {
@@ -48,6 +52,6 @@ impl RevertedMove {
         if previous.is_some_and(is_destination) {
             return Some(Self::Latest);
         }
-        first_there.map(|_| Self::Older)
+        first_at_destination.map(|_| Self::Older)
     }
 }

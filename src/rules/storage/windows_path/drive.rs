@@ -9,12 +9,15 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::storage::windows_path::path::may_be_for_windows;
 
+/// Reports a mount such as `d:/data`, where Docker takes a volume name of one letter for a Windows drive.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
         let Some(name) = drive(mount) else { continue };
         let declared = volume(stack, name);
         let is_on_linux = !may_be_for_windows(service);
         let is_rejected_target = is_on_linux && mount.source.is_none();
+        // A drive may really be meant, unless the stack declares such a volume, or the whole text becomes a target
+        // on Linux.
         if declared.is_none() && !is_rejected_target {
             continue;
         }
