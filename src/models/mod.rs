@@ -1,6 +1,10 @@
 //! What the services of a stack do: what they run and mount, whom they call, and how Traefik routes to them.
 //!
 //! Rules and reports read these models. The models know nothing of rules or findings.
+//!
+//! The two large models are `calls`, the connections between services, and `traefik`, the routing table. Start with
+//! the `mod.rs` of either. The other files each answer one kind of question, such as what a container executes
+//! (`execution`), what it mounts (`mounts`), or which networks it shares with a proxy (`reach`).
 
 pub(crate) mod calls;
 pub(crate) mod constraints;

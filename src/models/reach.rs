@@ -52,6 +52,9 @@ pub(crate) fn described_name(key: &str, stack: &Stack) -> String {
 }
 
 /// Returns the help that tells Traefik which network of a service to use.
+///
+/// The label needs the network's full name, such as `shop_front` for the key `front`. The help names the first
+/// network that every Traefik may be on, and has a placeholder if there is none or its name is unknown.
 pub(crate) fn add_network_label(
     service: &Service,
     labels: &TraefikLabels,
@@ -61,7 +64,7 @@ pub(crate) fn add_network_label(
     let is_shared =
         |key: &&str| !proxies.is_empty() && proxies.iter().all(|it| it.may_be_on(key, stack));
     let shared = networks(service).into_iter().find(is_shared);
-    let (name, which) = match (shared.and_then(|key| full_name(key, stack)), shared) {
+    let (name, placeholder_hint) = match (shared.and_then(|key| full_name(key, stack)), shared) {
         (Some(name), _) => (name, String::new()),
         (None, Some(key)) => {
             ("NETWORK".to_owned(), format!(", where NETWORK is {}", described_name(key, stack)))
@@ -83,7 +86,7 @@ pub(crate) fn add_network_label(
     } else {
         format!("{} (before Traefik 3.2.2: {})", label("swarm"), label("docker"))
     };
-    format!("add the label {label}{which}")
+    format!("add the label {label}{placeholder_hint}")
 }
 
 /// A proxy that reads its routes from other services.

@@ -3,6 +3,13 @@
 use std::collections::BTreeSet;
 
 /// The thing that a finding is about. Texts from the files are hashed, because they can be secret.
+///
+/// Most rules set none, and get the `Key` at the finding's span, such as `image` of the service `web`. A rule sets
+/// one if the span doesn't identify the problem: a port that two stacks publish is one conflict, whichever file it is
+/// reported in.
+///
+/// A `FindingIdentity` is computed from the subject and the marked text. It matches the finding in a baseline or in
+/// another version.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum FindingSubject {
     /// A key of a service, or of the stack. `path` is a hash of the keys and the names of list items that lead to it.

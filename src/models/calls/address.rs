@@ -81,12 +81,12 @@ pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges>
     for mut word in text.split_whitespace() {
         while let Some((before, rest)) = word.split_once("://") {
             let (list, scheme) = split_scheme(before);
-            scanner.list(list, expect);
+            scanner.add_from_list(list, expect);
             let end = url_end(rest);
             scanner.url(scheme, &rest[..end]);
             word = &rest[end..];
         }
-        scanner.list(word, expect);
+        scanner.add_from_list(word, expect);
     }
     scanner.found
 }
@@ -178,25 +178,29 @@ impl Scanner<'_> {
     }
 
     /// Adds the addresses of a list without URLs, such as `db1:5432,db2:5432` or `host=db port=5432`.
-    fn list(&mut self, list: &str, expect: ExpectedValue) {
+    ///
+    /// `expect` is what the setting is known to hold. It decides whether a bare word such as `db` counts as a host,
+    /// and whether an address is only a guess.
+    fn add_from_list(&mut self, list: &str, expect: ExpectedValue) {
         // The password before `@` can contain any character, including another `@`.
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
-        let is_settings = list.contains('=');
-        let expects_hosts = expect != ExpectedValue::Anything && !is_settings && !has_user;
+        let has_key_value_pairs = list.contains('=');
+        let expects_hosts = expect != ExpectedValue::Anything && !has_key_value_pairs && !has_user;
 
         for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
             let ListItem { key, host, port, has_prefix, is_bare } = ListItem::parse(item);
-            let number = port.and_then(|it| it.parse().ok());
+            let port_number = port.and_then(|it| it.parse().ok());
 
             // Without a port number, the context must say that a word is a host.
             let has_host_key = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key));
             let is_expected = expects_hosts && !has_prefix;
-            let is_announced = has_host_key || host.starts_with(TASKS) || is_expected;
+            let context_implies_host = has_host_key || host.starts_with(TASKS) || is_expected;
             let may_be_host =
-                is_announced && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
+                context_implies_host && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
 
-            let is_guess = if number.is_some() {
+            // `db:5432` is a guess only where any value can stand. A bare `db` is one unless a host is expected.
+            let is_guess = if port_number.is_some() {
                 expect == ExpectedValue::Anything
             } else if may_be_host && port.is_none_or(is_placeholder) {
                 expect != ExpectedValue::Host
@@ -207,7 +211,7 @@ impl Scanner<'_> {
             // Even an empty scheme must be a slice of the text.
             let no_scheme = &host[..0];
             let is_plain = is_bare && !has_user;
-            self.add(no_scheme, host, number, is_guess || !is_plain);
+            self.add(no_scheme, host, port_number, is_guess || !is_plain);
         }
     }
 }

@@ -363,9 +363,12 @@ impl<'a> Dns<'a> {
         })
     }
 
-    /// Sets the resolution of the calls of one service.
+    /// Decides what the host of each call of one service resolves to.
+    ///
+    /// Loopback and IPv4 addresses need no lookup. For a name, the task's `/etc/hosts` wins over Docker's DNS server.
     pub(super) fn resolve_all(&self, caller: DnsMember<'a>, calls: &mut [ServiceCall]) {
         let mut networks = caller.networks(None);
+        // The first network that knows a name answers, so the order matters.
         networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
         let is_on_host =
             networks.iter().any(|it| [it.key, it.name.as_deref()].contains(&Some("host")));
@@ -374,6 +377,7 @@ impl<'a> Dns<'a> {
             let host = call.host.to_ascii_lowercase();
             let is_local = call.is_loopback() || host == "0.0.0.0";
             call.resolution = match from_hosts_file(caller.service, &host) {
+                // On the network `host`, `localhost` is the node. A network with an unknown name may be `host`.
                 _ if is_local && is_on_host => HostResolution::Outside,
                 _ if is_local && networks.iter().any(|it| it.name.is_none()) => {
                     HostResolution::Unknown
@@ -396,6 +400,9 @@ impl<'a> Dns<'a> {
     }
 
     /// Resolves a query that a caller on these `networks` sends to Docker's DNS server.
+    ///
+    /// If no service answers, the result can still be the service that was meant, such as a `db` of the same stack on
+    /// another network. The target's `shares_network` tells the two cases apart.
     fn look_up(
         &self,
         caller: DnsMember<'a>,
@@ -408,12 +415,13 @@ impl<'a> Dns<'a> {
         }
 
         let targets: Vec<CallTarget> = candidates.into_iter().map(|it| it.target).collect();
-        // Many stacks have a service with the same short name.
+        // Many stacks have a `db`, so that of another stack is only meant by its full name, `shop_db`.
         let is_meant = |it: &CallTarget| !it.is_in_other_stack || it.name == NameKind::Full;
-        let has_open_alias =
+        let may_have_alias =
             |it: &DnsMember| it.aliases().any(|name| it.could_be_called(name, query.name));
+        // Something may still answer: another stack's service on an unknown network, or an alias such as `${NAME}`.
         if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
-            || self.index().open.iter().any(has_open_alias) && !query.is_domain()
+            || self.index().open.iter().any(may_have_alias) && !query.is_domain()
         {
             return HostResolution::Unknown;
         }

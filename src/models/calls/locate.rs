@@ -9,6 +9,8 @@ const MAX_SEARCHED: usize = 16 << 10;
 
 /// Returns the span of the bytes `host` of a value. `None` if they come from a variable, or if it is not
 /// certain which of several occurrences they are.
+///
+/// This lets a finding underline just `db` in `postgres://${USER}@db/shop`.
 pub(super) fn span(
     value: &str,
     host: &Range<usize>,
@@ -16,18 +18,19 @@ pub(super) fn span(
     sources: &Sources,
 ) -> Option<Span> {
     let file = &sources.get(place.span.source).text;
-    let name = &value[host.clone()];
+    let host_text = &value[host.clone()];
     let verbatim = place.part(host.start, host.end);
-    if file.get(verbatim.range()) == Some(name) {
+    if file.get(verbatim.range()) == Some(host_text) {
         return Some(verbatim);
     }
 
     // Escapes or variables have shifted the host, so it is searched for.
     let written =
         file.get(place.span.range()).filter(|it| it.len().max(value.len()) <= MAX_SEARCHED)?;
-    let mut in_file = occurrences(written, name);
-    let in_value = occurrences(value, name);
+    let mut in_file = occurrences(written, host_text);
+    let in_value = occurrences(value, host_text);
     let start = if in_file.len() == in_value.len() {
+        // Both have the host equally often, so the occurrences are paired in order.
         let nth = in_value.iter().position(|it| *it == host.start)?;
         in_file[nth]
     } else {
@@ -36,12 +39,12 @@ pub(super) fn span(
         let after = value[host.end..].chars().next();
         in_file.retain(|&offset| {
             before.is_none_or(|it| written[..offset].ends_with(it))
-                && after.is_none_or(|it| written[offset + name.len()..].starts_with(it))
+                && after.is_none_or(|it| written[offset + host_text.len()..].starts_with(it))
         });
         let [only] = in_file[..] else { return None };
         only
     };
-    Some(place.span.part(start, start + name.len()))
+    Some(place.span.part(start, start + host_text.len()))
 }
 
 /// Returns the offsets at which `name` is a whole word that no variable extends.

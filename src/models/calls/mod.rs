@@ -2,6 +2,11 @@
 //! server answers.
 //!
 //! [`settings`] and [`config`] find the addresses, and [`dns`] resolves them.
+//!
+//! Start with `call`, which has one row of the table. `address` and `script` parse values such as
+//! `postgres://db:5432`, `locate` finds the host in the source, and `hide` keeps secrets out. `incoming`, `published`
+//! and `broken` answer questions about calls: who calls a stack, who needs a published port, and which calls a deploy
+//! breaks.
 
 mod address;
 pub(crate) mod broken;

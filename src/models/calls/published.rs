@@ -96,7 +96,11 @@ fn engine_calls(service: &Service) -> impl Iterator<Item = (PortNeed, &str, Opti
 }
 
 impl PublishedPort<'_> {
-    /// Returns its users in a stack with these `calls`, and in the other stacks of the swarm.
+    /// Returns the services that need this port to be published, in a stack with these `calls` and in the other
+    /// stacks of the swarm.
+    ///
+    /// A call to `10.0.0.5:5432`, the address of a node, needs the published port. A call to the service `db:5432`
+    /// does not.
     pub(crate) fn users(self, stack: &Stack, calls: &[ServiceCall]) -> BTreeSet<PortUser> {
         let mut keys = vec![CalledPort { number: self.published, has_domain: true }];
         // A host without a domain can only be a node that is known.
@@ -159,10 +163,11 @@ impl PublishedPort<'_> {
 
         let knows_addresses = self.nodes.iter().any(|it| !it.address.is_empty());
         // Any server can have the usual port of its program, but hardly the number that this stack has chosen.
-        let is_chosen = self.published != self.target && ![80, 443].contains(&self.published);
+        let is_custom_port = self.published != self.target && ![80, 443].contains(&self.published);
+        // No known node matches. An IP address can then be a node's only if the addresses of the nodes are unknown.
         match address {
-            Some(address) => !knows_addresses && (address.is_private() || is_chosen),
-            None => is_chosen && host.contains('.'),
+            Some(address) => !knows_addresses && (address.is_private() || is_custom_port),
+            None => is_custom_port && host.contains('.'),
         }
     }
 }

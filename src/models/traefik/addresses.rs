@@ -67,6 +67,9 @@ impl RouteChange {
 }
 
 /// Returns what happens to each address if the routes `after` replace those `before`.
+///
+/// Routes are paired by address, so renaming a router is no change. An address can go away, move to another service
+/// or appear. One that stays can still lose something, such as its login.
 pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
     let old = by_address(before);
     let new = by_address(after);
@@ -91,6 +94,7 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
             // It sent any host to HTTPS, and served none.
             continue;
         } else if after.is_empty() || !new.contains_key(address) {
+            // `example.com/api` also counts as gone if another service at `example.com` now gets its requests.
             changes.push(RouteChange::new(RouteEvent::Goes, before[0], before, after));
             continue;
         } else {
@@ -100,9 +104,9 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
     }
 
     // Any other route may open a way around a login.
-    let further =
+    let other_routes =
         new.values().flatten().filter(|it| !continued.contains(&(&it.address, &it.target)));
-    add_bypassed_logins(before, further.copied(), &mut changes);
+    add_bypassed_logins(before, other_routes.copied(), &mut changes);
 
     for after in added {
         let certain = after.iter().any(|it| it.presence == Presence::Yes);

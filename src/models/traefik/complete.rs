@@ -67,33 +67,38 @@ fn check_server(
 }
 
 /// Returns the fault of labels that have a router or a middleware for a protocol, but no Traefik service.
+///
+/// Traefik cannot detect the port of a Swarm service. It needs a label such as
+/// `traefik.http.services.web.loadbalancer.server.port`, even if the other labels only define middlewares.
 fn check_has_service(
     protocol: TraefikProtocol,
     entry: &ProviderEntry,
     stack: &Stack,
 ) -> Option<TraefikFault> {
     let labels = &entry.labels;
-    let first = |section: TraefikSection| section.nodes(protocol, &labels.tree).first();
-    if first(TraefikSection::Services).is_some() {
+    let first_in = |section: TraefikSection| section.nodes(protocol, &labels.tree).first();
+    if first_in(TraefikSection::Services).is_some() {
         return None;
     }
 
-    let user = match first(TraefikSection::Routers) {
+    let router_or_middleware = match first_in(TraefikSection::Routers) {
         Some(router) => router,
         None if protocol == TraefikProtocol::Http && entry.selection == ProviderSelection::Read => {
-            first(TraefikSection::Middlewares)?
+            first_in(TraefikSection::Middlewares)?
         }
         None => return None,
     };
 
     let what = if labels.router().is_some() { "" } else { "the middlewares of " };
+    // If another protocol has a port, say which protocol lacks one.
     let port = match labels.objects(TraefikSection::Services).next() {
         Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
         None => "its port".to_owned(),
     };
-    let name = user.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
+    // Suggest the service that the router already names, unless it has a provider, as in `api@internal`.
+    let name = router_or_middleware.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
     let help = port_help(protocol, name, entry, stack);
-    Some(no_port(user, entry, what, &port).help(help))
+    Some(no_port(router_or_middleware, entry, what, &port).help(help))
 }
 
 /// Returns the fault of labels for Traefik 1 that have a frontend, but no port.
@@ -114,7 +119,10 @@ fn no_port(node: &TraefikNode, entry: &ProviderEntry, what: &str, port: &str) ->
         .only_if(entry.labels.router().is_none(), FaultCertainty::Likely)
 }
 
-/// Returns the help that gives the Traefik service `name`, or a new one, a port: the only one of the image or service.
+/// Returns the help that adds a port label to the Traefik service `name`, or to a new one.
+///
+/// The port comes from the image, or else from the targets under `ports`. If that does not give exactly one, the help
+/// has a placeholder.
 fn port_help(
     protocol: TraefikProtocol,
     name: Option<&str>,
@@ -133,6 +141,7 @@ fn port_help(
         );
     }
 
+    // Traefik needs the label even if no router sends requests to the tasks.
     let is_unused = name.is_none() && !entry.labels.leads_to_tasks();
     let (port, about_port) = match ports[..] {
         _ if is_unused => ("8080".to_owned(), "; any port works here"),
@@ -145,6 +154,7 @@ fn port_help(
         Some(prefix) => format!("{prefix}-{}", entry.service),
         None => entry.service.clone(),
     };
+    // A dot would split the name into two keys of the label.
     let name = name.map_or_else(|| own_name().replace('.', "-"), str::to_owned);
     let key = protocol.key();
     format!(

@@ -84,6 +84,9 @@ impl<'a> ContainerFiles<'a> {
     }
 
     /// Reads the file at an absolute path of the container.
+    ///
+    /// The path is followed through the service's mounts to a file of the repository. Without a mount that may hold
+    /// it, the file is `Absent`, though a custom image may still have it.
     pub(super) fn read(&self, path: &str, input: TraefikTreeKind) -> PathContent {
         let Some(mount) = self.mounts.holder(path) else {
             return if self.has_unknown_target {
@@ -93,17 +96,20 @@ impl<'a> ContainerFiles<'a> {
             };
         };
         let exists = |it: &String| self.disk.size(Path::new(it)).is_ok();
-        let Some(found) = mount.source_of(path).filter(exists) else {
+        let Some(source_path) = mount.source_of(path).filter(exists) else {
+            // The repository lacks the file. If it is mounted itself, it exists; a mounted directory only may have
+            // it.
             return if mount.target == path { PathContent::Unknown } else { PathContent::Possible };
         };
-        let Some(bytes) = read_bytes(&found, self.disk) else { return PathContent::Unknown };
+        let Some(bytes) = read_bytes(&source_path, self.disk) else { return PathContent::Unknown };
 
-        let is_rewritten = self.may_render || self.builds.rewrites(&found);
+        let is_rewritten = self.may_render || self.builds.rewrites(&source_path);
         let is_rendered = is_rewritten || mount.is_template;
         let source = TraefikFileSource {
-            path: &found,
+            path: &source_path,
             place: mount.place,
             is_toml: path.to_ascii_lowercase().ends_with(ENDINGS[0]),
+            // Traefik runs every file of routes as a Go template, but not its file of options.
             is_template: is_rendered || input == TraefikTreeKind::Routes,
             is_final: !is_rewritten,
         };
@@ -199,7 +205,7 @@ impl Reader<'_> {
         }
 
         let parsed = file::parse(text, self.source);
-        let Some((offset, problem, help)) = self.problem(&parsed) else {
+        let Some((offset, problem, help)) = self.refusal_reason(&parsed) else {
             return PathContent::Read(Box::new(parsed.tree));
         };
 
@@ -244,7 +250,7 @@ impl Reader<'_> {
     }
 
     /// Returns why Traefik refuses a file before it looks at its keys: a byte offset, a clause and the help.
-    fn problem(&self, parsed: &ParsedTraefikFile) -> Option<(usize, String, &'static str)> {
+    fn refusal_reason(&self, parsed: &ParsedTraefikFile) -> Option<(usize, String, &'static str)> {
         let TraefikNode { value, children, .. } = &parsed.tree;
         let is_option = |it: &TraefikNode| {
             it.value != TraefikValue::Null && TraefikKey::options().child(&it.name).is_some()

@@ -136,9 +136,9 @@ impl Decoder {
 
             match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
                 Some(own) if !self.version.lacks(own) => return self.node(child, own),
-                Some(own) => self.faults.push(self.other_release(child, own)),
+                Some(own) => self.faults.push(self.other_release_fault(child, own)),
                 None if key.is_open => {}
-                None => self.faults.push(self.unknown(child, key)),
+                None => self.faults.push(self.unknown_key_fault(child, key)),
             }
             true
         });
@@ -160,11 +160,11 @@ impl Decoder {
         self.path.push(key.name);
         match key.kind {
             TraefikKeyType::Items => self.items(node, key),
-            TraefikKeyType::Section if node.children.is_empty() => self.lone_section(node, key),
+            TraefikKeyType::Section if node.children.is_empty() => self.check_empty_section(node, key),
             TraefikKeyType::Section | TraefikKeyType::Switch => self.children(node, key),
             // Traefik ignores what is below a list or below the name of a header.
             _ if key.kind == TraefikKeyType::List || key.name == "*" => {}
-            _ if node.children.is_empty() => self.value(node, key),
+            _ if node.children.is_empty() => self.check_value(node, key),
             _ => self.children(node, key),
         }
         self.path.pop();
@@ -205,16 +205,18 @@ impl Decoder {
     }
 
     /// Reports a section that has no keys below it.
-    fn lone_section(&mut self, node: &TraefikNode, key: &TraefikKey) {
+    ///
+    /// For example, the label `traefik.http.routers.web=x` ends at the router's name, and so sets nothing.
+    fn check_empty_section(&mut self, node: &TraefikNode, key: &TraefikKey) {
         // The key `*` stands for a name that the user chooses.
-        let is_ignored = key.name == "*";
-        let is_harmless = is_ignored && self.input != TraefikTreeKind::Labels;
+        let is_user_chosen_name = key.name == "*";
+        let is_harmless = is_user_chosen_name && self.input != TraefikTreeKind::Labels;
         if key.is_open || node.is_unknown() || is_harmless {
             return;
         }
 
         let name = code(&node.name);
-        let (effect, message) = if is_ignored {
+        let (effect, message) = if is_user_chosen_name {
             (
                 FaultEffect::Other("Traefik ignores the value."),
                 format!("Traefik takes {name} for a name, and no key follows it"),
@@ -237,7 +239,7 @@ impl Decoder {
     }
 
     /// Checks that the value of a node has the type of its key.
-    fn value(&mut self, node: &TraefikNode, key: &TraefikKey) {
+    fn check_value(&mut self, node: &TraefikNode, key: &TraefikKey) {
         // Traefik 2 decodes any text for some keys, so a wrong value does not make it refuse the whole input.
         let is_parsed_later = key.is_text_in_2 && !self.version.is_since([3, 0, 0]);
         let effect = if is_parsed_later { FaultEffect::Other("") } else { self.input.effect() };
@@ -248,6 +250,7 @@ impl Decoder {
         }
 
         let Some(text) = node.text() else { return };
+        // Where Traefik 2 parses a duration later, it needs `10s`, and a bare `10` is wrong.
         let needs_unit =
             is_parsed_later && self.version.major() == Some(2) && key.name != "flushinterval";
         let fits = match key.kind {
@@ -304,8 +307,12 @@ impl Decoder {
     }
 
     /// Returns the fault of a node that is no key of `parent` in any known release.
-    fn unknown(&self, node: &TraefikNode, parent: &TraefikKey) -> TraefikFault {
+    ///
+    /// The key is either a typo, such as `entrypoint` for `entrypoints`, or an option of a release that is newer than
+    /// our table of keys. That decides how certain the fault is.
+    fn unknown_key_fault(&self, node: &TraefikNode, parent: &TraefikKey) -> TraefikFault {
         let path = self.path_to(node);
+        // A valid key with the wrong separator, as in `- "traefik.enable: true"`.
         if let Some((key, _)) = node.name.split_once([' ', ':'])
             && parent.child(key).is_some()
         {
@@ -333,13 +340,13 @@ impl Decoder {
         let fault = fault.help(help).meant(&node.name, meant.as_deref());
 
         let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
-        let is_slip = is_misspelled || resembles_a_key(node, &names);
-        // A later release does not add a key that looks like a slip.
-        let is_certain_slip = if self.version.is_newer_patch() { is_misspelled } else { is_slip };
-        if self.version.is_known() && is_certain_slip {
+        let looks_like_typo = is_misspelled || resembles_a_key(node, &names);
+        // A later release does not add a key that looks like a typo.
+        let is_certain_typo = if self.version.is_newer_patch() { is_misspelled } else { looks_like_typo };
+        if self.version.is_known() && is_certain_typo {
             return fault;
         }
-        self.allow_for_later_releases(fault, node, is_slip)
+        self.allow_for_later_releases(fault, node, looks_like_typo)
     }
 
     /// Makes the fault of an unknown key less certain, as far as a release beyond the table may have that key.
@@ -368,43 +375,46 @@ impl Decoder {
     }
 
     /// Returns the fault of a key that only other releases have.
-    fn other_release(&self, node: &TraefikNode, key: &TraefikKey) -> TraefikFault {
+    ///
+    /// The options for Swarm get their own help: Traefik 2 has `providers.docker.swarmMode`, and Traefik 3 has
+    /// `providers.swarm`. Any other key is either too new for this version, or has been removed.
+    fn other_release_fault(&self, node: &TraefikNode, key: &TraefikKey) -> TraefikFault {
         let path = self.path_to(node);
         let form = OptionsSyntax::of(&node.name_at);
-        let next =
+        let added_in =
             key.releases.iter().map(|&[first, _]| first).find(|it| self.version.is_before(*it));
 
-        let refuses =
+        let no_start_message =
             format!("Traefik {} does not start with {path}", self.version.major().unwrap_or(3));
-        let lacks = format!("this version of Traefik does not have the option {path} yet");
+        let too_new_message = format!("this version of Traefik does not have the option {path} yet");
         // Each of the two versions refuses the option of the other.
-        let if_shared = |major: u32| match node.name_at.file() {
+        let shared_file_hint = |major: u32| match node.name_at.file() {
             Some(_) => format!("; if a Traefik {major} shares this file, edit a copy"),
             None => String::new(),
         };
 
-        let (message, help) = match (key.name, next) {
+        let (message, help) = match (key.name, added_in) {
             ("swarmmode", _) => (
-                refuses,
+                no_start_message,
                 format!(
                     "use {} for all options of `providers.docker`, without `swarmMode`, and `@swarm` for `@docker`{}",
                     form.name("providers.swarm"),
-                    if_shared(2)
+                    shared_file_hint(2)
                 ),
             ),
             ("swarm", _) => (
-                refuses,
+                no_start_message,
                 format!(
                     "run Traefik 3, or use {}{}",
                     form.name("providers.docker.swarmMode"),
-                    if_shared(3)
+                    shared_file_hint(3)
                 ),
             ),
             (_, Some(_)) if key.is_start_vague => {
-                (lacks, "update Traefik, or remove the option".to_owned())
+                (too_new_message, "update Traefik, or remove the option".to_owned())
             }
-            (_, Some(next)) => {
-                (lacks, format!("update Traefik to {} or newer, or remove the option", shown(next)))
+            (_, Some(added_in)) => {
+                (too_new_message, format!("update Traefik to {} or newer, or remove the option", shown(added_in)))
             }
             (_, None) => {
                 let last = key.releases.last().map(|&[_, last]| shown(last)).unwrap_or_default();

@@ -52,6 +52,14 @@ pub(crate) enum FaultEffect {
     Other(&'static str),
 }
 
+/// A mistake in Traefik's labels, options or files, before a rule reports it.
+///
+/// For example, a router has `entrypoints=websecur`, but the proxy only has `websecure`. The `topic`, here
+/// `EntryPoint`, selects the rule. The `effect` is what Traefik does, here `DisablesRouter`. The `certainty` is at
+/// most `ForThisProxy`, because another Traefik could have that entry point.
+///
+/// `rules::shared::traefik::faults` turns faults into findings. The routing table uses them too, to leave out
+/// disabled routers, and keeps only their identity, a [`RouteFault`].
 #[derive(Clone, Debug)]
 pub(crate) struct TraefikFault {
     pub topic: FaultTopic,

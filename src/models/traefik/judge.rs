@@ -54,18 +54,19 @@ pub(super) fn check(
 }
 
 /// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
-fn of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFault>) {
+fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFault>) {
     let mut of_labels = faults_of_entries(view);
     let mut of_proxy = Vec::new();
     // Each proxy of the stack has a view of services, which reports on its files.
     let own_proxy =
         if view.has_own_proxy() && view.level == LabelLevel::Service { view.proxy() } else { None };
 
-    let key = |it: TraefikDefinition| {
+    let definition_key = |it: TraefikDefinition| {
         (it.object.section, it.entry.is_some(), it.object.name().to_owned())
     };
-    let used = LazyCell::new(|| {
-        view.routers().flat_map(|it| view.parts(it).known).map(key).collect::<FxHashSet<_>>()
+    // A broken middleware or service disables only the routers that use it, so an unused one has a milder fault.
+    let used_by_routers = LazyCell::new(|| {
+        view.routers().flat_map(|it| view.parts(it).known).map(definition_key).collect::<FxHashSet<_>>()
     });
     for definition in view.definitions() {
         // What other stacks define is reported there.
@@ -78,7 +79,7 @@ fn of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFa
         let is_report = true;
         let conflict = merge::check(definition, view, stack, is_report);
         for mut fault in check(definition, view, stack).into_iter().chain(conflict) {
-            if fault.effect == FaultEffect::DisablesRouter && !used.contains(&key(definition)) {
+            if fault.effect == FaultEffect::DisablesRouter && !used_by_routers.contains(&definition_key(definition)) {
                 fault = of_unused(fault, definition);
             }
             faults.push(fault.of(service));
@@ -91,6 +92,7 @@ fn of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFa
         of_proxy.extend(faults.into_iter().map(|it| it.of(&proxy.service.name)));
     }
 
+    // The proxy may run in another swarm, or with other options than those that we see.
     let is_sure = view.seen.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
     let of_labels = of_labels.into_iter().map(|it| limit_certainty(it, view, is_sure));
     let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, FaultCertainty::Likely));
@@ -133,7 +135,7 @@ fn of_unused(mut fault: TraefikFault, definition: TraefikDefinition) -> TraefikF
 /// can be meant for just one of several proxies.
 pub(super) fn faults(views: &[ProxyView], stack: &Stack) -> Vec<TraefikFault> {
     let (of_labels, of_proxies): (Vec<_>, Vec<_>) =
-        views.iter().map(|it| of_view(it, stack)).unzip();
+        views.iter().map(|it| faults_of_view(it, stack)).unzip();
 
     // For each view, the faults that it finds in labels, and whether each is an outage there.
     let id = |it: &TraefikFault| (it.topic, it.at.place.span, it.service.clone());

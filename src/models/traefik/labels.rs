@@ -276,6 +276,9 @@ impl TraefikLabels {
     }
 
     /// Finds labels for both the Docker and the Swarm provider.
+    ///
+    /// Traefik ignores a service that has, say, `traefik.docker.network` and `traefik.swarm.lbswarm`. That is certain
+    /// since version 3.3.
     fn check_mixed_providers(&mut self, version: ReleaseRange) {
         let Some((docker, swarm)) = self.tree.child("docker").zip(self.tree.child("swarm")) else {
             return;
@@ -289,6 +292,7 @@ impl TraefikLabels {
             message,
         );
         fault.related = Some((swarm.name_at.place.span, "the other provider".to_owned()));
+        // If both providers have the same option, renaming the label would only repeat it.
         let fault = if docker.children.iter().any(|it| swarm.has(&it.name)) {
             fault.help("remove the `traefik.docker` label")
         } else {

@@ -171,6 +171,7 @@ pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Opti
     };
 
     let faults = expression.calls().into_iter().filter_map(|it| judge.call(it));
+    // The first fault that certainly disables the router, or else the first of any kind.
     let worst = faults.min_by_key(|it| !it.is_outage());
     let Some(fault) = worst else {
         // Valid matchers can still exclude each other.
@@ -240,7 +241,7 @@ impl<'a> Judge<'a> {
 
         match row {
             Some(&(name, _, least, most)) if self.known_names().any(|it| it == name) => {
-                self.values(name, values, least, most)
+                self.check_values(name, values, least, most)
             }
             // Only the other syntax has it.
             Some(_) => Some(self.no_such_matcher(name).only(FaultCertainty::ForThisProxy)),
@@ -252,7 +253,7 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the fault in the `values` of a matcher that takes from `least` to `most` of them.
-    fn values(
+    fn check_values(
         &self,
         name: &str,
         values: &[String],
@@ -270,9 +271,10 @@ impl<'a> Judge<'a> {
             );
         }
 
+        // Traefik 2 accepts several hosts in one `Host`. Traefik 3 needs a matcher for each, joined with `||`.
         if self.syntax == Some(3) && values.len() > most {
-            let each = values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
-            let help = format!("write {}", advice(&each.collect::<Vec<_>>().join(" || ")));
+            let single_matchers = values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
+            let help = format!("write {}", advice(&single_matchers.collect::<Vec<_>>().join(" || ")));
             let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
             let fault = self
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));
@@ -282,11 +284,15 @@ impl<'a> Judge<'a> {
         // The first of two values is the name of a header or a parameter.
         let starts_with_name = most == 2 && name != "Query";
         let values = values.iter().skip(usize::from(starts_with_name));
-        values.filter(|it| !has_unknown_part(it)).find_map(|it| self.value(name, it))
+        values.filter(|it| !has_unknown_part(it)).find_map(|it| self.check_value(name, it))
     }
 
     /// Returns the fault in one value of the matcher `name`. It either disables the router, or makes it miss requests.
-    fn value(&self, name: &str, value: &str) -> Option<TraefikFault> {
+    ///
+    /// `self.syntax` is the major version of the rule syntax, if known. Version 2 has named patterns such as
+    /// `/{id:[0-9]+}`, where version 3 has plain regular expressions. A rule that was written for the other version
+    /// often loads, but does not match.
+    fn check_value(&self, name: &str, value: &str) -> Option<TraefikFault> {
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
         let shown = || code(value);
 
@@ -300,7 +306,7 @@ impl<'a> Judge<'a> {
             (_, Some(3)) if has_pattern && !matches!(name, "Host" | "HostSNI") => self
                 .misses(format!("Traefik 3 does not replace the pattern in {}", shown()))
                 .help("write a plain regular expression, or add the option `rulesyntax` with the value `v2`"),
-            ("Host" | "HostHeader" | "HostSNI", _) => return self.host(value),
+            ("Host" | "HostHeader" | "HostSNI", _) => return self.check_host(value),
             ("Path" | "PathPrefix", _) if !has_pattern && value.contains('*') => self
                 .misses(format!("Traefik takes the `*` in the path {} literally", shown()))
                 .help("use `PathPrefix` with the part before the `*`"),
@@ -321,7 +327,7 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the fault of a host that Traefik refuses, or that no request can have.
-    fn host(&self, host: &str) -> Option<TraefikFault> {
+    fn check_host(&self, host: &str) -> Option<TraefikFault> {
         let is_tcp = self.router.protocol == TraefikProtocol::Tcp;
         if !host.is_ascii() {
             let fault =
@@ -329,6 +335,7 @@ impl<'a> Judge<'a> {
             return Some(fault.help("write the host in Punycode, which starts with `xn--`"));
         }
 
+        // A TCP router learns the host from the TLS handshake, so without TLS it can only match `*`.
         if is_tcp && host != "*" && !self.router.may_have("tls") {
             let fault = self.disables(format!(
                 "router {} needs TLS to match {}",

@@ -102,6 +102,9 @@ fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
 
 /// Returns the conflict of a definition with another of its name. With `is_report`, the services of its stack
 /// that come after it are left out, because they report it themselves.
+///
+/// Names are shared by the whole swarm. If two services both define the router `web`, with different rules, Traefik
+/// drops it. A certain outage is returned in preference to a milder conflict.
 pub(super) fn check(
     own: TraefikDefinition,
     view: &ProxyView,
@@ -111,26 +114,26 @@ pub(super) fn check(
     let entry = own.entry?;
     let object = own.object;
     // Only a definition that is complete, in effect and under a fixed name can be shown to conflict.
-    let counts = |TraefikDefinition { object, entry }: TraefikDefinition| {
+    let can_conflict = |TraefikDefinition { object, entry }: TraefikDefinition| {
         !object.is_open
             && entry.is_some_and(|it| it.is_active() && it.is_fixed(&object.node.name_at, stack))
     };
-    if has_unknown_part(object.name()) || !counts(own) {
+    if has_unknown_part(object.name()) || !can_conflict(own) {
         return None;
     }
 
-    let mut is_later = false;
+    let mut is_after_own = false;
     let mut mild_conflict = None;
     let is_own_certain = LazyCell::new(|| entry.certainly_defines(object.node, stack));
     for other in view.named(object.protocol, object.section, object.name()).take(MAX_COMPARED) {
         if other.id() == own.id() {
-            is_later = true;
+            is_after_own = true;
             continue;
         }
 
         let is_in_own_stack = other.entry.is_some_and(|it| it.stack.is_none());
-        let reports_itself = is_report && is_later && is_in_own_stack;
-        if reports_itself || !counts(other) {
+        let reports_itself = is_report && is_after_own && is_in_own_stack;
+        if reports_itself || !can_conflict(other) {
             continue;
         }
 
@@ -158,23 +161,25 @@ fn conflict(
     stack: &Stack,
 ) -> Option<TraefikFault> {
     let object = own.object;
-    let holder = other.entry?;
-    let key = difference(own, other);
-    let effect = match (&key, object.section) {
+    let other_entry = other.entry?;
+    let differing_key = difference(own, other);
+    let effect = match (&differing_key, object.section) {
         (Some(_), _) => FaultEffect::DisablesRouter,
-        (None, TraefikSection::Services) if is_mix(entry, holder, object.name()) => {
+        // Traefik merges equal definitions of a service into one load balancer.
+        (None, TraefikSection::Services) if is_mix(entry, other_entry, object.name()) => {
             FaultEffect::Other("Traefik sends the requests to the tasks of both in turn.")
         }
         (None, _) => return None,
     };
 
-    let message = conflict_message(object, entry, holder, key.is_some());
-    let help = conflict_help(object, entry, key.as_deref());
+    let message = conflict_message(object, entry, other_entry, differing_key.is_some());
+    let help = conflict_help(object, entry, differing_key.as_deref());
     let fault = TraefikFault::new(FaultTopic::Conflict, effect, object.at(), message).help(help);
 
     let is_sure = entry.certainly_defines(object.node, stack)
-        && holder.certainly_defines(other.object.node, stack);
+        && other_entry.certainly_defines(other.object.node, stack);
     let noun = object.section.noun();
+    // The claim names neither side, so both sides of the conflict have the same one.
     let claim = format!("{noun} {} {}", object.protocol.key(), object.name().to_ascii_lowercase());
     Some(between(fault, claim, other, stack).only_if(!is_sure, FaultCertainty::Likely))
 }

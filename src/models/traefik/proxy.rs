@@ -68,31 +68,38 @@ pub(crate) struct TraefikProxy {
 }
 
 impl TraefikProxy {
+    /// Reads the configuration of a service that runs Traefik: its options, and then the files of routes that they
+    /// name.
+    ///
+    /// This never fails. Mistakes are collected in `faults`, and `is_open` records that there may be options that
+    /// were not read.
     pub(super) fn read(
         service: &Named<Service>,
         stack: &Stack,
         builds: &Builds,
         disk: &dyn Files,
     ) -> Self {
-        let mut own = Self::of_service(service, stack, builds);
-        if own.version.major() == Some(1) {
-            own.is_open = true;
-            return own;
+        let mut proxy = Self::of_service(service, stack, builds);
+        // Traefik 1 has other options, which are not modeled.
+        if proxy.version.major() == Some(1) {
+            proxy.is_open = true;
+            return proxy;
         }
 
         let flags = RawOptions::of_command(service);
-        own.is_stock &= !flags.is_wrapped;
-        own.is_doubtful |= flags.is_wrapped;
+        // A wrapper around Traefik can create files or change the options before it starts.
+        proxy.is_stock &= !flags.is_wrapped;
+        proxy.is_doubtful |= flags.is_wrapped;
 
-        let container = ContainerFiles::of(service, own.is_stock, stack, builds, disk);
-        let written = own.choose_source(flags, &container);
-        own.decode(written);
-        own.read_routes(&container);
-        own.faults.extend(startup::check(&own));
+        let container = ContainerFiles::of(service, proxy.is_stock, stack, builds, disk);
+        let raw_options = proxy.choose_source(flags, &container);
+        proxy.decode(raw_options);
+        proxy.read_routes(&container);
+        proxy.faults.extend(startup::check(&proxy));
 
-        own.finish_faults();
-        own.is_doubtful |= own.has_assumed_names(stack);
-        own
+        proxy.finish_faults();
+        proxy.is_doubtful |= proxy.has_assumed_names(stack);
+        proxy
     }
 
     /// Returns what is known about a proxy before its options are read.
@@ -142,12 +149,17 @@ impl TraefikProxy {
     }
 
     /// Returns the options of the file, else of the command, else of the variables.
+    ///
+    /// Traefik uses only one of these sources. With a mounted `/etc/traefik/traefik.yml`, a flag such as `--api` has
+    /// no effect, so the ignored sources are reported. This also sets `form`, so that advice uses the syntax of the
+    /// source that counts.
     fn choose_source(&mut self, mut flags: RawOptions, container: &ContainerFiles) -> RawOptions {
         let mut variables = RawOptions::of_variables(&self.service);
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
-        let named = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
+        // Take `--configFile` out, so that it is not reported as an ignored flag.
+        let config_file_flag = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
 
-        if let Some((path, tree)) = self.find_file(named.as_ref(), container) {
+        if let Some((path, tree)) = self.find_file(config_file_flag.as_ref(), container) {
             let reason = format!("because it reads {}", code(&path));
             self.report_ignored_variables(&variables.tree, &reason);
             self.report_ignored_flags(flags, &reason);
@@ -228,7 +240,7 @@ impl TraefikProxy {
             usual.iter().flat_map(|it| ENDINGS.map(|ending| (format!("{it}{ending}"), false)));
         let named = named.map(|it| (it.written().to_owned(), true));
 
-        let mut possible = None;
+        let mut possible_path = None;
         for (path, is_named) in named.into_iter().chain(usual) {
             let path = self.absolute(&path);
             let tree = match container.read(&path, TraefikTreeKind::Options) {
@@ -241,10 +253,12 @@ impl TraefikProxy {
                 // Only the public image certainly lacks a named file that is not mounted.
                 PathContent::Absent if self.is_stock && !has_unknown_part(&path) => continue,
                 PathContent::Possible if !is_named => {
+                    // The `.toml` path is tried first, but the unread file is listed as `.yml`.
                     let [toml, _, yml] = ENDINGS;
-                    possible.get_or_insert(path.replace(toml, yml));
+                    possible_path.get_or_insert(path.replace(toml, yml));
                     continue;
                 }
+                // Traefik is taken to use this file, although we cannot read it.
                 _ => {
                     self.unread.push(path.clone());
                     None
@@ -255,9 +269,9 @@ impl TraefikProxy {
         }
 
         // A mounted directory that we cannot see may have the file.
-        self.is_open |= possible.is_some();
-        self.is_doubtful |= possible.is_some();
-        self.unread.extend(possible);
+        self.is_open |= possible_path.is_some();
+        self.is_doubtful |= possible_path.is_some();
+        self.unread.extend(possible_path);
         None
     }
 
@@ -283,6 +297,9 @@ impl TraefikProxy {
     }
 
     /// Removes the sections of a file that are not among `known`. Traefik ignores them without a message.
+    ///
+    /// Only two kinds are reported: routes such as `http:` in the file of options, and misspellings of a known
+    /// section. Any other may be intended, for example to hold YAML anchors.
     fn drop_other_sections(&mut self, tree: &mut TraefikNode, known: &[&str]) {
         let is_other = |node: &mut TraefikNode| {
             !known.iter().any(|it| node.is(it)) && !has_unknown_part(&node.name)
@@ -298,6 +315,7 @@ impl TraefikProxy {
                 message,
             );
             if ROUTES.iter().any(|it| node.is(it)) {
+                // The routes work if `providers.file` points back at this file.
                 if !self.may_load_itself_as_routes(tree) {
                     self.faults.push(fault.help(if tree.has("providers.file") {
                         "move it to the dynamic configuration that `providers.file` names"
@@ -352,6 +370,9 @@ impl TraefikProxy {
     }
 
     /// Reads the file or the directory that the file provider names.
+    ///
+    /// Afterwards, `has_all_routes` says whether everything was read. Otherwise, a name such as `auth@file` may be
+    /// defined where we cannot see it.
     fn read_routes(&mut self, container: &ContainerFiles) {
         self.has_all_routes = !self.is_open;
         let directory = self.options.filled("providers.file.directory");
@@ -364,10 +385,10 @@ impl TraefikProxy {
         let unread_before = self.unread.len();
 
         let mut faults = Vec::new();
-        let mut note = None;
+        let mut directory_note = None;
         if directory.is_some() {
             let listing = container.list(&path);
-            note = Some(format!("Traefik loads no file of the directory {}.", code(&path)));
+            directory_note = Some(format!("Traefik loads no file of the directory {}.", code(&path)));
             if listing.is_open || !self.shows_all_files_of(&option) {
                 self.unread.push(path);
             }
@@ -378,8 +399,9 @@ impl TraefikProxy {
             faults.extend(self.read_file_of_routes(path, &option, container));
         }
 
+        // One broken file takes the other files of its directory with it.
         for fault in faults.iter_mut().filter(|it| it.effect == FaultEffect::DropsFile) {
-            fault.note.clone_from(&note);
+            fault.note.clone_from(&directory_note);
         }
         self.faults.extend(faults);
         self.has_all_routes &= self.unread.len() == unread_before;

@@ -184,14 +184,17 @@ impl ProxyView {
         used
     }
 
-    /// Returns the names by which labels can refer to things of a kind. Options need them `with_provider`.
+    /// Returns the names by which labels can refer to the definitions of a section, such as `auth` or `auth@file`.
+    ///
+    /// With `with_provider`, names from labels get their suffix too, as in `auth@swarm`. The proxy's options need
+    /// that form.
     pub(crate) fn names(
         &self,
         protocol: TraefikProtocol,
         section: TraefikSection,
         with_provider: bool,
     ) -> Vec<String> {
-        let of_labels = if with_provider { self.provider_name() } else { None };
+        let label_provider = if with_provider { self.provider_name() } else { None };
         let all = self.definitions().filter(|it| it.object.section == section);
         let all = all
             .filter(|it| it.object.protocol == protocol || section == TraefikSection::TlsOptions);
@@ -199,10 +202,11 @@ impl ProxyView {
         let mut names = Vec::new();
         for TraefikDefinition { object, entry } in all {
             let name = object.name();
-            let provider = if entry.is_some() { of_labels } else { Some("file") };
+            let provider = if entry.is_some() { label_provider } else { Some("file") };
             names.push(provider.map_or_else(|| name.to_owned(), |it| format!("{name}@{it}")));
         }
 
+        // A built-in service such as `api@internal` can depend on an option. Without a known proxy, all are listed.
         if protocol == TraefikProtocol::Http && section == TraefikSection::Services {
             for (name, option) in INTERNAL {
                 if option.zip(self.proxy()).is_none_or(|(option, proxy)| proxy.options.has(option))

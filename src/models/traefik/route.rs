@@ -107,28 +107,29 @@ impl RoutingTable {
         &mut self,
         router: TraefikDefinition,
         view: &ProxyView,
-        name: &str,
+        stack_name: &str,
         stack: &Stack,
     ) {
         let parts = view.parts(router);
         let faults = view.faults_of(router, &parts, stack);
-        let served = view.routes_of(router, &parts, name);
+        let served = view.routes_of(router, &parts, stack_name);
 
         // A lost route finds these faults by the name of its router, or by its address.
-        let owner = router.entry.map(|it| it.id(name));
-        let mut extents =
+        let owner = router.entry.map(|it| it.id(stack_name));
+        let mut scopes =
             vec![DisabledScope::Router(owner.clone(), router.object.name().to_owned())];
         if !faults.is_empty() {
-            extents.extend(served.iter().map(|it| DisabledScope::Address(it.address.clone())));
+            scopes.extend(served.iter().map(|it| DisabledScope::Address(it.address.clone())));
         }
         // Without an address, it may be any former router under a new name.
         if served.is_empty() {
-            extents.extend(owner.map(DisabledScope::FormerRouters));
+            scopes.extend(owner.map(DisabledScope::FormerRouters));
         }
-        for extent in extents {
-            self.disabled.add(extent, faults.iter().map(TraefikFault::id));
+        for scope in scopes {
+            self.disabled.add(scope, faults.iter().map(TraefikFault::id));
         }
 
+        // With no Traefik in sight, only a broken rule counts as disabling the router.
         let is_disabled = match view.proxy() {
             Some(_) => faults.iter().any(TraefikFault::is_outage),
             None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
@@ -207,6 +208,7 @@ impl ProxyView {
     ) {
         let Some(proxy) = self.proxy() else { return };
 
+        // A fault that drops the labels, or a file, only concerns routers that use a definition from there.
         let needs_labels = parts.known.iter().any(|it| it.entry.is_some());
         let needs_file = parts.known.iter().any(|it| it.entry.is_none())
             || parts.unknown.iter().any(|it| it.name.ends_with("@file"));
@@ -226,17 +228,19 @@ impl ProxyView {
         }
     }
 
-    /// Returns the routes that a router has if it works. `name` is that of the own stack.
+    /// Returns the routes that a router has if it works: one for each alternative of its rule, as with two hosts that
+    /// are joined by `||`.
     fn routes_of(
         &self,
         router: TraefikDefinition,
         parts: &UsedDefinitions,
-        name: &str,
+        stack_name: &str,
     ) -> Vec<Route> {
         let object = router.object;
-        let points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
-        let route = |requests| self.route(router, parts, &points, requests, name);
+        let entry_points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
+        let route = |requests| self.route(router, parts, &entry_points, requests, stack_name);
 
+        // UDP routers have no rule.
         if object.protocol == TraefikProtocol::Udp {
             return vec![route(RequestPattern::default())];
         }
@@ -246,6 +250,7 @@ impl ProxyView {
             && let Some(rule) = object.node.child("rule")
             && rule.is_unknown()
         {
+            // A rule such as `${RULE}` still serves something, so its text stands in for the address.
             let address = rule.written().to_owned();
             return vec![Route {
                 address,
@@ -257,13 +262,16 @@ impl ProxyView {
     }
 
     /// Returns the route for some `requests` of a router that listens on these entry `points`.
+    ///
+    /// A route has what is compared before and after a deploy: its address, target, login, client filter and TLS.
+    /// Entry points matter because their `http` options apply to every HTTP router on them.
     fn route(
         &self,
         router: TraefikDefinition,
         parts: &UsedDefinitions,
         points: &[EntryPoint],
         requests: RequestPattern,
-        name: &str,
+        stack_name: &str,
     ) -> Route {
         let TraefikDefinition { object, entry } = router;
         let service = service_of(object, entry.map(|it| &*it.labels)).unwrap_or_default();
@@ -277,18 +285,19 @@ impl ProxyView {
         let may_have_tls = self.proxy().is_none_or(|it| it.is_open)
             && !matches!(listed_entry_points(object), "web" | "http");
 
+        // A middleware that we cannot see, such as `https-redirect@file`, is judged by its name.
         let has_unknown_redirect = parts.unknown.iter().any(|it| it.name.contains("redirect"));
-        let redirects =
+        let middleware_redirects =
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectscheme"));
-        let is_redirected =
+        let entry_points_redirect =
             !points.is_empty() && points.iter().all(|it| point_has(it, "http.redirections"));
-        let leads_to_https = !has_tls && (redirects || is_redirected);
+        let leads_to_https = !has_tls && (middleware_redirects || entry_points_redirect);
         let may_lead_away =
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectregex"));
 
         let is_read = entry.is_none_or(|it| it.selection == ProviderSelection::Read);
         let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
-        let target = self.target_of(router, service, name);
+        let target = self.target_of(router, service, stack_name);
         let uses_file = parts.known.iter().any(|it| it.entry.is_none())
             || points.iter().any(|it| point_has(it, "http"));
 
@@ -306,9 +315,9 @@ impl ProxyView {
             unknown_middlewares: unknown_middlewares(parts),
             may_lead_away,
             router: object.name().to_owned(),
-            owner: entry.map(|it| it.id(name)),
-            suppliers: parts.known.iter().filter_map(|it| it.entry).map(|it| it.id(name)).collect(),
-            proxy: self.proxy_id(name),
+            owner: entry.map(|it| it.id(stack_name)),
+            suppliers: parts.known.iter().filter_map(|it| it.entry).map(|it| it.id(stack_name)).collect(),
+            proxy: self.proxy_id(stack_name),
             ports: points.iter().filter_map(|it| Some(it.address?.port)).collect(),
             uses_file,
         }

@@ -63,8 +63,10 @@ pub(crate) struct OtherStacks {
     pub pruned: BTreeSet<String>,
 }
 
-/// Returns what a deploy of `stack` does to the routes. `earlier` has the proxies of the old stack files, if
-/// there are any. The `others` answer for their own edits.
+/// Returns what a deploy of `stack` does to the routes, by comparing the swarm's routing tables before and after it.
+///
+/// `earlier` has the proxies of the old stack files, if there are any. If `others` is given, route changes that
+/// another stack causes are left out, because they are reported for that stack.
 pub(crate) fn of_deploy(
     diff: &Diff,
     earlier: &DerivedCache,
@@ -88,6 +90,7 @@ pub(crate) fn of_deploy(
         old = RoutingState::of_files(stack, diff.name, neighbors).before(diff, earlier);
     }
 
+    // Without `--prune`, a service that was removed from the files keeps running, with its labels.
     let prunes =
         diff.changes().any(|it| it.object == Object::Service && it.outcome == Outcome::Delete);
     let is_pruned = |name: &str| {
@@ -98,9 +101,10 @@ pub(crate) fn of_deploy(
         changes.retain(|change| change.cause.as_ref().is_none_or(|cause| cause.stack == diff.name));
     }
 
-    // A mistake in a service can hide its labels, or all of it.
-    let is_whole = |key: &str| is_accepted(key, diff, stack);
-    changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_whole));
+    // A mistake in a service can hide its labels, which would look like a lost route. So a failing deploy only
+    // reports on the services that are accepted.
+    let is_service_accepted = |key: &str| is_accepted(key, diff, stack);
+    changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_service_accepted));
     changes
 }
 
@@ -190,6 +194,9 @@ impl<'s, 'a> Comparison<'s, 'a> {
     }
 
     /// Sets the cause of a change, and the faults behind a loss. Returns false if the route is only out of sight.
+    ///
+    /// For example, if the proxy's file of routes moves to a volume, its routes are missing from the new table, but
+    /// Traefik may still serve them.
     fn explain(&self, change: &mut RouteChange) -> bool {
         let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
 

@@ -68,7 +68,8 @@ fn is_enabled(labels: &TraefikLabels, view: &ProxyView) -> Option<bool> {
     provider.boolean_at("exposedbydefault", true)
 }
 
-/// Evaluates constraints. `None` if the result depends on something unknown.
+/// Whether the labels of a service satisfy the provider's `constraints`, with which a Traefik reads only some
+/// services. `None` if the result depends on something unknown.
 fn satisfies(labels: &[Named<Text>], expression: &RuleExpression) -> Option<bool> {
     // One `decisive` operand settles the result, even if others are unknown.
     let decide = |all: &[RuleExpression], decisive: bool| {
@@ -87,6 +88,7 @@ fn satisfies(labels: &[Named<Text>], expression: &RuleExpression) -> Option<bool
         RuleExpression::Call(MatcherCall { name, values }) => {
             let [key, wanted] = &values[..] else { return None };
             let label = labels.iter().find(|it| may_be_equal(&it.name, key));
+            // A missing label counts as an empty value.
             let (written_key, value) =
                 label.map_or(("", ""), |it| (it.name.as_str(), it.value.as_str()));
             match *name {

@@ -27,6 +27,10 @@ struct Router<'a> {
 }
 
 impl<'a> Router<'a> {
+    /// Collects what decides whether a router gets a request that another router matches too.
+    ///
+    /// Returns `None` unless it is an active HTTP router from labels, whose rule, entry points, priority and TLS are
+    /// certain.
     fn of(definition: TraefikDefinition<'a>, stack: &Stack) -> Option<Self> {
         let object = definition.object;
         let entry = definition.entry?;
@@ -51,6 +55,7 @@ impl<'a> Router<'a> {
                 .child("entrypoints")
                 .map(TraefikNode::items)
                 .unwrap_or_default(),
+            // Traefik treats a priority of 0 as unset.
             priority: priority.filter(|it| *it != 0),
         })
     }

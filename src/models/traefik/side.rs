@@ -74,6 +74,8 @@ impl<'a> RoutingService<'a> {
                 .iter()
                 .flat_map(|it| &it.replicas)
                 .any(|it| it.place.is_unset()),
+            // `None` means that the ports are unknown. One unknown port is enough, and so is the host's network, on
+            // which ports need not be published.
             ports: if may_have_other_ports { None } else { ports.collect() },
             is_tied: tie != Some(Tie::Named),
             is_own: tie.is_none(),
@@ -207,7 +209,8 @@ impl<'a> RoutingState<'a> {
         self.proxies.iter().any(|it| it.proxy.may_read_services())
     }
 
-    /// Builds the routing table.
+    /// Builds the routing table of this side of a change: the routes that answer, and the faults that explain missing
+    /// ones.
     pub(crate) fn routing(&self) -> RoutingTable {
         let members = self.services.iter().map(|(id, it)| LabeledService {
             service: &id.service,
@@ -221,7 +224,7 @@ impl<'a> RoutingState<'a> {
 
         for seen in &self.proxies {
             table.disabled.add_proxy(&self.id_of(seen), &seen.proxy);
-            // It still serves the routes of its files.
+            // A proxy that reads no labels still serves the routes of its files.
             if seen.is_tied && !seen.proxy.may_read_services() {
                 table.add(
                     &ProxyView::new(Some(seen.clone()), &[], self.stack),

@@ -57,10 +57,14 @@ pub(crate) struct EntryPoint<'a> {
 
 impl TraefikProxy {
     /// Returns the entry points of the options, after those that Traefik adds.
+    ///
+    /// Traefik adds `http` on port 80 if the options define no ordinary entry point, and `traefik` on port 8080 for
+    /// features such as `api.insecure`.
     pub(crate) fn entry_points(&self) -> Vec<EntryPoint<'_>> {
         let written = self.options.below("entrypoints");
         let mut all = Vec::new();
 
+        // What Traefik adds is only known if all options were read.
         if !self.is_open {
             let added = |name, address| EntryPoint {
                 name,
@@ -151,14 +155,14 @@ fn check_addresses(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
             && (point.options.is_some() || point.name == TRAEFIK)
             && let Some(other) = taken.insert(address, point)
         {
-            faults.extend(shared_port(point, other, address.port, proxy));
+            faults.extend(shared_port_fault(point, other, address.port, proxy));
         }
         faults.extend(missing_address(point, proxy));
     }
 }
 
 /// Returns the fault of an entry point that has the address of an earlier one.
-fn shared_port(
+fn shared_port_fault(
     point: &EntryPoint,
     earlier: &EntryPoint,
     port: u16,
@@ -170,6 +174,7 @@ fn shared_port(
         return None;
     }
 
+    // An entry point without options is one that Traefik has added itself, such as `traefik` on port 8080.
     let help = if earlier.options.is_some() {
         "give each entry point its own port"
     } else {
@@ -207,6 +212,9 @@ fn missing_address(point: &EntryPoint, proxy: &TraefikProxy) -> Option<TraefikFa
 }
 
 /// Finds the options that are set under `providers.docker`, but missing under `providers.swarm`.
+///
+/// The two providers share no options. For example, `--providers.docker.exposedByDefault=false` applies only to
+/// containers, so the Swarm provider still exposes every service.
 fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     let providers = proxy.container_provider().zip(proxy.options.get("providers.swarm"));
     let Some((docker, swarm)) = providers else { return };
@@ -222,6 +230,7 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
             continue;
         }
 
+        // With `--providers.docker=true`, or a section in a file, the option may really be meant for containers.
         let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
         let message =
             format!("`providers.docker.{name}` does not apply to the services of the swarm");
@@ -234,13 +243,13 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
         let fault =
             fault.only_if(wants_containers && name != "exposedByDefault", FaultCertainty::Possible);
 
-        let cost = match name {
+        let side_effect = match name {
             "constraints" => "; Traefik then drops the services without these labels",
             "exposedByDefault" => "; Traefik then drops the services without `traefik.enable=true`",
             _ => "",
         };
         faults.push(fault.help(format!(
-            "give {} the same value{cost}",
+            "give {} the same value{side_effect}",
             proxy.form.name(&format!("providers.swarm.{name}"))
         )));
     }

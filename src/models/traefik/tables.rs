@@ -166,10 +166,11 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
         let service = &other.service.service;
         let (stack_index, _) = other.order;
         let kept = neighbors.routing(stack_index).and_then(DerivedCache::get::<Kept>);
-        let known = kept.and_then(|it| {
+        let cached_proxy = kept.and_then(|it| {
             it.proxies.iter().find(|it| it.service.name.value == service.name.value)
         });
-        let proxy = known.cloned().unwrap_or_else(|| {
+        // If the neighbor has no cached proxy, read what its service alone shows, without files.
+        let proxy = cached_proxy.cloned().unwrap_or_else(|| {
             Arc::new(TraefikProxy::read(service, &Stack::default(), &Builds::default(), &NoFiles))
         });
         VisibleProxy {

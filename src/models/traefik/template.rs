@@ -31,15 +31,12 @@ pub(super) struct TemplateMistake {
     pub problem: &'static str,
 }
 
-/// Checks the actions of a template.
-///
-/// # Errors
-///
-/// Returns the first certain mistake. Of the types and numbers of arguments, only those of `env` are checked.
+/// Checks the `{{ }}` actions of a Go template, and returns whether they only fill in values, as `{{ env "HOST" }}`
+/// does, or can change the structure of the file, as `range` does.
 pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake> {
-    let mut reach = TemplateInfluence::Values;
+    let mut influence = TemplateInfluence::Values;
     // The offsets of the blocks, such as `if` and `range`, that are still open.
-    let mut blocks = Vec::new();
+    let mut open_blocks = Vec::new();
     let mut rest = content;
     let has_variables = content.contains(":=");
 
@@ -49,36 +46,37 @@ pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake>
         let (action, next) = split_action(after).map_err(mistake)?;
         rest = next;
 
+        // The dashes of `{{- end -}}` only trim white space.
         let code = action.trim_matches('-').trim();
-        let first = code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
-        let always_runs = blocks.is_empty();
+        let first_word = code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
+        let always_runs = open_blocks.is_empty();
         if let Some(problem) = check_words(code, always_runs, has_variables) {
             return Err(mistake(problem));
         }
 
-        match first {
+        match first_word {
             _ if code.is_empty() => return Err(mistake("an empty `{{ }}`")),
-            _ if BLOCKS.contains(&first) => blocks.push(offset),
-            "else" | "end" if blocks.is_empty() => {
+            _ if BLOCKS.contains(&first_word) => open_blocks.push(offset),
+            "else" | "end" if open_blocks.is_empty() => {
                 return Err(mistake("an `end` or an `else` outside a block"));
             }
-            "end" => _ = blocks.pop(),
-            _ if lacks_arguments(code, first) => {
+            "end" => _ = open_blocks.pop(),
+            _ if lacks_arguments(code, first_word) => {
                 return Err(mistake("an unknown word in `{{ }}`"));
             }
             _ => {}
         }
 
         let may_change_lines =
-            !blocks.is_empty() || action.contains('\n') || code.contains("indent");
+            !open_blocks.is_empty() || action.contains('\n') || code.contains("indent");
         if may_change_lines {
-            reach = TemplateInfluence::Structure;
+            influence = TemplateInfluence::Structure;
         }
     }
 
-    match blocks.pop() {
+    match open_blocks.pop() {
         Some(offset) => Err(TemplateMistake { offset, problem: "a block without `{{ end }}`" }),
-        None => Ok(reach),
+        None => Ok(influence),
     }
 }
 

@@ -58,6 +58,7 @@ impl ReferenceChecker<'_> {
                 || points.usable.iter().any(|it| may_be_equal(it, name))
         };
 
+        // `self.user` is the router that names the entry point, or `None` if the proxy's own options do.
         let effect = match self.user {
             Some(_) if items.iter().any(|it| exists(it)) => {
                 FaultEffect::Other("The router will listen only on its other entry points.")
@@ -68,6 +69,7 @@ impl ReferenceChecker<'_> {
             }
             None => FaultEffect::Other("Traefik will start, but will not answer these requests."),
         };
+        // If one entry point is named and only one is usable, suggest that one, however it is spelled.
         let only_choice = match (&items[..], &points.usable[..]) {
             ([_], [only]) => Some(*only),
             _ => None,
@@ -154,6 +156,7 @@ impl ReferenceChecker<'_> {
             _ => self.in_labels(reference, fault),
         }?;
 
+        // If another provider has the name, the best help is the right suffix, such as `auth@file` for `auth`.
         let Some(elsewhere) = self.with_right_provider(reference) else { return Some(fault) };
         Some(fault.help(format!("write {}", code(&elsewhere))))
     }
@@ -221,6 +224,7 @@ impl ReferenceChecker<'_> {
         fault: TraefikFault,
     ) -> Option<TraefikFault> {
         let proxy = self.view.proxy()?;
+        // Traefik 2 has no Swarm provider, whatever its options are.
         let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
         let may_provide = |option: &TraefikNode| {
             let name = option.name.to_ascii_lowercase();
@@ -230,7 +234,8 @@ impl ReferenceChecker<'_> {
             && (proxy.is_open || proxy.options.below("providers").iter().any(may_provide));
 
         if may_be_on {
-            // A container may define the name too.
+            // `auth@docker` is suspect if another provider defines `auth`. It is not certainly wrong, because a
+            // container may define the name too.
             let is_of_service =
                 provider == "docker" && self.with_right_provider(reference).is_some();
             let certainty = if proxy.provider().is_some() {
@@ -278,6 +283,7 @@ impl ReferenceChecker<'_> {
         // A stack that we do not see may define the name.
         fault = fault.only(FaultCertainty::Likely);
 
+        // The name did not resolve, so any definition in labels is on a service that Traefik ignores.
         let ignored_definition =
             self.view.named(protocol, section, name).find_map(|it| Some((it.object, it.entry?)));
         if let Some((object, entry)) = ignored_definition {
@@ -340,6 +346,9 @@ impl ReferenceChecker<'_> {
     }
 
     /// Whether unknown or misspelled labels, or any stack that may share a network, may define a name.
+    ///
+    /// For example, `traefik.http.middlewares.${NAME}.compress` may define `gzip`, so a router that uses `gzip` gets
+    /// no fault.
     fn may_be_defined(&self, section: TraefikSection, name: &str) -> bool {
         let may_define = |labels: &TraefikLabels| {
             let mut nodes = section.nodes(self.protocol(), &labels.tree).iter();

@@ -105,6 +105,9 @@ pub(super) fn check(root: &TraefikNode, effect: FaultEffect) -> Vec<TraefikFault
 }
 
 /// Returns the fault of one value of a node, if it does not fit the `meaning` of its key.
+///
+/// `effect` is what happens if Traefik refuses the value. Some wrong values, such as a URL without a scheme, get past
+/// Traefik and only make requests fail. Those have the effect `FAILS`.
 fn check_item(
     node: &TraefikNode,
     meaning: TraefikValueKind,
@@ -139,6 +142,7 @@ fn check_item(
             fault(effect, message).help("use the syntax of Go, in which `.+` stands for any text")
         }
         TraefikValueKind::Port if text.split('/').next()?.parse::<u16>().is_err() => {
+            // The port becomes part of a URL. With `80:80` or `99999` that URL still parses, but leads nowhere.
             let is_parsed = text.contains([':', '#', '?']) || text.parse::<u64>().is_ok();
             refuse(
                 if is_parsed { FAILS } else { effect },
@@ -178,11 +182,14 @@ pub(super) fn is_zero(node: &TraefikNode) -> bool {
 }
 
 /// Returns why Traefik cannot build a middleware whose values it can read.
+///
+/// A middleware needs exactly one type: the key after its name, such as `basicauth` or `compress`.
 pub(super) fn check_middleware(
     middleware: TraefikObject,
     proxy: Option<&TraefikProxy>,
 ) -> Option<TraefikFault> {
     let kinds = &middleware.node.children;
+    // With unknown or misspelled keys, the types cannot be counted.
     if middleware.is_open || kinds.iter().any(|it| it.key.is_none() || it.is_unknown()) {
         return None;
     }
@@ -211,6 +218,7 @@ fn check_type(
     proxy: Option<&TraefikProxy>,
 ) -> Option<TraefikFault> {
     let key = kind.key?;
+    // Decoding reports a misspelled key, which may be the required one. A plugin can have any keys.
     let has_wrong_key = key.name != "plugin" && kind.children.iter().any(|it| it.key.is_none());
     if kind.children.is_empty() || has_wrong_key {
         return None;
@@ -259,6 +267,7 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
     }
 
     let file = login.filled("usersfile")?;
+    // A custom image may contain the file.
     let proxy = proxy.filter(|it| it.is_stock)?;
     // `/var/run` is a link to `/run`, so the file can be mounted under either.
     let path = proxy.absolute(file.text()?).replace("/var/run/", "/run/");

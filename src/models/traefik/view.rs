@@ -189,6 +189,17 @@ struct Position {
     index: usize,
 }
 
+/// What one Traefik sees: the routers, middlewares and services from labels and from its own files.
+///
+/// For example, `web` has the label `traefik.http.routers.web.middlewares=auth`, and a service of another stack
+/// defines `auth`. The view has an entry for both, so that the name resolves. Unrelated services of other stacks are
+/// left out.
+///
+/// If no Traefik is in sight, as when another repository deploys it, `seen` is `None`. The labels are still checked,
+/// but without a version, entry points or files.
+///
+/// A [`TraefikProxy`] has only the proxy's own options and files. A `RoutingTable` is built from views, and has the
+/// addresses that are served.
 #[derive(Debug, Default)]
 pub(crate) struct ProxyView {
     /// `None` if no Traefik is in sight.

@@ -42,11 +42,11 @@ pub(super) struct MountedConfig {
 }
 
 /// Returns the configuration files that a service gets as configs, or mounts from the repository.
-/// `list` returns the names of the files in a directory.
+/// `list_directory` returns the names of the files in a directory.
 fn find(
     service: &Service,
     stack: &Stack,
-    list: &dyn Fn(&str) -> Vec<String>,
+    list_directory: &dyn Fn(&str) -> Vec<String>,
 ) -> Vec<MountedConfig> {
     let mounts = ContainerMounts::of(service, stack);
     let mut found = Vec::<MountedConfig>::new();
@@ -55,7 +55,7 @@ fn find(
     }
 
     // Adds the file that the container sees at `target`, if a known program reads it.
-    let mut add = |target: &str| {
+    let mut add_if_config = |target: &str| {
         let Some(program) = ConfiguredProgram::of(target, service) else { return };
         let Some(mount) = mounts.holder(target) else { return };
         if let Some(path) = mount.source_of(target)
@@ -66,18 +66,19 @@ fn find(
         }
     };
 
+    // If a whole directory such as `/etc/nginx` is mounted, no target names the file, so known paths are tried too.
     let mounted = mounts.all.iter().map(|it| it.target.as_str());
     let named = stack.surroundings.config_targets.iter().map(String::as_str);
-    mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add);
+    mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add_if_config);
 
     // nginx and Grafana also load all files with a certain ending from some directories.
     let data_sources = grafana::data_source_directory(service);
     let of_grafana = [".yaml", ".yml"].map(|ending| (data_sources.as_str(), ending));
     for (directory, ending) in of_grafana.into_iter().chain(OF_NGINX) {
         let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
-        let files = source.map(|it| list(&it)).unwrap_or_default();
+        let files = source.map(|it| list_directory(&it)).unwrap_or_default();
         for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
-            add(&format!("{directory}/{name}"));
+            add_if_config(&format!("{directory}/{name}"));
         }
     }
     found
@@ -102,7 +103,7 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedCo
 pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
     let mut found = Contents::new();
     let mut unread = Vec::new();
-    let mut marked = Vec::new();
+    let mut with_byte_order_mark = Vec::new();
     for service in &stack.services {
         for MountedConfig { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it)))
         {
@@ -117,12 +118,12 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
                 continue;
             };
             if bytes.starts_with("\u{feff}".as_bytes()) {
-                marked.push(path.clone());
+                with_byte_order_mark.push(path.clone());
             }
             found.insert(path, decode(&bytes));
         }
     }
-    (found, unread, marked)
+    (found, unread, with_byte_order_mark)
 }
 
 /// Returns the content of a configuration file. `None` if it is too large or cannot be read.

@@ -1,4 +1,7 @@
 //! Finds the addresses in the configuration files of proxies, Prometheus and Grafana.
+//!
+//! Start with `read`. `files` finds the files of a service, with `mounts` to map a path in the container to one in
+//! the repository. Each program has its own reader, and those of nginx, Caddy and `haproxy.cfg` share `tokens`.
 
 mod caddy;
 mod files;

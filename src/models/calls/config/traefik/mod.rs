@@ -1,4 +1,7 @@
 //! The servers, the authentication services and the Docker endpoint in the files of Traefik.
+//!
+//! `file` parses YAML or TOML into the nodes of `tree`. The routing table in `models::traefik` uses the same tree for
+//! labels, flags and variables.
 
 pub(crate) mod file;
 pub(crate) mod tree;
