@@ -15,6 +15,9 @@ use crate::repository::discovery::{DeployEvidence, LeftOut, Reason, path, script
 use crate::rules;
 
 /// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
+///
+/// For example, a `compose.yml` with `profiles` next to a deployed `stack.yml` is probably for development.
+/// Checking it would report errors for a file that nobody deploys.
 pub(super) fn take(
     world: &DiscoveryFiles,
     context: &RepositoryContext,
@@ -22,25 +25,26 @@ pub(super) fn take(
 ) -> Vec<LeftOut> {
     let is_for_swarm =
         |file: &String| world.stack_files.get(file).is_some_and(|it| it.is_for_swarm);
-    let is_clear = |file: &String| is_for_swarm(file) && is_named_for_swarm(file);
+    let is_clearly_stack = |file: &String| is_for_swarm(file) && is_named_for_swarm(file);
     let files = || stacks.iter().flat_map(|it| &it.stack.files);
-    let has_clear = !context.nothing_deployed || files().any(is_clear);
-    let has_likely = files().any(is_for_swarm);
+    let has_clear_stack = !context.nothing_deployed || files().any(is_clearly_stack);
+    let has_likely_stack = files().any(is_for_swarm);
 
-    let mut refuted: BTreeSet<String> = stacks
+    // A guess is given up only if the repository has a more convincing stack.
+    let mut compose_only: BTreeSet<String> = stacks
         .iter()
         .filter_map(guessed_file)
-        .filter(|it| has_clear && !is_clear(it) || has_likely && !is_for_swarm(it))
+        .filter(|it| has_clear_stack && !is_clearly_stack(it) || has_likely_stack && !is_for_swarm(it))
         .filter(|it| needs_compose(world, it))
         .cloned()
         .collect();
 
-    // Among stacks, a file with a key that only Swarm reads is one more, which Docker refuses.
-    let accepted: Vec<_> = files().filter(|it| !refuted.contains(*it)).collect();
-    refuted.retain(|it| !(is_for_swarm(it) && is_among_stacks(world, it, &accepted)));
+    // A file with a Swarm-only key whose siblings are stacks is a stack with a mistake, so it must be checked.
+    let accepted: Vec<_> = files().filter(|it| !compose_only.contains(*it)).collect();
+    compose_only.retain(|it| !(is_for_swarm(it) && is_among_stacks(world, it, &accepted)));
 
-    stacks.retain(|stack| guessed_file(stack).is_none_or(|it| !refuted.contains(it)));
-    refuted.into_iter().map(|path| LeftOut { path, reason: Reason::Development }).collect()
+    stacks.retain(|stack| guessed_file(stack).is_none_or(|it| !compose_only.contains(it)));
+    compose_only.into_iter().map(|path| LeftOut { path, reason: Reason::Development }).collect()
 }
 
 /// Returns the only file of a guessed stack, if nothing is known to change it before the deploy.

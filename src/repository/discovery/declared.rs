@@ -104,7 +104,7 @@ impl StackDeclarations {
     pub(super) fn entries(&self, tree: &Tree) -> Vec<DiscoveredStack> {
         let mut entries = self.expand(&self.own, tree);
         if let Some(later) = &self.later {
-            self.correct(&mut entries, self.expand(later, tree), tree);
+            self.apply_later_entries(&mut entries, self.expand(later, tree), tree);
         }
         entries
     }
@@ -137,21 +137,25 @@ impl StackDeclarations {
     }
 
     /// Adds the `later` entries that are new to the earlier `entries`. An entry that was edited stays as it was.
-    fn correct(
+    ///
+    /// Settings only describe a deploy. If a change adds a `[[stacks]]` entry for an existing file, the base needs
+    /// that entry too, or the two sides would differ although the deploy is the same.
+    fn apply_later_entries(
         &self,
         entries: &mut Vec<DiscoveredStack>,
         later: Vec<DiscoveredStack>,
         tree: &Tree,
     ) {
-        let versions = earlier_versions(entries, &later);
+        let earlier_indexes = earlier_versions(entries, &later);
+        // An entry with an excluded file is dropped, unless the later settings still list it.
         let mut is_kept: Vec<bool> = entries
             .iter()
             .map(|entry| !entry.stack.files.iter().any(|it| self.exclude(it)))
             .collect();
 
         let mut added = Vec::new();
-        for (entry, version) in later.into_iter().zip(versions) {
-            let Some(index) = version else {
+        for (entry, counterpart) in later.into_iter().zip(earlier_indexes) {
+            let Some(index) = counterpart else {
                 added.extend(self.as_it_was(entry, tree));
                 continue;
             };

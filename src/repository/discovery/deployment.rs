@@ -13,6 +13,12 @@ pub struct Found {
 }
 
 /// A stack and the inputs that it is deployed with.
+///
+/// For `docker stack deploy -c base.yml -c prod.yml shop` in `deploy.sh`, it has the name `shop`, the two paths,
+/// and that line of the script as its origin.
+///
+/// This is a result of discovery, and holds only names and paths. Unlike the input of the rules, it has neither the
+/// contents of the files nor a loaded stack.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Deployment {
     /// The stack name, or `None` if it is not specified or is known only at deploy time.

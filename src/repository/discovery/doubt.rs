@@ -13,11 +13,12 @@ use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origi
 const PROGRAMS: [&str; 12] =
     ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
 
-/// Records the doubt about each stack. The `commands` are those of the `gaps`.
+/// Records for each stack why Docker might get something other than the files that are checked.
 ///
-/// A command can be reached in several ways. It casts doubt only if it was `given_up`, because none leads to a file.
+/// `unresolved` are the deploy commands that led to no stack, and `gaps` say which files they read. A command can be
+/// reached in several ways, and is in `given_up` only if none leads to a file.
 pub(super) fn record(
-    commands: &[&DeployCommand],
+    unresolved: &[&DeployCommand],
     gaps: &[DeployGap],
     given_up: &[UnreadFilePart],
     stacks: &mut [DiscoveredStack],
@@ -29,7 +30,9 @@ pub(super) fn record(
             gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
         is_given_up && its_gaps.all(|it| it.reads.is_empty())
     };
-    let unfollowed = commands.iter().find(|it| !passes_any_file(it) && lacks_source(it));
+    // A command that deploys a file of unknown origin might deploy a processed version of any guessed stack. That
+    // is not so for `-c "$1"`, which passes a file on as it is.
+    let unfollowed = unresolved.iter().find(|it| !passes_any_file(it) && lacks_source(it));
 
     for DiscoveredStack { stack, facts, .. } in stacks {
         facts.unknown.doubt = match (&stack.from, facts.evidence) {
@@ -39,7 +42,8 @@ pub(super) fn record(
             (Origin::Look, DeployEvidence::Resembles) => {
                 unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
             }
-            // If a script deploys the files too, Docker gets them as they are.
+            // Of a program such as `deploy.py`, only the deploy command is read, so the rest might edit the files.
+            // But if a script deploys them too, Docker gets them as they are.
             (Origin::Deployed { path, .. }, _)
                 if is_program(path) && facts.routes.iter().all(starts_in_program) =>
             {

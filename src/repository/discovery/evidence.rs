@@ -1,4 +1,9 @@
 //! How sure it is that a stack exists, and how the stacks are chosen from all candidates.
+//!
+//! `DeployEvidence` has three strengths. A command in `deploy.sh` makes a stack `Deployed`, and the same command in
+//! a README makes it `Described`. Reports say "deployed by" and "described in" for these. A `stack.yml` that no
+//! command names only `Resembles` a stack. Anything weaker than `Deployed` sets `Unknown::is_undeployed` for the
+//! rules, and adds no second stack for files that stronger evidence explains.
 
 use rustc_hash::FxHashSet;
 
@@ -58,13 +63,13 @@ const COMPOSE_KEYS: [&str; 4] = ["extends:", "\ninclude:", "profiles:", "conditi
 /// chooses one of them, so a failing one is no fault of the stack.
 fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<DiscoveredStack>) {
     let is_described = |it: &DiscoveredStack| it.facts.evidence == DeployEvidence::Described;
-    let is_rendered = |it: &DiscoveredStack| it.facts.method.pipeline.is_some();
+    let uses_compose = |it: &DiscoveredStack| it.facts.method.pipeline.is_some();
 
-    let mut ways = FxHashSet::default();
+    let mut complete_commands = FxHashSet::default();
     let mut in_whole_stack = FxHashSet::default();
     for command in commands.iter().filter(|it| is_described(it) && !lacks_images(world, &it.stack))
     {
-        ways.insert((command.stack.files.clone(), is_rendered(command)));
+        complete_commands.insert((command.stack.files.clone(), uses_compose(command)));
         in_whole_stack.extend(command.stack.files.iter().cloned());
     }
 
@@ -74,6 +79,7 @@ fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<Discover
         }
 
         let files = &command.stack.files;
+        // For example, `-c prod.yml` has no images, and another command has `-c base.yml -c prod.yml`.
         let is_only_a_part = lacks_images(world, &command.stack)
             && files.iter().all(|it| in_whole_stack.contains(it));
         if is_only_a_part {
@@ -81,8 +87,8 @@ fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<Discover
         }
 
         // Of a command with Compose and one without it, keep the one that suits the files.
-        let has_alternative = ways.contains(&(files.clone(), !is_rendered(command)));
-        !has_alternative || is_rendered(command) == files.iter().any(|it| needs_compose(world, it))
+        let has_alternative = complete_commands.contains(&(files.clone(), !uses_compose(command)));
+        !has_alternative || uses_compose(command) == files.iter().any(|it| needs_compose(world, it))
     });
 }
 
@@ -119,7 +125,7 @@ pub(super) fn add(
                 new.stack.name.take_if(|it| explained.names.contains(it));
             }
             if explained.covers(&new.stack) {
-                supply(&mut chosen[..stronger_count], &new.stack, &mut explained);
+                supply_missing_name(&mut chosen[..stronger_count], &new.stack, &mut explained);
                 continue;
             }
 
@@ -134,7 +140,7 @@ pub(super) fn add(
 }
 
 /// Gives a stack without a name the name and the variables of weaker evidence for the same files.
-fn supply(chosen: &mut [DiscoveredStack], weaker: &Deployment, explained: &mut Explained) {
+fn supply_missing_name(chosen: &mut [DiscoveredStack], weaker: &Deployment, explained: &mut Explained) {
     let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {
         return;
     };
@@ -179,8 +185,9 @@ fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
     kept.processing.then(&processing);
 
     let old = &mut kept.stack;
-    // An unread step on any path to a command counts. But another command that gets the files as they are is
-    // refused for certain.
+    // `steps` are programs that may change the files before Docker gets them, and so make errors uncertain. For one
+    // command, a step on any path to it counts. But if another command deploys the files as they are, their errors
+    // are certain, so the steps are cleared.
     let is_same_command = old.from == new.from;
     let has_steps = !facts.unknown.steps.is_empty();
     let replaces_steps = if is_same_command { has_steps } else { !has_steps };
@@ -194,6 +201,7 @@ fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
         old.name = new.name;
         old.from = new.from;
     }
+    // `is_same` has checked that one list includes the other.
     if old.env_files.len() < new.env_files.len() {
         old.env_files = new.env_files;
     }

@@ -13,6 +13,12 @@ use crate::repository::discovery::shell::OutputProcessing;
 use crate::repository::discovery::{DeployEvidence, DeployId, DeployRoute, Qualifier};
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
+///
+/// For `docker --context prod stack deploy --prune -c stack.yml shop`, the [`Deployment`] has the name and the
+/// file. Here, `method` has `--prune`, and `routes` has the context `prod`.
+///
+/// The two are separate because users of the library can construct a [`Deployment`], so a new field would break
+/// their code. A `Project` keeps them in two lists with the same indexes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployFacts {
     pub(crate) id: DeployId,
@@ -47,7 +53,11 @@ pub(crate) struct ListedEntry {
     pub(crate) deploy: StackDeploySettings,
 }
 
-/// A discovered stack, with its unknown inputs and the tool that deploys it.
+/// A stack, or a candidate for one, while discovery is still working on it.
+///
+/// It pairs a [`Deployment`] with its [`DeployFacts`], and adds two fields that only discovery needs. For
+/// `sed s/__TAG__/1/ stack.yml | docker stack deploy -c - shop`, `processing` has the `sed` command, from which a
+/// later stage learns that `__TAG__` is replaced. A `Project` keeps only `stack` and `facts`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DiscoveredStack {
     pub(super) stack: Deployment,

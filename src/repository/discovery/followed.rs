@@ -49,10 +49,13 @@ struct Followed {
 }
 
 impl Search {
-    /// Returns the scripts that would find the same in `world`, by their paths, and drops the outdated answers.
+    /// Returns the results of this search that still hold in `world`, by the path of their script.
+    ///
+    /// A result holds if every file that the script read, and every lookup that it made, gives the same answer.
+    /// This takes the file lists out of `self`, and drops its outdated `answers`.
     fn unaffected(&mut self, world: &DiscoveryFiles) -> FxHashMap<String, Rc<Followed>> {
         let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
-        let old = DiscoveryFiles::new(
+        let old_world = DiscoveryFiles::new(
             &tree,
             std::mem::take(&mut self.stack_files),
             std::mem::take(&mut self.callable),
@@ -65,11 +68,11 @@ impl Search {
 
         // With the same files, only the text of a script can make a lookup differ.
         let has_same_files = tree.files == world.tree.files
-            && old.stack_files == world.stack_files
-            && old.scripts.keys().eq(world.scripts.keys());
+            && old_world.stack_files == world.stack_files
+            && old_world.scripts.keys().eq(world.scripts.keys());
         let agrees = |lookup: &FileLookup| {
             let may_differ = !has_same_files || matches!(lookup, FileLookup::Script(_));
-            !may_differ || old.agrees_with(world, lookup)
+            !may_differ || old_world.agrees_with(world, lookup)
         };
 
         self.scripts
@@ -137,6 +140,9 @@ fn outlines(world: &DiscoveryFiles) -> BTreeMap<String, StackFile> {
 thread_local!(static LAST: RefCell<Search> = RefCell::default());
 
 /// Returns the facts in the scripts. Only those that `may_deploy` are followed with every combination of values.
+///
+/// `diff` searches two revisions, and the editor searches again after edits. Most scripts find the same each time,
+/// so a result is reused if nothing that it depends on has changed.
 pub(super) fn follow(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -147,24 +153,25 @@ pub(super) fn follow(
     }
 
     // The previous search on this thread has results that can be reused.
-    let mut last = LAST.take();
+    let mut last_search = LAST.take();
     let unaffected =
-        last.unaffected(&DiscoveryFiles::new(world.tree, outlines(world), world.scripts.clone()));
+        last_search.unaffected(&DiscoveryFiles::new(world.tree, outlines(world), world.scripts.clone()));
 
     // This copy of the world records what each script reads, for the next search.
-    let recording = RecordingFiles::new(world.tree.texts, last.answers);
+    let recording = RecordingFiles::new(world.tree.texts, last_search.answers);
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut recorded_world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
 
-    let mut parsed = last.parsed;
+    let mut parsed = last_search.parsed;
     let mut spent = 0;
     let mut results = Vec::with_capacity(scripts.len());
     for &script in scripts {
         let is_auxiliary = !may_deploy(script);
-        let known =
+        // The scripts share one budget, so a result also depends on what the earlier scripts have spent.
+        let reusable =
             unaffected.get(&script.path).filter(|it| it.is_for(script, spent, is_auxiliary));
 
-        let followed = known.cloned().unwrap_or_else(|| {
+        let followed = reusable.cloned().unwrap_or_else(|| {
             recorded_world.lookups = Some(Mutex::default());
             let facts = interpret(&recorded_world, script, is_auxiliary, spent, &mut parsed);
             let lookups = recorded_world.lookups.take().and_then(|it| it.into_inner().ok());
@@ -182,9 +189,9 @@ pub(super) fn follow(
         results.push(followed);
     }
 
-    let is_all_reused = results.iter().map(Rc::as_ptr).eq(last.scripts.iter().map(Rc::as_ptr));
+    let is_all_reused = results.iter().map(Rc::as_ptr).eq(last_search.scripts.iter().map(Rc::as_ptr));
     let facts = if is_all_reused {
-        last.facts
+        last_search.facts
     } else {
         let mut facts = ScriptFacts::of_all(results.iter().map(|it| &it.facts));
         let reads = results.iter().map(|it| (it.script.path.clone(), it.files_read(&tree.root)));

@@ -46,24 +46,28 @@ pub(super) fn record_commands(world: &DiscoveryFiles, stacks: &mut [DiscoveredSt
 }
 
 /// Records each variable of a stack that one of its commands lacks, and that another gets from an env file.
+///
+/// For example, `deploy.sh` exports the variables of `.env` before it deploys, but `redeploy.sh` doesn't. Both are
+/// merged into one stack with that env file, which would hide the mistake.
 fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
     let DiscoveredStack { stack, facts, commands, .. } = found;
     let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
-    let used: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
+    let used_variables: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
     let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
     let has_hidden_file = commands.iter().any(|it| it.given.others);
     let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
 
     let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
     for (path, line) in places {
-        let ways = commands.iter().filter(|it| it.path == *path && it.line == line);
-        for &name in &used {
+        let ways_to_command = commands.iter().filter(|it| it.path == *path && it.line == line);
+        for &name in &used_variables {
             let env_file = loaded.get(name).map(|(file, _)| file);
             // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
-            if is_always_set(name, path) || ways.clone().any(|it| it.may_have(name, env_file)) {
+            if is_always_set(name, path) || ways_to_command.clone().any(|it| it.may_have(name, env_file)) {
                 continue;
             }
 
+            // If another command loads variables that we can't see, this one might be among them.
             let is_certain = env_file.is_some();
             let may_be_in_hidden_file = has_hidden_file && !is_set_by_hand(name);
             if is_certain || may_be_in_hidden_file {
@@ -77,6 +81,8 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
 
 /// Records the variables that the env files of one environment set, and those of another do not. Deploys are
 /// environments of one stack if they have the same name or the same first file.
+///
+/// For example, `SMTP_HOST` was added to `staging.env`, but not to `prod.env`.
 pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mut [DeployFacts]) {
     let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
@@ -88,6 +94,7 @@ pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mu
             groups.entry(by_name).or_default().push(index);
         }
     }
+    // Stacks without a name all have this key, but are unrelated.
     groups.remove(&(None, None));
     groups.retain(|_, group| (2..=MAX_COMPARED).contains(&group.len()));
 

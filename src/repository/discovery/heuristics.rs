@@ -234,6 +234,9 @@ struct Guesser<'a, 't> {
 
 impl Guesser<'_, '_> {
     /// Returns the files of the stack that ends with `file`, or the reason why there is none.
+    ///
+    /// `reason` is the result of `skip_reason`, which the other files can overrule. For example, a `stack.prod.yml`
+    /// that only sets `deploy` keys is no stack by itself, but forms one with `stack.yml`.
     fn stack_of(&self, file: &str, reason: Option<Reason>) -> Result<Vec<String>, Reason> {
         let summary = self.world.stack_files.get(file);
         let sibling = base(self.world, file);
@@ -251,6 +254,7 @@ impl Guesser<'_, '_> {
             let has_signs = summary.is_some_and(|it| it.signs > 0);
             let has_deploy = summary.is_some_and(|it| it.has_deploy);
             let is_stack_anyway = match reason {
+                // Compose loads `compose.override.yml` automatically, so that name suggests local use.
                 Reason::Override if !path::name(file).contains(".override.") => {
                     let adapts_base = base.is_some() && (has_signs || has_deploy);
                     let is_best_guess = has_signs && self.is_last_resort;

@@ -207,12 +207,12 @@ fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
     }
 
     // The file is ours if more is understood than not. Each node counts at least once.
-    let foreign = problems.iter().filter(|it| is_foreign_key(it)).count();
-    let facts = cluster.nodes.iter().map(|node| {
+    let foreign_key_count = problems.iter().filter(|it| is_foreign_key(it)).count();
+    let facts_per_node = cluster.nodes.iter().map(|node| {
         let has = [node.nano_cpus.is_some(), node.memory_bytes.is_some(), !node.labels.is_empty()];
         has.into_iter().filter(|it| *it).count().max(1)
     });
-    if foreign < facts.sum() {
+    if foreign_key_count < facts_per_node.sum() {
         return true;
     }
     if problems.is_empty() && inventory::has_section(text) {
@@ -226,7 +226,7 @@ fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
     }
 
     let has_our_keys =
-        foreign == 0 && (words.first() == Some(&"nodes") || inventory::has_section(text));
+        foreign_key_count == 0 && (words.first() == Some(&"nodes") || inventory::has_section(text));
     let is_role = |word: &&str| matches!(word.trim_end_matches('s'), "leader" | "manager");
     has_our_keys || words.iter().any(is_role)
 }

@@ -45,6 +45,9 @@ pub(super) fn is_in_complete_list(
 /// the indexes of those `found` deploys that have the name and the files of an entry, but are not meant by it.
 ///
 /// If the only entry for a stack fits several of its deploys equally, it applies to each of them.
+///
+/// An entry in `swarm-plan.toml` may give only a name and files. The script that deploys them still shows the
+/// flags, the variables and the target, so the two are combined.
 pub(super) fn describe(
     tree: &Tree,
     entries: &[DiscoveredStack],
@@ -58,39 +61,40 @@ pub(super) fn describe(
     for (at, deploy) in found.iter().enumerate() {
         by_files.entry(&deploy.stack.files).or_default().push(at);
     }
-    let mut counts: FxHashMap<_, usize> = FxHashMap::default();
+    let mut entry_counts: FxHashMap<_, usize> = FxHashMap::default();
     for DiscoveredStack { stack, .. } in entries {
-        *counts.entry((&stack.name, &stack.files)).or_default() += 1;
+        *entry_counts.entry((&stack.name, &stack.files)).or_default() += 1;
     }
 
     let mut deploys = Vec::new();
     let mut namesakes = BTreeSet::new();
-    let mut meant = BTreeSet::new();
+    let mut matched = BTreeSet::new();
     for entry in entries {
-        let of_files = by_files.get(&entry.stack.files[..]).map_or(&[][..], Vec::as_slice);
-        let has_name = |at: &usize| {
+        let with_same_files = by_files.get(&entry.stack.files[..]).map_or(&[][..], Vec::as_slice);
+        // A command whose stack name is unknown can belong to any entry with its files.
+        let name_fits = |at: &usize| {
             found[*at].stack.name.is_none() || found[*at].stack.name == entry.stack.name
         };
-        let named: Vec<usize> = of_files.iter().copied().filter(has_name).collect();
+        let candidates: Vec<usize> = with_same_files.iter().copied().filter(name_fits).collect();
         namesakes.extend(
-            named.iter().filter(|at| found[**at].facts.evidence == DeployEvidence::Deployed),
+            candidates.iter().filter(|at| found[**at].facts.evidence == DeployEvidence::Deployed),
         );
 
-        let mut best = best_matches(tree, entry, found, &named);
-        if counts[&(&entry.stack.name, &entry.stack.files)] > 1 {
+        let mut best = best_matches(tree, entry, found, &candidates);
+        if entry_counts[&(&entry.stack.name, &entry.stack.files)] > 1 {
             // Several entries for one stack get one deploy each, if possible a different one.
-            best.sort_by_key(|at| meant.contains(at));
+            best.sort_by_key(|at| matched.contains(at));
             best.truncate(1);
         }
 
         if best.is_empty() {
-            deploys.push(like_others(tree, entry, of_files.iter().map(|at| &found[*at])));
+            deploys.push(infer_from_other_deploys(tree, entry, with_same_files.iter().map(|at| &found[*at])));
         }
         deploys.extend(best.iter().map(|at| with_command(entry, &found[*at])));
-        meant.extend(best);
+        matched.extend(best);
     }
 
-    (deploys, &namesakes - &meant)
+    (deploys, &namesakes - &matched)
 }
 
 /// How much a command has in common with an entry. Earlier fields weigh more.
@@ -108,13 +112,14 @@ fn best_matches(
     found: &[DiscoveredStack],
     candidates: &[usize],
 ) -> Vec<usize> {
-    let entry_words = surroundings(entry);
+    let entry_words = environment_words(entry);
     let variables = entry.facts.entry.iter().flat_map(|it| &it.deploy.variables);
 
     let mut scores = Vec::new();
     for &at in candidates {
         let command = &found[at];
-        let words = surroundings(command);
+        let words = environment_words(command);
+        // For example, an entry with `staging.env` does not describe the command that loads `prod.env`.
         let contradicts = || {
             name_other_environments(&entry_words, &words)
                 || has_rival_env_file(tree, entry, command)
@@ -123,12 +128,12 @@ fn best_matches(
             continue;
         }
 
-        let known = &command.facts.method.variables;
-        let agreeing = variables.clone().filter(|(name, value)| known.get(*name) == Some(*value));
-        let shared = entry.stack.env_files.iter().filter(|it| command.stack.env_files.contains(it));
+        let command_variables = &command.facts.method.variables;
+        let agreeing = variables.clone().filter(|(name, value)| command_variables.get(*name) == Some(*value));
+        let shared_env_files = entry.stack.env_files.iter().filter(|it| command.stack.env_files.contains(it));
         let score = Score {
             has_name: command.stack.name.is_some(),
-            env_files: shared.count(),
+            env_files: shared_env_files.count(),
             words_and_values: entry_words.intersection(&words).count() + agreeing.count(),
         };
         scores.push((at, score));
@@ -139,7 +144,7 @@ fn best_matches(
 }
 
 /// Returns the words in the names of a deploy's env files, inventory and targets.
-fn surroundings(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> BTreeSet<String> {
+fn environment_words(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> BTreeSet<String> {
     let targets: Vec<_> = facts.routes.iter().filter_map(DeployRoute::destination).collect();
     let nodes = facts.entry.iter().flat_map(|it| &it.deploy.nodes);
     let words = telling_words(stack.env_files.iter().chain(nodes).chain(&targets));
@@ -166,7 +171,7 @@ fn has_rival_env_file(tree: &Tree, one: &DiscoveredStack, other: &DiscoveredStac
 
 /// Returns the deploy of an entry that no command runs. The `others` that have its files show the tool, and
 /// which inputs only a deploy has.
-fn like_others<'a>(
+fn infer_from_other_deploys<'a>(
     tree: &Tree,
     entry: &DiscoveredStack,
     others: impl Iterator<Item = &'a DiscoveredStack>,
@@ -178,6 +183,8 @@ fn like_others<'a>(
         let foreign = assignments(tree, &other.stack.env_files);
         deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
 
+        // Copy the tool and its flags, but reset what holds only for the other command: its variables and its
+        // mistakes.
         if deploy.facts.method.tool.is_none() {
             let DeployMethod { variables, loaded, lost_variables, refused, .. } =
                 DeployMethod::default();

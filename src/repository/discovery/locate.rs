@@ -31,6 +31,9 @@ const TOOLING: [&str; 14] = [
 
 /// Returns the files that the path `wanted` can refer to. A file in another directory matches only
 /// if the script could have copied it to that path, or could run in that directory.
+///
+/// `DiscoveryFiles::find` also matches by the end of a path, so it can offer `old/stack.yml` for a missing
+/// `stack.yml`. Accepting every such match would check a file that is never deployed.
 pub(super) fn find(
     world: &DiscoveryFiles,
     deploy: &DeployCommand,
@@ -39,30 +42,31 @@ pub(super) fn find(
     among: SearchAmong,
 ) -> Vec<PathMatch> {
     let mut found = world.find(&source.folders, wanted, among);
-    let Some(literal) = literal_paths(source, wanted).into_iter().next() else { return found };
-    if found.iter().all(|it| it.path == literal) {
+    let Some(literal_path) = literal_paths(source, wanted).into_iter().next() else { return found };
+    if found.iter().all(|it| it.path == literal_path) {
         return found;
     }
 
     // A path into a directory that the repository lacks can mean any of the matches, unless it is certainly local.
     let is_local = !deploy.is_document && deploy.trail.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
-    let is_fixed = has_own_directory(&deploy.path, &script)
+    let has_known_directory = has_own_directory(&deploy.path, &script)
         && placeholder::is_known(wanted)
         && source.folders.iter().all(|it| world.has_folder(it));
-    let is_absent =
-        is_local && (is_fixed || world.tree.texts.is_ignored(&world.tree.path(&literal)));
-    if !is_absent && !world.has_folder(path::folder(&literal)) {
+    let is_certainly_local =
+        is_local && (has_known_directory || world.tree.texts.is_ignored(&world.tree.path(&literal_path)));
+    if !is_certainly_local && !world.has_folder(path::folder(&literal_path)) {
         return found;
     }
 
-    let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
+    let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal_path));
     let is_fetched = || !deploy.is_document && script.lines().any(downloads);
-    let is_made_here = is_absent || is_generated(world, &literal) || is_fetched();
+    // In these cases the script means exactly this path, so another file counts only if it is copied or downloaded.
+    let means_literal_path = is_certainly_local || is_generated(world, &literal_path) || is_fetched();
 
     found.retain(|file| {
         is_transferred(&script, &file.path, downloads)
-            || (!is_made_here && is_within_reach(&deploy.path, source, wanted, &file.path))
+            || (!means_literal_path && is_within_reach(&deploy.path, source, wanted, &file.path))
     });
     found
 }

@@ -45,13 +45,14 @@ pub(super) fn find(
     let generated = GeneratedFiles::of(facts);
     let mut absent = Vec::new();
     for deploy in &facts.deploys {
-        let is_explained = |file: &String| {
+        let may_exist_at_deploy = |file: &String| {
             !placeholder::is_known(file)
                 || has_glob(file)
                 || generated.names.contains(path::name(file))
                 || is_found_elsewhere(stacks, deploy, file)
         };
 
+        // Each input has one path for each directory in which the command may run.
         for paths in inputs(&generated, deploy) {
             if paths.iter().any(|it| world.has_file(it)) {
                 continue;
@@ -60,7 +61,7 @@ pub(super) fn find(
                 script: deploy.path.clone(),
                 line: deploy.line,
                 is_needed: deploy.evidence == DeployEvidence::Deployed
-                    && !paths.iter().any(is_explained),
+                    && !paths.iter().any(may_exist_at_deploy),
                 is_generated: paths.iter().any(|it| generated.is_written_by(&deploy.path, it)),
                 paths,
             });

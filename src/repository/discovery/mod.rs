@@ -13,6 +13,11 @@
 //! 6. **Record** which inputs of each deploy remain unknown (`unknown`, `doubt`), and what was not read (`skipped`).
 //!
 //! [`Project`] combines the result with the settings (`declared`, `listed`).
+//!
+//! Start with `discover` in this file. On the way, a `DeployCommand` becomes a `DiscoveredStack` for each
+//! combination of files that it can mean. Throughout, `world` is the searchable view of the repository,
+//! `DiscoveryFiles`. A *run* is one execution of a script, CI job or Make target, and a `placeholder` is an unknown
+//! part of a string.
 
 mod builds;
 mod command_names;
@@ -159,6 +164,7 @@ fn discover(
     // This comes before the choice, which drops the stacks outside the requested directories.
     let mut parts = parts::of_commands(&world, declarations, &candidates);
 
+    // Choose among the commands' candidates, and guess stacks from the files that no command names.
     let Choice { mut stacks, mut left_out, context } =
         choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
     steps.add_to_guesses(&unresolved, &mut stacks);
@@ -175,6 +181,7 @@ fn discover(
 
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
+    // The list of stacks is final. Record what is wrong with their deploy commands, and what remains unknown.
     conflicts::record(tree, &all_scripts, &mut stacks);
     refused::record(tree, &facts, &mut stacks);
     forgotten_variables::record_commands(&world, &mut stacks);
@@ -182,17 +189,18 @@ fn discover(
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);
     doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
 
+    // Reports must tell the skipped files that might be deployed from those that don't matter.
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
-    let surroundings = skipped::DiscoveryResults {
+    let results = skipped::DiscoveryResults {
         world: &world,
         context: &context,
         declarations,
         stacks: &stacks,
         gaps: &gaps,
     };
-    let possibly_deployed = surroundings.possibly_deployed(&left_out);
-    let with_swarm_keys = surroundings.with_swarm_keys(&left_out);
+    let possibly_deployed = results.possibly_deployed(&left_out);
+    let with_swarm_keys = results.with_swarm_keys(&left_out);
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
     let scripts = script_texts(scripts.into_iter().chain(possible_callers)).collect();
@@ -459,6 +467,8 @@ fn guess_stacks(
     let candidates = undeployed()
         .filter(|(path, file)| file.has_services && world.tree.is_asked(path))
         .map(|(path, file)| {
+            // For `-c generated.yml -c prod.yml`, `prod.yml` can't be checked without its base. A template is
+            // listed as its own missing base, and is left to `skip_reason`.
             let missing = missing_bases.get(path);
             let missing = missing.filter(|it| *it != path);
             let reason = missing.map(|it| Reason::MadeBase(placeholder::shown(it)));

@@ -148,8 +148,8 @@ impl Project {
         named: &[DiscoveredStack],
         unlisted: &BTreeSet<usize>,
     ) {
-        let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
-        self.left_out.retain(|it| !taken.contains(&it.path));
+        let listed_files: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
+        self.left_out.retain(|it| !listed_files.contains(&it.path));
         for file in &mut self.left_out {
             if self.declarations.exclude(&file.path) {
                 file.reason = Reason::Excluded;
@@ -158,19 +158,19 @@ impl Project {
 
         for (at, DiscoveredStack { stack, facts, .. }) in found.into_iter().enumerate() {
             // An entry hides no deploy of its files under another name.
-            let is_other = facts.evidence == DeployEvidence::Deployed
+            let has_unlisted_name = facts.evidence == DeployEvidence::Deployed
                 && stack.name.is_some()
                 && named.iter().all(|it| it.stack.name != stack.name);
-            let is_listed = !is_other
+            let is_listed = !has_unlisted_name
                 && !unlisted.contains(&at)
-                && stack.files.iter().all(|file| taken.contains(file));
+                && stack.files.iter().all(|file| listed_files.contains(file));
             if is_listed {
                 continue;
             }
 
             if stack.files.iter().any(|file| self.declarations.exclude(file)) {
-                let left = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
-                self.left_out.extend(stack.files.iter().map(left));
+                let as_excluded = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
+                self.left_out.extend(stack.files.iter().map(as_excluded));
             } else {
                 self.stacks.push(stack);
                 self.facts.push(facts);

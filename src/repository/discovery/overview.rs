@@ -83,6 +83,10 @@ impl DeployGap {
     }
 
     /// Follows the files of a command back through the commands that write them.
+    ///
+    /// The command leads to no stack that can be checked, but a change to its inputs still matters. If it deploys
+    /// an `out.yml` that the script renders from `stack.j2`, then `reads` has `stack.j2`, and `products` has
+    /// `out.yml`.
     fn of(world: &DiscoveryFiles, made: &MadeByName, deploy: &DeployCommand) -> Self {
         let mut reads = BTreeSet::new();
         let mut products = BTreeSet::new();

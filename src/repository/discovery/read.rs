@@ -104,20 +104,21 @@ enum FileClass {
 
 /// Reads a file. Returns `None` if it is unreadable, or has nothing to do with a deploy.
 fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
-    let named = discover::kind_of(path::name(path).as_ref());
-    let is_called_stack = named == Some(discover::Kind::Stack);
+    let kind_by_name = discover::kind_of(path::name(path).as_ref());
+    let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
 
     // A large file is read only if its name shows that it is a script or a stack file.
     let has_shell_ending = kind == ScriptFormat::Shell && path::name(path).contains('.');
     let is_script = has_shell_ending || matches!(kind, ScriptFormat::Make | ScriptFormat::Just);
     if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
-        return large_stack_file(tree, path, named?).map(|it| FileClass::StackFile(it, None));
+        return large_stack_file(tree, path, kind_by_name?).map(|it| FileClass::StackFile(it, None));
     }
 
-    let exact = if kind == ScriptFormat::Yaml { tree.text(path) } else { None };
-    let text = exact.or_else(|| read_script(tree, path))?;
+    // YAML can be a stack file, or else a script such as a workflow or a playbook.
+    let yaml_text = if kind == ScriptFormat::Yaml { tree.text(path) } else { None };
+    let text = yaml_text.or_else(|| read_script(tree, path))?;
     if kind == ScriptFormat::Yaml
-        && let Some(class) = as_stack_file(tree, path, &text, named.is_some())
+        && let Some(class) = as_stack_file(tree, path, &text, kind_by_name.is_some())
     {
         return Some(class);
     }
@@ -127,6 +128,7 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     if !is_relevant && may_be_caller(&script, is_called_stack) {
         Some(FileClass::PossibleCaller(script))
     } else if is_called_stack && StackFile::is_meant(&script.text) {
+        // Keep a stack file that could not be summarized, so that its mistakes are reported.
         Some(FileClass::StackFile(StackFile::broken(), None))
     } else if is_relevant {
         Some(FileClass::Script(script))

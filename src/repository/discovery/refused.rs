@@ -10,12 +10,14 @@ use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, Tree};
 
-/// Gives each stack those of its commands that Docker refuses.
+/// Records for each stack the deploy commands whose arguments Docker refuses, such as one with an unknown option.
+/// Also records whether another command can still deploy the stack.
 pub(super) fn record(tree: &Tree, facts: &ScriptFacts, stacks: &mut [DiscoveredStack]) {
     if facts.deploys.iter().all(|it| it.refusal.is_none()) {
         return;
     }
 
+    // One line can be reached with different arguments. It counts only if Docker refuses all of them.
     let mut ways_by_place: BTreeMap<_, Vec<&DeployCommand>> = BTreeMap::new();
     for deploy in facts.deploys.iter().filter(|it| it.evidence == DeployEvidence::Deployed) {
         ways_by_place.entry((&deploy.path, deploy.line)).or_default().push(deploy);
@@ -26,12 +28,13 @@ pub(super) fn record(tree: &Tree, facts: &ScriptFacts, stacks: &mut [DiscoveredS
         .collect();
 
     for DiscoveredStack { facts, .. } in stacks {
+        // A route has no line number. Its run and its position identify the command.
         let leads_to = |route: &DeployRoute, ways: &[&DeployCommand]| {
             ways.iter().any(|it| it.run == route.run && it.position == route.position)
         };
-        let own =
+        let refused_for_stack =
             refused.iter().filter(|(_, ways)| facts.routes.iter().any(|it| leads_to(it, ways)));
-        facts.method.refused.commands = own.map(|(command, _)| command.clone()).collect();
+        facts.method.refused.commands = refused_for_stack.map(|(command, _)| command.clone()).collect();
 
         let works = |route: &DeployRoute| refused.iter().all(|(_, ways)| !leads_to(route, ways));
         facts.method.refused.has_alternative =

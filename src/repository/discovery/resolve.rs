@@ -107,7 +107,7 @@ impl Resolver<'_, '_> {
     /// Extends each of the `readings` with one file argument of the command.
     fn wanted(&self, readings: Vec<Reading>, wanted: &WantedFile, depth: usize) -> Vec<Reading> {
         let all = readings.into_iter().flat_map(|reading| match wanted {
-            WantedFile::File(source) => self.file(reading, source, depth),
+            WantedFile::File(source) => self.extend_with_path(reading, source, depth),
             WantedFile::Printed(output) => self.printed(reading, output, depth),
             WantedFile::Exact(path) => {
                 let files = reading.files.iter().chain([path]).cloned().collect();
@@ -118,12 +118,13 @@ impl Resolver<'_, '_> {
     }
 
     /// Extends `reading` with each file that a path can mean, or records that the file is missing.
-    fn file(&self, mut reading: Reading, source: &ScriptPath, depth: usize) -> Vec<Reading> {
+    fn extend_with_path(&self, mut reading: Reading, source: &ScriptPath, depth: usize) -> Vec<Reading> {
+        // In `-c $APP/base.yml -c $APP/prod.yml`, the match for the first file has already decided `APP`.
         let wanted = placeholder::bind(&source.path, &reading.values);
 
         // A script can replace a file with one that it made from it.
-        let is_new = depth < MAX_DEPTH && !reading.followed.contains(&wanted);
-        if is_new && let Some(made) = self.made_by_own_script(source, &wanted) {
+        let can_follow = depth < MAX_DEPTH && !reading.followed.contains(&wanted);
+        if can_follow && let Some(made) = self.made_by_own_script(source, &wanted) {
             reading.followed.push(wanted);
             return self.generated(&reading, made, depth + 1);
         }
@@ -149,6 +150,8 @@ impl Resolver<'_, '_> {
             }
         }
 
+        // Without an overlay, the rest can still be checked as a part of the stack. Without the first file, it
+        // can't.
         reading.is_unusable |= reading.files.is_empty();
         reading.missing.get_or_insert(wanted);
         vec![reading]
@@ -176,6 +179,7 @@ impl Resolver<'_, '_> {
         {
             return vec![PathMatch { path, values: Vec::new() }];
         }
+        // With `-c "$1"`, the caller can pass any file, so the command is evidence for none.
         if is_arbitrary(wanted) {
             return Vec::new();
         }
@@ -206,7 +210,7 @@ impl Resolver<'_, '_> {
             found.retain(is_deployable);
         }
 
-        if found.is_empty() { self.other(source, wanted) } else { found }
+        if found.is_empty() { self.unread_stack_files(source, wanted) } else { found }
     }
 
     /// Returns the stack file that another script sends to a server together with the deploying script.
@@ -308,7 +312,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Finds stack files that discovery did not read, such as those with an unusual extension.
-    fn other(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
+    fn unread_stack_files(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
         let mut found = self.find(source, wanted, SearchAmong::Files);
         found.truncate(20);
         found.retain(|it| !is_disabled(&it.path));
@@ -440,7 +444,7 @@ impl Resolver<'_, '_> {
             || self.is_unlisted_stack(output, source, &wanted);
         let is_made = self.made_by_own_script(source, &wanted).is_some();
         if is_stack || is_made || is_yaml(&wanted) && self.is_absent(source, &wanted) {
-            return self.file(reading, source, depth + 1);
+            return self.extend_with_path(reading, source, depth + 1);
         }
 
         if is_template(&wanted) {
@@ -500,7 +504,12 @@ impl Resolver<'_, '_> {
             || shell_file::as_meant(&text).assignments.iter().any(assigns)
     }
 
-    /// Returns what the command shows about the files of a reading, or `None` if it shows nothing.
+    /// Returns how sure it is that the command deploys the files of a reading, or `None` if it is no evidence for
+    /// them.
+    ///
+    /// The result is never stronger than the command's own evidence. For example, `-c stacks/$NAME.yml` in a script
+    /// counts for each match, but in a README it counts for none. A path in a temporary directory is weak evidence,
+    /// because it may belong to the checkout of another repository.
     fn evidence(&self, reading: &Reading) -> Option<DeployEvidence> {
         if reading.files.is_empty() {
             return None;
@@ -569,6 +578,8 @@ impl Resolver<'_, '_> {
         };
         remove_repeated(&mut stack.files);
 
+        // `forgotten_variables` compares the environments of a stack's commands. That works only if Docker gets the
+        // files directly, since a filter such as `envsubst` may already have replaced the variables.
         let mut commands = Vec::new();
         let is_direct =
             facts.method.tool == Some(Tool::Docker) && reading.processing.filters.is_empty();

@@ -6,7 +6,11 @@ use std::path::Path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::words::EnvironmentSet;
 
-/// One way in which a stack is deployed.
+/// One way in which a repository reaches the deploy of a stack. It has nothing to do with Traefik's routes.
+///
+/// If both `deploy.sh` and a CI job deploy `stack.yml` as `shop` with the same inputs, there is one stack with two
+/// routes. A stack that was only guessed from its file has none. Comparing the routes of two stacks shows whether
+/// they can share a swarm, and which is deployed first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DeployRoute {
     pub(crate) target: DeployTarget,

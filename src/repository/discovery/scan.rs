@@ -23,15 +23,15 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
     let mut path: Vec<&str> = Vec::new();
     let mut columns: Vec<usize> = Vec::new();
     // The column of a key whose contents are skipped. They can include block scalars.
-    let mut block: Option<usize> = None;
+    let mut skipped_key_column: Option<usize> = None;
 
     for line in lines(text) {
         let column = line.bytes().position(|it| it != b' ').unwrap_or(line.len());
         let rest = &line[column..];
-        if rest.is_empty() || block.is_some_and(|it| column > it) {
+        if rest.is_empty() || skipped_key_column.is_some_and(|it| column > it) {
             continue;
         }
-        block = None;
+        skipped_key_column = None;
         let starts_document = column == 0 && rest.trim_end() == "---" && path.is_empty();
         if rest.starts_with('#') || starts_document {
             continue;
@@ -51,7 +51,7 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
             // A line without a key must be an item of a list.
             let item = item?;
             found.item(&path, item)?;
-            block = item.starts_with(['|', '>']).then_some(column);
+            skipped_key_column = item.starts_with(['|', '>']).then_some(column);
             continue;
         };
         let value = plain(value)?;
@@ -62,7 +62,7 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
 
         let column = line.len() - content.len();
         if !matters(&path, key) {
-            block = Some(column);
+            skipped_key_column = Some(column);
         }
         path.push(key);
         columns.push(column);

@@ -89,17 +89,32 @@ pub(super) struct ScriptSource {
     pub(super) lines: Vec<usize>,
 }
 
-/// A deploy command, with its paths not yet resolved.
+/// One deploy command as a script reaches it, before its paths are matched with the files of the repository.
+///
+/// For `docker stack deploy -c "stacks/$1.yml" "$1"`, both the file and the name contain a placeholder for `$1`.
+/// `resolve` later turns the command into a `DiscoveredStack` for each file that it can mean.
+///
+/// One line can yield several of these, such as one for each caller or iteration of a loop. An entry in the
+/// configuration of a deploy tool is recorded as a command too.
 #[derive(Clone, Debug)]
 pub(super) struct DeployCommand {
+    /// The file that contains the command, relative to the root.
     pub(super) path: String,
+    /// Starts at 1.
     pub(super) line: usize,
+    /// Whether the command is written in documentation, such as a README.
     pub(super) is_document: bool,
+    /// `Described` if a document has the command or calls its script, and otherwise `Deployed`.
     pub(super) evidence: DeployEvidence,
+    /// The stack name, which can contain placeholders.
     pub(super) name: Option<String>,
+    /// The stack files, in merge order.
     pub(super) files: Vec<WantedFile>,
+    /// The files that were loaded into the command's environment.
     pub(super) env_files: Vec<String>,
+    /// The names of the variables that are exported to the command, or that the script expects from its caller.
     pub(super) given: BTreeSet<String>,
+    /// Whether the environment may have variables other than those in `given`.
     pub(super) others: bool,
     /// Whether a command that was not understood may have set or exported variables.
     pub(super) is_opaque: bool,
@@ -110,8 +125,11 @@ pub(super) struct DeployCommand {
     pub(super) partial: Option<String>,
     /// Why Docker refuses its arguments.
     pub(super) refusal: Option<CommandRefusal>,
+    /// Identifies the run of a script, CI job or Make target that reaches the command.
     pub(super) run: String,
+    /// The number of deploys that were recorded earlier in that run.
     pub(super) position: usize,
+    /// What the run has done on its way here: its branches, its target, and the stacks that it removed.
     pub(super) trail: RunState,
     pub(super) reached: Reached,
 }
@@ -297,15 +315,18 @@ impl ScriptFacts {
     }
 
     /// Drops what a script or target would deploy without its parameters, if a caller supplies them.
+    ///
+    /// Scripts are also interpreted without a caller. Then `-c "stacks/$1.yml"` matches every file in `stacks`,
+    /// although the workflow that runs `./deploy.sh web` shows which one is meant.
     fn drop_uncalled(&mut self) {
-        let (mut called, mut rest): (Vec<_>, Vec<_>) =
+        let (mut called, mut uncalled): (Vec<_>, Vec<_>) =
             self.deploys.drain(..).enumerate().partition(|(_, it)| it.reached == Reached::ByCall);
         let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
         for (index, (_, call)) in called.iter().enumerate() {
             by_place.entry((call.path.clone(), call.line)).or_default().push(index);
         }
 
-        rest.retain(|(_, direct)| {
+        uncalled.retain(|(_, direct)| {
             if direct.reached != Reached::Directly {
                 return true;
             }
@@ -318,13 +339,16 @@ impl ScriptFacts {
             !is_replaced
         });
 
-        rest.append(&mut called);
-        rest.sort_by_key(|(original_index, _)| *original_index);
-        self.deploys.extend(rest.into_iter().map(|(_, deploy)| deploy));
+        uncalled.append(&mut called);
+        uncalled.sort_by_key(|(original_index, _)| *original_index);
+        self.deploys.extend(uncalled.into_iter().map(|(_, deploy)| deploy));
     }
 
     /// Returns what a generated file can contain when `deploy` reads it. Several commands can render it, each with
     /// its own variables. `last` is the last of them in all scripts.
+    ///
+    /// For example, two branches load different env files, and then run `envsubst < stack.yml > out.yml`. A later
+    /// deploy of `out.yml` can get either version.
     pub(super) fn versions<'f>(
         &'f self,
         last: &'f GeneratedFile,
@@ -334,18 +358,18 @@ impl ScriptFacts {
             return vec![&self.latest_write(last, deploy).from];
         }
 
-        let is_same = |made: &&GeneratedFile| {
+        let renders_same_file = |made: &&GeneratedFile| {
             made.file.path == last.file.path
                 && made.moment.is_some()
                 && !made.from.renderings.is_empty()
                 && !made.from.sources.is_empty()
         };
-        let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(is_same).collect();
+        let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(renders_same_file).collect();
 
         // The latest writes before the deploy replace earlier ones. If none precedes it, all stay.
-        let position = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
-        let latest = writes.iter().filter_map(|it| position(it)).max();
-        writes.retain(|it| position(it) == latest);
+        let position_before_deploy = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
+        let latest = writes.iter().filter_map(|it| position_before_deploy(it)).max();
+        writes.retain(|it| position_before_deploy(it) == latest);
 
         // Prefer the writes with the env files of the deploy, or else those with the sources of the last write.
         let has_same_env_files = |made: &&GeneratedFile| {

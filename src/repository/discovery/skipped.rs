@@ -59,7 +59,10 @@ pub(super) struct DiscoveryResults<'a, 't> {
 
 impl DiscoveryResults<'_, '_> {
     /// Returns the paths of the skipped files that are not known to be undeployed.
+    ///
+    /// Skipping such a file leaves a gap in the check, whereas skipping a sample doesn't.
     pub(super) fn possibly_deployed(&self, left_out: &[LeftOut]) -> BTreeSet<String> {
+        // A deploy command whose inputs were not found could use any file.
         let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
         let knows_all_deploys = !has_unknown_source
             && !self.stacks.is_empty()
@@ -78,6 +81,7 @@ impl DiscoveryResults<'_, '_> {
             match reason {
                 Reason::Excluded | Reason::NoServices => false,
                 Reason::MadeBase(_) => true,
+                // With `discover = false`, a file that needs a swarm may have been forgotten in the list.
                 _ if is_unlisted && is_for_swarm => true,
                 Reason::Sample => false,
                 Reason::Template | Reason::Unreadable => {
@@ -87,13 +91,14 @@ impl DiscoveryResults<'_, '_> {
                 Reason::Override => is_for_swarm || !is_read_by_compose(file),
                 Reason::NoSign => is_unlisted || !(knows_all_deploys && is_read_by_compose(file)),
                 Reason::Development if knows_all_deploys || is_named_local(file) => false,
+                // A `compose.yml` that looks local can still be the base of a skipped `compose.prod.yml`.
                 Reason::Development => {
-                    let is_started = self.context.started.contains(file);
+                    let is_started_by_compose = self.context.started.contains(file);
                     let may_be_base = is_read_by_compose(file)
                         && !file.contains(".override.")
                         && above_overlays.contains(path::folder(file));
                     let may_reach_swarm = is_for_swarm || has_unknown_source;
-                    may_be_base || (may_reach_swarm && !is_started)
+                    may_be_base || (may_reach_swarm && !is_started_by_compose)
                 }
             }
         };

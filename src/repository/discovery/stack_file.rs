@@ -170,10 +170,11 @@ impl StackFile {
         }
 
         let services = root.get("services")?.as_map()?;
-        let is_compose = services.entries.iter().any(|entry| {
+        // The files of other programs have a `services` key too.
+        let has_service_keys = services.entries.iter().any(|entry| {
             entry.node.as_map().is_some_and(|it| KEYS.iter().any(|key| it.get(key).is_some()))
         });
-        if !is_compose {
+        if !has_service_keys {
             return None;
         }
 

@@ -22,8 +22,12 @@ pub(super) struct UnreadStep {
 }
 
 /// Whether the effect of a filter on a stack file is known: it has none, or replaces marks or variables.
+///
+/// A *mark* is a placeholder such as the `__TAG__` in `sed s/__TAG__/1/`. A filter that is not understood could
+/// change anything, which makes errors in the file uncertain.
 pub(super) fn is_understood(words: &[String]) -> bool {
     let Some((program, arguments)) = words.split_first() else { return true };
+    // The arguments that look like editing commands. Paths such as `./stack.yml` pass this test too.
     let mut scripts =
         arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
 
@@ -91,8 +95,8 @@ impl<'f> UnreadSteps<'f> {
         files: &[String],
         processing: &OutputProcessing,
     ) -> Vec<String> {
-        let named = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
-        let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| named(it)).collect();
+        let steps_with_name_of = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
+        let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| steps_with_name_of(it)).collect();
 
         // A step can get the file itself, or its directory.
         for file in files {
@@ -102,16 +106,16 @@ impl<'f> UnreadSteps<'f> {
                     .iter()
                     .any(|it| path::join(it, &argument.path) == path::folder(file))
             };
-            let on_folder = named(path::folder(file)).chain(named(".")).filter(gets_folder);
+            let on_folder = steps_with_name_of(path::folder(file)).chain(steps_with_name_of(".")).filter(gets_folder);
             steps.extend(self.by_file.of(file).chain(on_folder));
         }
         // A path that names no particular file, such as `$FILE`, is compared as written.
         for path in deploy.paths().filter(|it| !is_specific(it)) {
-            steps.extend(named(path).filter(|it| it.file.path == *path));
+            steps.extend(steps_with_name_of(path).filter(|it| it.file.path == *path));
         }
 
         steps.retain(|it| it.moment.before(deploy).is_some());
-        // They are all in one list, in the order in which they run.
+        // The references point into one list that is in execution order, so sorting by address restores that order.
         steps.sort_by_key(|it| std::ptr::from_ref(*it));
 
         let filters = processing.filters.iter().filter(|it| !is_understood(it));

@@ -29,6 +29,9 @@ use crate::repository::discovery::writes::Rewrites;
 const MAX_COMMANDS: usize = 64;
 
 /// Records the unknown inputs of each stack.
+///
+/// These keep the rules from blaming a stack for what only its deploy supplies, such as a generated config file or
+/// the value for `__TAG__`.
 pub(super) fn record(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -37,7 +40,7 @@ pub(super) fn record(
     stacks: &mut [DiscoveredStack],
 ) {
     // This matches both `replace(` and `Replace(`.
-    let programs: Vec<_> = scripts
+    let replacing_programs: Vec<_> = scripts
         .iter()
         .filter(|it| it.kind == ScriptFormat::Code && it.text.contains("eplace("))
         .collect();
@@ -50,7 +53,7 @@ pub(super) fn record(
 
     record_namesakes(stacks);
     for found in stacks {
-        found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);
+        found.facts.unknown.marks = replaced_marks(world, &rewrites, &replacing_programs, found);
         add_suspected_marks(world, scripts, found);
         found.facts.unknown.files =
             files_elsewhere(world, scripts, &submodules, found, &mut downloads);
@@ -58,10 +61,12 @@ pub(super) fn record(
         let may_be_part = may_be_part(found);
         let DiscoveredStack { stack, facts, .. } = found;
         let unknown = &mut facts.unknown;
+        // Whoever starts the deploy can export variables that no script shows.
         unknown.variables = true;
         unknown.name = stack.name.is_none();
         unknown.is_undeployed = facts.evidence != DeployEvidence::Deployed;
 
+        // Another file might define what this stack lacks, such as a network or a YAML anchor.
         if may_be_part {
             if candidate_count > stack.files.len() {
                 unknown.candidates = Some(candidates.clone());
@@ -94,13 +99,16 @@ fn files_elsewhere<'s>(
 
     let mut created = submodules.to_vec();
     created.extend(stack.made.iter().map(|it| tree.path(it)));
+    // A sample such as `app.env.example` suggests that the user creates the real file.
     created.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
     created.extend(files_beside_copy(world, scripts, stack, missing));
+    // A path that is wrongly written from the root is a mistake wherever the deploy runs.
     created.retain(|it| !misplaced.contains(it));
 
     if may_be_part(found) {
         created.extend(files_in_other_directory(world, stack));
     }
+    // The root stands for every path in the repository.
     if runs_elsewhere(scripts, stack, downloads) {
         created.push(tree.root.clone());
     }
@@ -298,6 +306,8 @@ fn written_from_root(
 /// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
 /// A file is left out if the script also copies one of its directories, since it should then be here, or
 /// a file of nearly its name.
+///
+/// After `scp stack.yml host:/srv/shop/`, Docker looks for `./app.env` on the server, where it may well exist.
 fn files_beside_copy(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],

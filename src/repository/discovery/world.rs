@@ -19,6 +19,14 @@ use crate::repository::discovery::tree::Tree;
 use crate::repository::disk;
 use crate::repository::disk::walk::link_target;
 
+/// The files of a repository, searchable by the paths that scripts use. Variables of this type are called `world`.
+///
+/// A [`Tree`] knows only exact paths. In a script, a path can have unknown parts, or refer to a copy on a server.
+/// [`Self::find`] matches `stacks/$NAME.yml` with `stacks/web.yml`, and reports that `NAME` is then `web`. It also
+/// matches `/srv/app/stacks/web.yml` with that file, by its end.
+///
+/// It can record the lookups of a script, so that `followed` can tell whether its result holds for another
+/// revision.
 pub(super) struct DiscoveryFiles<'t> {
     /// Scripts must not use its list of files directly, because [`DiscoveryFiles::lookups`] would miss that.
     pub(super) tree: &'t Tree<'t>,
@@ -301,6 +309,8 @@ impl<'t> DiscoveryFiles<'t> {
     }
 
     /// Like [`Self::find`] for a file. If the path is one of the repository, no file elsewhere takes its place.
+    ///
+    /// For example, if a script at the root loads an uncommitted `.env`, `frontend/.env` must not be read instead.
     pub(super) fn find_without_namesakes(
         &self,
         folders: &[String],
@@ -311,10 +321,10 @@ impl<'t> DiscoveryFiles<'t> {
             return found;
         }
 
-        let start = folders.first().map_or("", |it| it);
-        let full = path::join(start, wanted);
+        let working_dir = folders.first().map_or("", |it| it);
+        let full = path::join(working_dir, wanted);
         let folder = path::folder(&full);
-        let is_inside = !full.starts_with(['/', '~']) && !full.starts_with("..");
+        let is_in_repository = !full.starts_with(['/', '~']) && !full.starts_with("..");
         let is_ignored = || self.tree.texts.is_ignored(&self.tree.path(&full));
 
         found.retain(|file| {
@@ -322,7 +332,7 @@ impl<'t> DiscoveryFiles<'t> {
             if is_exact {
                 return true;
             }
-            if is_inside && (self.has_folder(start) || is_ignored()) {
+            if is_in_repository && (self.has_folder(working_dir) || is_ignored()) {
                 return false;
             }
 
@@ -346,11 +356,13 @@ impl<'t> DiscoveryFiles<'t> {
             return Vec::new();
         }
 
+        // `${FILE:-stack.yml}` means `stack.yml`, if that exists.
         if let Some(path) = defaults.filter(|it| !has_glob(it))
             && let Some(found) = self.exact(folders, &path, among)
         {
             return vec![found];
         }
+        // In `$ROOT_DIR/stack.yml`, the variable probably stands for a working directory.
         if let Some(rest) = below_unknown(wanted)
             && let Some(found) = self.exact(folders, rest, among)
         {
@@ -363,7 +375,7 @@ impl<'t> DiscoveryFiles<'t> {
                 return found;
             }
         }
-        self.by_end(folders, wanted, among)
+        self.search_by_suffix(folders, wanted, among)
     }
 
     fn exact(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Option<PathMatch> {
@@ -398,7 +410,7 @@ impl<'t> DiscoveryFiles<'t> {
 
     /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
     /// `web/stack.yml` before `stack.yml`.
-    fn by_end(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
+    fn search_by_suffix(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
         let joined = path::join(folders.first().map_or("", String::as_str), wanted);
         if disk::is_left_out(&self.tree.path(&joined)) {
             return Vec::new();
@@ -473,13 +485,16 @@ impl<'t> DiscoveryFiles<'t> {
     }
 
     /// Returns the entries that have the literal prefix and suffix of a pattern.
+    ///
+    /// For `stacks/*/stack.yml`, these are `stacks/` and `/stack.yml`. If the suffix has a whole file name, the
+    /// index by name supplies the candidates. Otherwise, the prefix selects a range of the sorted paths.
     fn with_ends_of(&self, wanted: &str, among: SearchAmong) -> Vec<&String> {
-        let (start, end) = ends(wanted);
+        let (prefix, suffix) = ends(wanted);
         // `**/` also matches zero directories.
-        let tail = end.trim_start_matches('/');
-        let has_ends = |it: &&String| it.starts_with(start) && it.ends_with(tail);
+        let tail = suffix.trim_start_matches('/');
+        let has_ends = |it: &&String| it.starts_with(prefix) && it.ends_with(tail);
 
-        match (among, end.rsplit_once('/')) {
+        match (among, suffix.rsplit_once('/')) {
             (SearchAmong::StackFiles | SearchAmong::Files, Some((_, name))) if !name.is_empty() => {
                 let is_wanted = |file: &&String| {
                     among == SearchAmong::Files
@@ -489,16 +504,16 @@ impl<'t> DiscoveryFiles<'t> {
             }
             (SearchAmong::StackFiles, _) => self
                 .stack_files
-                .range::<str, _>((Bound::Included(start), Bound::Unbounded))
-                .take_while(|(file, _)| file.starts_with(start))
+                .range::<str, _>((Bound::Included(prefix), Bound::Unbounded))
+                .take_while(|(file, _)| file.starts_with(prefix))
                 .filter(|(file, summary)| summary.has_services && has_ends(file))
                 .map(|(file, _)| file)
                 .collect(),
             (SearchAmong::Files, _) => {
-                beginning(&self.tree.files, start).filter(has_ends).collect()
+                beginning(&self.tree.files, prefix).filter(has_ends).collect()
             }
             (SearchAmong::Folders, _) => {
-                beginning(self.folders(), start).filter(has_ends).collect()
+                beginning(self.folders(), prefix).filter(has_ends).collect()
             }
         }
     }

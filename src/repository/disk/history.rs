@@ -50,6 +50,8 @@ pub(crate) fn steps_changing(
     most: usize,
     pathspecs: &[String],
 ) -> Option<Vec<CommitChanges>> {
+    // Each commit is compared with its first parent. The `-c` and `--no-…` options keep the user's Git
+    // configuration from changing the output.
     const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false -c log.follow=false log --first-parent -m --no-renames \
         --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
 
@@ -61,7 +63,8 @@ pub(crate) fn steps_changing(
         .collect();
     let log = answer(root, &args)?;
 
-    // No path has two slashes in a row.
+    // No path has two slashes in a row, so this separator can't occur in one. The list ends at a commit without a
+    // parent.
     let steps = log.split("/commit//").skip(1).map_while(|entry| {
         let (hashes, changes) = entry.split_once('\0')?;
         let mut hashes = hashes.split_whitespace().map(str::to_owned);

@@ -110,7 +110,7 @@ impl TreeChanges {
 
     /// Reads the raw format of a diff, with NUL after each field.
     pub(super) fn parse(output: &str) -> Option<Self> {
-        let mut staged = Self::default();
+        let mut changes = Self::default();
         let mut replaced = TreeListing::new();
 
         // `:100644 100644 <hash> <hash> M`, the path, and the new path of a renamed file.
@@ -120,15 +120,16 @@ impl TreeChanges {
             let [old_mode, mode, old_hash, _, status] = words[..] else { return None };
             let new_path = if status.starts_with('R') { fields.next()? } else { path };
 
-            staged.changed.extend([path, new_path].map(str::to_owned));
+            changes.changed.extend([path, new_path].map(str::to_owned));
             if new_path != path {
-                staged.renamed.insert(new_path.to_owned(), path.to_owned());
-                staged.unpassed.insert(path.to_owned());
+                changes.renamed.insert(new_path.to_owned(), path.to_owned());
+                changes.unpassed.insert(path.to_owned());
             }
 
+            // Deleted files, links and submodules have other modes, and pre-commit doesn't pass them to a hook.
             let is_regular_file = mode.starts_with("100");
             if !is_regular_file {
-                staged.unpassed.insert(new_path.to_owned());
+                changes.unpassed.insert(new_path.to_owned());
             }
 
             let was_utf8 = !path.contains(char::REPLACEMENT_CHARACTER);
@@ -136,7 +137,7 @@ impl TreeChanges {
                 replaced.extend(TreeEntry::new(old_mode, old_hash).map(|it| (path.to_owned(), it)));
             }
         }
-        Some(Self { replaced: Some(replaced), ..staged })
+        Some(Self { replaced: Some(replaced), ..changes })
     }
 
     /// Compares the files with these `paths` in two trees, of which Git does not have both. Only an unedited YAML file
@@ -147,8 +148,8 @@ impl TreeChanges {
         old: &dyn Files,
         new: &dyn Files,
     ) -> Self {
-        let mut staged = Self::default();
-        let mut removed = BTreeMap::new();
+        let mut changes = Self::default();
+        let mut removed_by_content = BTreeMap::new();
         let mut added = Vec::new();
 
         for name in paths {
@@ -156,18 +157,18 @@ impl TreeChanges {
             match (old.read(&path).ok(), new.read(&path).ok()) {
                 (before, after) if before == after => continue,
                 (Some(content), None) if is_yaml(&path) => {
-                    removed.insert(content, name.clone());
+                    removed_by_content.insert(content, name.clone());
                 }
                 (None, Some(content)) if is_yaml(&path) => added.push((content, name.clone())),
                 _ => {}
             }
-            staged.changed.insert(name);
+            changes.changed.insert(name);
         }
 
         for (content, name) in added {
-            staged.renamed.extend(removed.remove(&content).map(|old_name| (name, old_name)));
+            changes.renamed.extend(removed_by_content.remove(&content).map(|old_name| (name, old_name)));
         }
-        staged
+        changes
     }
 
     /// Returns the entry that the earlier tree has for a changed path.

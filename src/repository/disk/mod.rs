@@ -1,5 +1,12 @@
 //! Access to the disk. Only regular files of limited size are read, so that no read blocks. `/dev/null` is
 //! an empty file.
+//!
+//! Start with `checkout`, which has the tree that a command judges. For the work tree, `walk` lists the files,
+//! using `ignores`. For a commit or the index, `revision` takes the paths from `listing` and the contents from
+//! `objects`. `history` asks about commits, and `git_process` starts Git.
+//!
+//! `file_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells whether an earlier result still
+//! holds.
 
 pub mod base;
 pub(crate) mod boundary;

@@ -603,6 +603,9 @@ impl Revision {
 
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
+    ///
+    /// `today` is the content in the tree that this commit is compared with. Filters are those of `.gitattributes`,
+    /// such as `git-crypt`.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
         let newest = self.newest_with(path);
         if let Some(content) = locked(&newest.unchanged).get(path).and_then(|it| it.content.clone())
@@ -643,6 +646,9 @@ impl Revision {
     }
 
     /// Returns what a checkout makes of the stored `blob` of a file, whose content in the later tree is `today`.
+    ///
+    /// Git may store LF where the work tree has CRLF. Comparing the raw blob would then show a change that nobody
+    /// made.
     fn convert(
         &self,
         path: &str,
@@ -657,6 +663,7 @@ impl Revision {
         let is_normalized = |content: &Vec<u8>| {
             differs_only_by_crlf(content, &blob) && self.objects.normalizes(conversion)
         };
+        // Filters are never run, so a filtered file counts as unchanged.
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
         }
@@ -666,6 +673,7 @@ impl Revision {
         if conversion.is_unknown || !may_differ {
             return Ok(blob);
         }
+        // This file has no filter program, so `--filters` applies only Git's own conversions.
         let object = self.object_name(path);
         let output = git_process::output(git(&self.root).args(["cat-file", "--filters", &object]))?;
         Ok(if output.status.success() { output.stdout } else { blob })

@@ -1,4 +1,7 @@
 //! The identity of each deploy, and the label that tells it from others of the same name.
+//!
+//! Start with `identify`. It chooses the keywords by which a command line selects a deploy. Then `qualifier`
+//! chooses the `production` in `shop (production)`, and `swarm_choice` marks the deploys whose swarm is ambiguous.
 
 mod qualifier;
 mod swarm_choice;
@@ -107,15 +110,20 @@ fn add_keywords(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployF
     }
 }
 
-/// Adds to the `parts` of each of the `open` deploys what sets it apart from its `rivals`, which include it.
+/// Adds to the `keywords` of each of the `ambiguous` deploys the words that set it apart from its `rivals`,
+/// which include it.
+///
+/// Each level of recursion tries one of the `properties`. For example, two deploys of `stack.yml` get no word for
+/// their files, but `prod` and `staging` for their env files. Each is then alone in its group, which ends the
+/// recursion.
 fn tell_apart(
-    open: &[usize],
+    ambiguous: &[usize],
     rivals: &[usize],
     properties: &[Property],
     describe: &dyn Fn(Property, usize) -> Vec<String>,
-    parts: &mut BTreeMap<usize, Vec<String>>,
+    keywords: &mut BTreeMap<usize, Vec<String>>,
 ) {
-    let Some((property, rest)) = properties.split_first() else { return };
+    let Some((property, later_properties)) = properties.split_first() else { return };
     if rivals.len() <= 1 {
         return;
     }
@@ -127,7 +135,7 @@ fn tell_apart(
 
     // A word that all rivals have sets none of them apart.
     let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for &deploy in open {
+    for &deploy in ambiguous {
         let mut words = describe(*property, deploy);
         words.retain(|word| counts.get(word).is_some_and(|count| *count < rivals.len()));
         groups.entry(words.join(" ")).or_default().push(deploy);
@@ -136,13 +144,13 @@ fn tell_apart(
     // The remaining properties must tell a deploy from those with the same words, or from all rivals if it has none.
     for (text, group) in groups {
         if text.is_empty() {
-            tell_apart(&group, rivals, rest, describe, parts);
+            tell_apart(&group, rivals, later_properties, describe, keywords);
             continue;
         }
         for at in &group {
-            parts.entry(*at).or_default().push(text.clone());
+            keywords.entry(*at).or_default().push(text.clone());
         }
-        tell_apart(&group, &group, rest, describe, parts);
+        tell_apart(&group, &group, later_properties, describe, keywords);
     }
 }
 

@@ -42,47 +42,50 @@ pub(super) fn add_to(namesakes: &[usize], stacks: &[Deployment], facts: &mut [De
 }
 
 /// Returns the descriptions of a deploy, the most helpful first.
+///
+/// The caller takes the first that no other deploy of this name has. They range from an environment such as
+/// `staging`, through file names, to `deployed by deploy.sh:12`.
 fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
-    let files = telling_words(&stack.files);
-    let settings = settings(stack, facts);
+    let file_words = telling_words(&stack.files);
+    let settings = distinguishing_names(stack, facts);
 
-    let mut all = Vec::from_iter(environment_name([&files].into_iter().chain(&settings)));
+    let mut descriptions = Vec::from_iter(environment_name([&file_words].into_iter().chain(&settings)));
     // A base file is the last file of only one deploy, even if others add to it.
-    all.extend(stack.files.last().into_iter().flat_map(|it| path_endings(it)));
+    descriptions.extend(stack.files.last().into_iter().flat_map(|it| path_endings(it)));
 
-    // What all deploys of these files have in common, such as the directory of their env files, tells nothing.
+    // Deploys of the same files can still differ in their env files, destination, inventory, script or arguments.
     let names = settings.iter().flatten();
-    all.extend(names.clone().cloned());
+    descriptions.extend(names.clone().cloned());
     if let Some(last) = stack.files.last() {
-        all.extend(names.map(|it| format!("{it}, {}", path::name(last))));
+        descriptions.extend(names.map(|it| format!("{it}, {}", path::name(last))));
     }
-    all.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
-    all.extend(stack.env_files.last().cloned());
+    descriptions.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
+    descriptions.extend(stack.env_files.last().cloned());
 
-    let [.., of_script, _] = &settings;
+    let [.., script_words, _] = &settings;
     let only_names_script = |text: &String| {
-        of_script.contains(text)
+        script_words.contains(text)
             && environment(text).is_none()
             && settings.iter().filter(|it| it.contains(text)).count() == 1
     };
-    let mut all: Vec<_> = all
+    let mut descriptions: Vec<_> = descriptions
         .into_iter()
         .map(|text| Qualifier { names_command: only_names_script(&text), text })
         .collect();
     if let Origin::Deployed { path, line } | Origin::Settings { path, line } = &stack.from {
-        all.extend(
+        descriptions.extend(
             path_endings(path).map(|it| Qualifier {
                 text: format!("deployed by {it}:{line}"),
                 names_command: true,
             }),
         );
     }
-    all
+    descriptions
 }
 
 /// Returns the names by which deploys of the same files differ, by their origin: env files, destination, inventory,
 /// script, and arguments.
-fn settings(stack: &Deployment, facts: &DeployFacts) -> [Vec<String>; 5] {
+fn distinguishing_names(stack: &Deployment, facts: &DeployFacts) -> [Vec<String>; 5] {
     [
         telling_words(facts.sourced.iter().chain(&stack.env_files)),
         facts.routes.iter().find_map(DeployRoute::destination).into_iter().collect(),

@@ -8,6 +8,8 @@
 //! | probably together | they share a destination or an external network, or one file lists both | `Named` |
 //!
 //! Only stacks with the strongest evidence of their repository can be more than probably together.
+//!
+//! Start with `related_stacks`. It uses `variants` to recognize stacks that are versions of each other.
 
 mod variants;
 
@@ -116,6 +118,10 @@ pub fn neighbors(
 
 /// Returns the neighbors of the first `chosen` members. All members are grouped into swarms if one has an
 /// inventory, or if the caller `needs_swarms`. `load` is called once.
+///
+/// A *bond* is something that stacks have in common, such as an inventory or a deploy script. Unless the caller
+/// `needs_swarms`, only the stacks in a group with a chosen one are loaded, so checking one stack need not load
+/// all.
 pub(crate) fn related_stacks(
     members: Arc<[NeighborCandidate]>,
     chosen: usize,
@@ -131,18 +137,18 @@ pub(crate) fn related_stacks(
     // The indexes in a group ascend, so the first shows whether it has a chosen member.
     groups.retain(|_, group| group.len() > 1 && (needs_swarms || group[0] < chosen));
 
-    let wanted: BTreeSet<usize> = if needs_swarms {
+    let to_load: BTreeSet<usize> = if needs_swarms {
         (0..members.len()).collect()
     } else {
         groups.values().flatten().copied().collect()
     };
-    let (stacks, traits) = load_members(&members, &Vec::from_iter(wanted), load);
+    let (stacks, traits) = load_members(&members, &Vec::from_iter(to_load), load);
     let bonds = number_bonds(groups, &stacks);
 
     // A network of unknown name can join any two stacks, so rules may look at those without a bond.
     let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
     let has_unknown_network = names.any(|(network, _)| network.is_empty());
-    let has_bond: Vec<bool> = (0..chosen)
+    let needs_neighbors: Vec<bool> = (0..chosen)
         .map(|at| has_unknown_network || !bonds[at].is_empty() || may_lack_network(&stacks[at]))
         .collect();
 
@@ -156,9 +162,9 @@ pub(crate) fn related_stacks(
         left_out,
         Box::new(move |one, other| ties.relation(one, other)),
     );
-    let around =
-        |index| if has_bond[index] { directory.around(index) } else { Neighborhood::default() };
-    Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+    let neighborhood_of =
+        |index| if needs_neighbors[index] { directory.around(index) } else { Neighborhood::default() };
+    Relations { neighbors: (0..chosen).map(neighborhood_of).collect(), swarms }
 }
 
 /// Whether a service is attached to more networks than have a name in the swarm, as when one is not declared. Another
@@ -291,6 +297,9 @@ impl Ties {
     }
 
     /// Whether two members are planned on one swarm.
+    ///
+    /// Stacks on one swarm compete for its nodes and ports, so planning `shop-staging` next to `shop-prod` could
+    /// report conflicts that never happen.
     fn can_meet(&self, index: usize, other_index: usize) -> bool {
         let one = &self.members[index];
         let other = &self.members[other_index];
@@ -301,22 +310,23 @@ impl Ties {
         let shares_port = || traits.is_some_and(|(one, other)| one.shares_port(other));
         let are_apart = || one.site().is_apart_from(other.site());
 
-        let weaker = one.evidence.min(other.evidence);
+        let weaker_evidence = one.evidence.min(other.evidence);
         // On known nodes, two alternatives would take room from each other, and that would be an error.
-        let compete = one.home.nodes.is_some() && weaker == self.strongest;
-        let are_alternatives = || compete || is_other_environment() || replaces();
+        let compete_for_nodes = one.home.nodes.is_some() && weaker_evidence == self.strongest;
+        let are_alternatives = || compete_for_nodes || is_other_environment() || replaces();
 
+        // Stacks have no tie if they have the same name, or are known to run in different places.
         match one.tie(other) {
             Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
             // Unrelated commands that need the same port must have different targets.
             Some(_)
-                if weaker == DeployEvidence::Deployed && !self.have_bond(index, other_index) =>
+                if weaker_evidence == DeployEvidence::Deployed && !self.have_bond(index, other_index) =>
             {
                 !shares_port()
             }
             Some(_) => true,
             // A guessed name does not say that two files are one stack.
-            None if weaker == DeployEvidence::Resembles => !(are_alternatives() || are_apart()),
+            None if weaker_evidence == DeployEvidence::Resembles => !(are_alternatives() || are_apart()),
             // Entries with one name are parts of one stack, unless they have a service in common.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
             None => one.adds_to(other),
@@ -352,6 +362,8 @@ fn swarms(
     can_meet: impl Fn(usize, usize) -> bool,
 ) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..members.len()).collect();
+    // Place the strongest evidence first, so that a guess can't push a deployed stack out of its swarm. Within a
+    // run, keep the order of the deploys.
     order.sort_by_key(|at| {
         let NeighborCandidate { home, routes, evidence, place, .. } = &members[*at];
         let in_run = routes.first().map(|it| (it.run.as_str(), it.position));
@@ -361,14 +373,14 @@ fn swarms(
 
     let mut swarms = Vec::<Vec<usize>>::new();
     let runs = plain_runs(members);
-    for own in order {
-        let fits = |at: &usize| {
-            runs[own] == runs[*at]
-                || members[own].home.nodes == members[*at].home.nodes && can_meet(own, *at)
+    for newcomer in order {
+        let can_run_beside = |at: &usize| {
+            runs[newcomer] == runs[*at]
+                || members[newcomer].home.nodes == members[*at].home.nodes && can_meet(newcomer, *at)
         };
-        match swarms.iter_mut().find(|all| all.iter().all(fits)) {
-            Some(swarm) => swarm.push(own),
-            None => swarms.push(vec![own]),
+        match swarms.iter_mut().find(|all| all.iter().all(can_run_beside)) {
+            Some(swarm) => swarm.push(newcomer),
+            None => swarms.push(vec![newcomer]),
         }
     }
     swarms

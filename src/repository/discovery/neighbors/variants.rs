@@ -117,6 +117,7 @@ impl StackTraits {
         let mut words = words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
         let environments = EnvironmentSet::named_in(words.iter().chain([&home.name]));
         let all_words = numbers.of(&words.join(" "));
+        // Without these words, `shop/prod.yml` and `shop/staging.yml` have the same `own_words`.
         words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
 
         let services = stack.services.iter().map(|NeighborService { service, .. }| {
@@ -125,6 +126,7 @@ impl StackTraits {
         });
         let services: Vec<_> = services.collect::<BTreeSet<_>>().into_iter().collect();
         let in_path: Vec<usize> = words.iter().map(|it| numbers.of(it)).collect();
+        // The services that the path names, such as `traefik` in `traefik/stack.yml`.
         let namesakes =
             services.iter().copied().filter(|(name, _)| in_path.contains(name)).collect();
 

@@ -62,7 +62,10 @@ pub(super) fn created_object(module: &str, arguments: &Map) -> Option<(Object, S
     Some((object, name))
 }
 
-/// Reads the arguments of the module. `route` has the indexes that lead to them from the root of `playbook`.
+/// Reads the arguments of a `docker_stack` task. Returns `None` if it removes the stack, or has no `compose`.
+///
+/// `route` has the indexes that lead to the arguments from the root of `playbook`. They are needed to find a stack
+/// again that is written inline under `compose`.
 pub(super) fn task(
     arguments: &Node,
     playbook: &str,
@@ -86,8 +89,8 @@ pub(super) fn task(
     let mut mappings = Vec::new();
     for (position, item) in items.iter().enumerate() {
         if item.as_map().is_some() {
-            let within = compose.as_list().is_some().then_some(position);
-            let path = route.iter().copied().chain([index]).chain(within).collect();
+            let index_in_list = compose.as_list().is_some().then_some(position);
+            let path = route.iter().copied().chain([index]).chain(index_in_list).collect();
             mappings.push(InlineMapping { position, path });
             files.push(WantedFile::Exact(playbook.to_owned()));
         } else {
@@ -132,17 +135,21 @@ fn task_flags(argument: impl Fn(&str) -> Option<String>) -> DeployFlags {
 }
 
 /// Records the file that a module such as `copy`, `template`, `get_url` or `replace` writes.
+///
+/// This links the path on the server that a later task deploys to its source in the repository. `raw_argument` returns
+/// an argument of the task before its variables are replaced.
 pub(super) fn record_write(
     module: &str,
-    written: &dyn Fn(&str) -> Option<String>,
+    raw_argument: &dyn Fn(&str) -> Option<String>,
     place: &ScriptSource,
     state: &ShellState,
     facts: &mut ScriptFacts,
 ) {
-    let argument = |key: &str| written(key).map(|it| state.resolve(&it, &facts.budget));
+    let argument = |key: &str| raw_argument(key).map(|it| state.resolve(&it, &facts.budget));
     let module = module.rsplit('.').next().unwrap_or_default();
     let Some(mut target) = argument("dest").or_else(|| argument("path")) else { return };
 
+    // `replace` and `lineinfile` edit a file in place, so they are recorded like `sed -i`.
     if let Some(pattern) = argument("regexp") {
         let words = as_sed_command(module, &pattern);
         facts.edits.push(FileEdit {
@@ -156,14 +163,15 @@ pub(super) fn record_write(
 
     let mut from = ProgramOutput::default();
     if let Some(source) = argument("src") {
-        let is_looped = |key: &str| {
-            written(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
+        let uses_loop_item = |key: &str| {
+            raw_argument(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
         };
-        let gets_several_files = || is_looped("src") && !is_looped("dest");
+        // With `src: "{{ item }}"` and a fixed `dest`, that is taken for a directory even without a final slash.
+        let gets_several_files = || uses_loop_item("src") && !uses_loop_item("dest");
         let is_directory = target.ends_with('/') || gets_several_files();
         if is_directory {
             target = format!("{}/{}", target.trim_end_matches('/'), path::name(&source));
-        } else if is_looped("dest") && source.starts_with(path::ROOTED) {
+        } else if uses_loop_item("dest") && source.starts_with(path::ROOTED) {
             // Filters, which are not evaluated, reduce the path of a template to the name of its result.
             target = target.replace(&source, without_template_ending(path::name(&source)));
         }
@@ -177,7 +185,7 @@ pub(super) fn record_write(
     if module == "template" {
         from.processing.filters.push(vec![module.to_owned()]);
     }
-    if written("dest").is_some() {
+    if raw_argument("dest").is_some() {
         facts.made(place, state.source(&target), from);
     }
 }
@@ -203,16 +211,19 @@ pub(super) fn group(hosts: &str) -> Option<String> {
 }
 
 /// Returns the group on which the playbooks run the role in a directory, if they agree on one.
+///
+/// The tasks of a role don't say where they run. That is in the `hosts` of the play that lists the role.
 pub(super) fn group_of_role(
     world: &DiscoveryFiles,
     role: &str,
     budget: &ScriptBudget,
 ) -> Option<String> {
-    let top = path::folder(path::folder(role));
+    // For `ansible/roles/web`, look for YAML files in `ansible` and `ansible/playbooks`.
+    let ansible_root = path::folder(path::folder(role));
     let files = world
-        .below(top, false)
+        .below(ansible_root, false)
         .filter(|it| matches!(path::folder(it), "" | "playbooks") && it.contains(".y"));
-    let texts = files.filter_map(|it| read_script(world.tree, &path::join(top, it)));
+    let texts = files.filter_map(|it| read_script(world.tree, &path::join(ansible_root, it)));
 
     let mut groups = Vec::new();
     for text in texts.take_while(|it| budget.spend(it.len())) {

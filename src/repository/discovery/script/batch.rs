@@ -63,6 +63,7 @@ impl Translator {
             return String::new();
         }
 
+        // Batch ends every block with `)`, but the shell needs `fi` or `done`, depending on what opened it.
         if let Some(rest) = text.strip_prefix(')') {
             let closer = self.closers.pop().unwrap_or_default();
             return match after(rest.trim_start(), "else") {

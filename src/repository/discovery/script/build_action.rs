@@ -29,6 +29,8 @@ impl DockerBuildAction {
     }
 
     /// Records a step with these inputs, which runs once for each of `turns`.
+    ///
+    /// A *turn* is the state for one row of the job's matrix.
     pub(super) fn record(
         self,
         inputs: &Node,
@@ -53,6 +55,8 @@ impl DockerBuildAction {
                 .collect()
         };
 
+        // `docker/metadata-action` builds nothing. It computes tags for a later step, so remember its images, with
+        // any tag.
         if let Self::Metadata = self {
             let with_tags = |state: &ShellState| -> Vec<String> {
                 images("images", state).iter().map(|it| format!("{it}:*")).collect()

@@ -102,7 +102,7 @@ fn command(lines: &[&str]) -> Option<(String, usize)> {
     if !line.contains("stack\"") && !line.contains("stack'") {
         return None;
     }
-    Some(listed(lines)).filter(|(code, _)| mentions_deploy(code))
+    Some(command_from_list(lines)).filter(|(code, _)| mentions_deploy(code))
 }
 
 /// Reads a command from a string, joining lines that end in a backslash.
@@ -133,7 +133,7 @@ fn gathered(lines: &[&str]) -> (String, usize) {
 
 /// Reads a command from a list of words, such as `["docker", "stack", "deploy", "-c", file, name]`.
 /// Also returns the number of lines that it takes.
-fn listed(lines: &[&str]) -> (String, usize) {
+fn command_from_list(lines: &[&str]) -> (String, usize) {
     const MAX_LIST_LINES: usize = 30;
 
     // The scan starts at the quote before `stack`.
@@ -144,10 +144,10 @@ fn listed(lines: &[&str]) -> (String, usize) {
     let mut word = String::new();
     let mut quote = None;
     let mut depth = 0_i32;
-    let mut used = 0;
+    let mut line_count = 0;
     'lines: for line in lines.iter().take(MAX_LIST_LINES) {
-        used += 1;
-        let from = if used == 1 { start } else { 0 };
+        line_count += 1;
+        let from = if line_count == 1 { start } else { 0 };
         for character in line[from..].chars() {
             match (quote, character) {
                 (Some(end), _) if character == end => {
@@ -178,7 +178,7 @@ fn listed(lines: &[&str]) -> (String, usize) {
         }
     }
 
-    (format!("docker {}", words.join(" ")), used)
+    (format!("docker {}", words.join(" ")), line_count)
 }
 
 /// Replaces the interpolations `{name}`, `#{name}` and `${name}` with placeholders for unknown

@@ -152,9 +152,9 @@ fn deployment(
     name: Option<String>,
     budget: &ScriptBudget,
 ) -> Option<Deployment> {
-    let get = |key: &str| configs.iter().rev().find_map(|it| it.get(key));
+    let setting = |key: &str| configs.iter().rev().find_map(|it| it.get(key));
     let paths = |key: &str| -> Option<Vec<String>> {
-        let items = get(key)?.as_list().filter(|it| budget.spend(it.len() * COMMAND))?;
+        let items = setting(key)?.as_list().filter(|it| budget.spend(it.len() * COMMAND))?;
         Some(items.iter().filter_map(Node::as_text).map(|it| path::join(directory, it)).collect())
     };
 
@@ -178,10 +178,11 @@ fn deployment(
     for entry in entries("environment") {
         state.export(&entry.key.text, &scalar(&entry.node).unwrap_or_default());
     }
+    // These values come from a secret store. An empty value exports the variable as unknown.
     for entry in entries("external_secrets") {
         state.export(&entry.key.text, "");
     }
 
-    let prunes = get("remove_orphans").and_then(Node::as_bool) != Some(false);
+    let prunes = setting("remove_orphans").and_then(Node::as_bool) != Some(false);
     Some(Deployment { name, files, state, prunes, directory: directory.to_owned() })
 }

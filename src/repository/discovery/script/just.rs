@@ -51,9 +51,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         justfile.add_in_order(goal, &mut Vec::new(), &mut order, &budget);
         facts.begin_run(format!("{} {}", script.path, goal.name));
 
-        // Only the trail passes from one recipe of a run to the next.
+        // Recipes run in separate shells, so no variable passes between them. Only the trail does, which has
+        // effects such as a `docker stack rm`.
         let mut trail = base.trail.clone();
         for recipe in order {
+            // A deploy in a dependency counts as reached by a call.
             if recipe.name != goal.name {
                 facts.calls.push(recipe.name.to_owned());
             }

@@ -1,4 +1,9 @@
 //! Finds the deploys in scripts, workflows, documents and the files of deploy tools.
+//!
+//! Start with `find_deploys`, which chooses a reader for a file. Readers such as `yaml`, `make`, `just` and
+//! `document` extract shell commands for the `ShellInterpreter`, and `batch` and `powershell` translate their
+//! languages for it. Readers for deploy tools, such as `komodo` and `swarm_cd`, record deploys directly. The
+//! results go into `ScriptFacts`, and `budget` limits the work.
 
 mod ansible;
 mod batch;
@@ -167,6 +172,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         }
     }
 
+    // The part that was not followed may log in or export variables, so neither is known for certain.
     if facts.budget.is_exceeded() {
         facts.logins.clear();
         facts.deploys.iter_mut().for_each(|it| it.others = true);
@@ -178,15 +184,17 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     }
 }
 
-/// Reads the lines of a script that is too long to follow one by one, and adds the deploys that they spell out.
-/// The rest of the script may export any variable.
+/// Adds the deploys of a script that exceeded its budget, by interpreting single lines in isolation.
+///
+/// Only literal commands such as `docker stack deploy -c stack.yml shop` can be understood that way. Lines with
+/// `sed -i` are read too, since they may edit a stack file. The rest of the script may export any variable.
 fn find_plain_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     const MAX_LINE_LENGTH: usize = 4000;
     const MAX_COMMANDS: usize = 100;
 
     facts.budget.renew();
     facts.is_auxiliary = false;
-    let first = facts.deploys.len();
+    let earlier_count = facts.deploys.len();
     let mut state = start(&script.path);
     state.others = true;
 
@@ -204,12 +212,12 @@ fn find_plain_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut S
     }
 
     // The first attempt knows more about the commands that it has reached.
-    let (found, more) = facts.deploys.split_at(first);
+    let (found, from_single_lines) = facts.deploys.split_at(earlier_count);
     let is_new = |new: &&DeployCommand| {
         new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)
     };
-    let more: Vec<DeployCommand> = more.iter().filter(is_new).cloned().collect();
-    facts.deploys.splice(first.., more);
+    let from_single_lines: Vec<DeployCommand> = from_single_lines.iter().filter(is_new).cloned().collect();
+    facts.deploys.splice(earlier_count.., from_single_lines);
 }
 
 /// Returns the state in which a script starts: in its own directory, or in one above it.

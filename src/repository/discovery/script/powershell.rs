@@ -367,19 +367,22 @@ impl Writer {
             _ => None,
         });
         let is_piped_loop = head.last().is_some_and(|it| it.is("foreach-object") || it.is("%"));
-        let each = |name: &str, list: &[Token]| {
+        let for_loop = |name: &str, list: &[Token]| {
             let name = name.trim_matches(['$', '{', '}']);
             (format!("for {name} in {} ; do true", value(list).join(" ")), "done")
         };
 
         let (start, end) = match (keyword, inner) {
-            ("foreach", Some([name, _, list @ ..])) => each(name.word().unwrap_or("_"), list),
-            _ if is_piped_loop => each("_", head),
+            // `foreach ($file in $files) { … }`
+            ("foreach", Some([name, _, list @ ..])) => for_loop(name.word().unwrap_or("_"), list),
+            // `$files | ForEach-Object { … }`, in which the item is `$_`.
+            _ if is_piped_loop => for_loop("_", head),
             ("function", _) => {
                 let name = head.get(1).and_then(Token::word).unwrap_or("unnamed");
                 (format!("function {name} {{ true"), "}")
             }
             ("try" | "finally", _) => ("{ true".to_owned(), "}"),
+            // Conditions are not translated, so any other block may or may not run.
             _ => ("if unknown ; then true".to_owned(), "fi"),
         };
 

@@ -26,6 +26,9 @@ pub(super) fn own_path(uses: &str) -> Option<&str> {
 
 /// Returns `start` with the inputs of each call of the workflow `root`, or with their defaults if nothing calls it.
 /// `chain` has the paths of the workflows that it calls in turn, followed by its own.
+///
+/// A reusable workflow may deploy `${{ inputs.file }}`, so only the `with` of its callers shows which files are
+/// stacks.
 pub(super) fn with_inputs(
     world: &DiscoveryFiles,
     chain: &[&str],
@@ -43,28 +46,29 @@ pub(super) fn with_inputs(
     let defaults = with_defaults(start, call);
 
     // `uses` names an action by its directory, and a workflow by its file.
-    let used = if is_action { path::folder(own_file) } else { *own_file };
+    let uses_path = if is_action { path::folder(own_file) } else { *own_file };
     let directory = if is_action { ".github/workflows" } else { path::folder(own_file) };
     let mut states = Vec::new();
-    for (file, text) in possible_callers(world, directory, used, chain, budget) {
+    for (file, text) in possible_callers(world, directory, uses_path, chain, budget) {
         if states.len() >= MAX_CALLS || !budget.spend(32 * text.len()) {
             break;
         }
 
         // The caller can be a reusable workflow itself.
         let caller = yaml::parse(SourceId::default(), &text).root;
-        let outer = with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
+        let caller_states = with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
 
-        for levels in calls(&caller, used) {
-            let given = levels.last().and_then(|it| it.get("with"));
-            let turns = outer.iter().flat_map(|state| turns_within(&levels, state, world, budget));
+        for levels in calls(&caller, uses_path) {
+            let passed_inputs = levels.last().and_then(|it| it.get("with"));
+            let turns = caller_states.iter().flat_map(|state| turns_within(&levels, state, world, budget));
             for turn in turns.take(MAX_CALLS - states.len()) {
                 // Only an action inherits the variables of its caller.
                 let mut state = if is_action { turn.clone() } else { defaults.clone() };
+                // An earlier step of the caller may have changed any variable through `$GITHUB_ENV`.
                 if is_action && text.contains("GITHUB_ENV") {
                     state.forget_literals();
                 }
-                pass_inputs(call, given, &turn, &mut state, budget);
+                pass_inputs(call, passed_inputs, &turn, &mut state, budget);
                 states.push(state);
             }
         }
@@ -73,7 +77,7 @@ pub(super) fn with_inputs(
     if states.is_empty() {
         return vec![defaults];
     }
-    states.extend(by_hand(root, &states[0]));
+    states.extend(state_of_manual_run(root, &states[0]));
     states
 }
 
@@ -146,7 +150,7 @@ fn pass_inputs(
 }
 
 /// Returns the state of a manual run, if its defaults differ from the inputs of a `call`.
-fn by_hand(workflow: &Node, call: &ShellState) -> Option<ShellState> {
+fn state_of_manual_run(workflow: &Node, call: &ShellState) -> Option<ShellState> {
     let mut state = None;
     for input in entries(workflow.get("on")?.get("workflow_dispatch")?.get("inputs")) {
         let name = format!("inputs.{}", input.key.text);

@@ -59,6 +59,7 @@ impl CommandScope {
                 return;
             }
 
+            // A job can have `environment: prod` or `environment: {name: prod}`.
             if let Some(text) = scalar(entry.node.get("name").unwrap_or(&entry.node)) {
                 self.enter_trail(&entry.key.text, expressions(&text), map);
             }
@@ -67,7 +68,7 @@ impl CommandScope {
             } else if entry.key.text == "with_fileglob" {
                 self.choose_files(&entry.node, world, budget);
             } else {
-                surround(&entry.key.text, &entry.node, self, budget);
+                apply_scope_entry(&entry.key.text, &entry.node, self, budget);
             }
         }
     }
@@ -132,6 +133,7 @@ impl CommandScope {
     ) {
         unknown_variables(written).apply(&mut self.state);
 
+        // Text that the step prints itself, as in `echo "TAG=1" >> "$GITHUB_ENV"`.
         let lines = written.text.iter().flat_map(|it| it.lines());
         for (name, value) in lines.filter_map(|it| it.split_once('=')) {
             let name = name.trim();
@@ -147,6 +149,7 @@ impl CommandScope {
         let is_certain = is_certain
             && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
 
+        // Files that it appends, as in `cat prod.env >> "$GITHUB_ENV"`. An uncertain one may set any variable.
         for source in &written.sources {
             let found = world.find_without_namesakes(&source.folders, &source.path);
             match found.first() {
@@ -268,7 +271,7 @@ pub(super) fn exact(node: &Node) -> Option<String> {
 }
 
 /// Applies one entry that sets variables, the directory, the shell or a loop.
-fn surround(key: &str, node: &Node, scope: &mut CommandScope, budget: &ScriptBudget) {
+fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &ScriptBudget) {
     match key {
         "env" | "environment" | "variables" | "secrets" => {
             scope.set_variables(node, key == "secrets", budget);
@@ -279,10 +282,11 @@ fn surround(key: &str, node: &Node, scope: &mut CommandScope, budget: &ScriptBud
                 scope.enter_directory(&expressions(folder));
             }
         }
+        // These nest the settings, as in Ansible's `args.chdir` and GitHub's `defaults.run.working-directory`.
         "args" | "defaults" | "run" => {
             for Entry { key, node } in entries(Some(node)) {
                 if matches!(key.text.as_str(), "chdir" | "working-directory" | "run" | "shell") {
-                    surround(&key.text, node, scope, budget);
+                    apply_scope_entry(&key.text, node, scope, budget);
                 }
             }
         }

@@ -64,6 +64,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
 
     let mut state = start(&script.path);
+    // The steps of a workflow start at the root of the checkout, and not next to its file.
     if is_workflow(&script.path) {
         state.folders = vec![String::new()].into();
     }
@@ -76,11 +77,13 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     }
 
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
+    // A list at the top level is taken for a playbook or its tasks.
     let has_final_values = is_taskfile || document.root.as_list().is_some();
     let states = with_inputs(world, &[script.path.as_str()], &document.root, &state, &facts.budget);
 
     let mut reader = Reader::new(world, &script.path, &sources, facts);
     for (caller, mut state) in states.into_iter().enumerate() {
+        // Each set of inputs is recorded as a branch, so that their deploys don't count as one execution.
         state.trail.take("caller", caller);
         reader.node(
             &document.root,
@@ -345,6 +348,7 @@ impl<'r, 't> Reader<'r, 't> {
                 Some(command)
                     if command.contains('\n') && ansible::runs_without_shell(name, key) =>
                 {
+                    // Without a shell, a line break only separates arguments, so all lines are one command.
                     let mut joined = entry.node.clone();
                     joined.value = Value::Text(command.replace("\\\n", " ").replace('\n', " "));
                     self.child(index, &joined, scope, key);
@@ -535,6 +539,9 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the inputs of an action. Returns whether the action deploys a stack.
+    ///
+    /// Many actions deploy stacks, so they are recognized by a word in their name and an input that names the
+    /// files.
     fn action(&mut self, action: &str, inputs: &Node, scope: &CommandScope) -> bool {
         self.record_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
@@ -544,11 +551,13 @@ impl<'r, 't> Reader<'r, 't> {
             return false;
         }
 
+        // An input with the generic name `file` counts only if it may be a YAML file.
         let is_file = |it: &String| it.contains(".y") || !placeholder::is_known(it);
         let Some(files) = input(inputs, &["file"]).filter(is_file).or_else(|| input(inputs, &KEYS))
         else {
             return false;
         };
+        // A standalone stack runs without a swarm, so the step is handled, but no deploy is recorded.
         if switch(inputs, &["standalone"]) == Some(true) {
             return true;
         }

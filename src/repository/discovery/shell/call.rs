@@ -38,6 +38,7 @@ impl ShellInterpreter<'_, '_> {
             self.makefile(state, arguments)
         } else {
             let found = self.find(state, program).into_iter().next().map(|it| it.path);
+            // The shell looks for a bare `deploy` in `PATH`, but `./deploy` and `sh deploy` mean the file.
             let is_path =
                 command.target == WrapperTarget::ScriptFile || program.contains(['/', '.']);
             found.filter(|it| is_path && kind(it) == Some(ScriptFormat::Shell))
@@ -59,6 +60,7 @@ impl ShellInterpreter<'_, '_> {
             return false;
         }
 
+        // A Makefile can call itself for another target, so only the same arguments count as recursion.
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
         let is_recursive = call == self.place.path || self.facts.calls.contains(&call);
         if is_recursive || self.facts.calls.len() >= MAX_CALL_DEPTH {
@@ -70,16 +72,16 @@ impl ShellInterpreter<'_, '_> {
             return true;
         }
 
-        let inner = state_of_callee(state, wrappers, command.variables());
+        let callee_state = state_of_callee(state, wrappers, command.variables());
         self.facts.calls.push(call);
-        let after = if is_make {
-            vec![self.run_make(inner, path, text, arguments)]
+        let end_states = if is_make {
+            vec![self.run_make(callee_state, path, text, arguments)]
         } else {
-            self.run_script(inner, path, text, arguments)
+            self.run_script(callee_state, path, text, arguments)
         };
         self.facts.calls.pop();
 
-        state.resume(&after);
+        state.resume(&end_states);
         true
     }
 

@@ -161,16 +161,18 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets `docker stack deploy`, whose arguments start at the index `at`.
     fn deploy(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
-        let (before, after) = words.split_at(at);
+        let (command_words, argument_words) = words.split_at(at);
         // A variable can hold an option by default, as `${FLAGS:---prune}` does.
         let is_default_option = |word: &str| {
             !word.starts_with('-')
                 && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
         };
-        let arguments = DeployArguments::read(after.iter().map(String::as_str));
-        let refusal = arguments.refusal(placeholder::is_known).filter(|_| runs_docker(before));
+        let arguments = DeployArguments::read(argument_words.iter().map(String::as_str));
+        let refusal = arguments.refusal(placeholder::is_known).filter(|_| runs_docker(command_words));
 
         let mut paths = arguments.files();
+        // Find the files that a mistaken command was meant to deploy, so that the mistake is reported for their
+        // stack.
         if paths.is_empty() && refusal.is_some() && !self.place.is_document {
             paths = arguments.meant_files();
         }
@@ -183,32 +185,32 @@ impl ShellInterpreter<'_, '_> {
         let mut names = arguments.names().iter().copied().filter(|it| !is_default_option(it));
         let name = names.clone().find(|it| placeholder::is_known(it)).or(names.next_back());
         let mut method = DeployMethod {
-            flags: deploy_flags(after),
+            flags: deploy_flags(argument_words),
             waits_for_tasks: arguments.switch("--detach") == Some(false),
-            lost_variables: self.lost_variables(state, before),
+            lost_variables: self.lost_variables(state, command_words),
             is_in_powershell: self.place.path.rsplit('.').next() == Some("ps1"),
             ..DeployMethod::default()
         };
 
         // An unknown word that is neither a file nor the name can contain any flag.
-        let has_hidden_flags = count_unknown(after.iter().map(String::as_str))
+        let has_hidden_flags = count_unknown(argument_words.iter().map(String::as_str))
             > count_unknown(paths.iter().copied().chain(name));
         if !has_hidden_flags {
             method.flags = method.flags.or(DeployFlags::DOCKER);
         }
 
         // The addresses in a document are examples, and a tool might do the real deploy.
-        let client = DockerCall::read(state, before);
+        let client = DockerCall::read(state, command_words);
         if !self.place.is_document {
             method.tool = Some(Tool::Docker);
             method.swarm = client.selection().map(Arc::new);
-            method.sudo = sudo_prefix(before);
+            method.sudo = sudo_prefix(command_words);
         }
 
         let machine = client.machine();
-        let inner = behind_wrappers(client.aimed(), before);
+        let docker_state = behind_wrappers(client.aimed(), command_words);
         let name = name.map(str::to_owned);
-        if let Some(deploy) = self.facts.deploy(self.place, self.at, &inner, name, files, method) {
+        if let Some(deploy) = self.facts.deploy(self.place, self.at, &docker_state, name, files, method) {
             deploy.refusal = refusal;
             limit_logins(&mut deploy.method.logins, machine.as_deref());
         }
@@ -229,11 +231,14 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Returns the variables that are set but do not reach a Docker command, which starts with `words`.
+    ///
+    /// There are three causes: `TAG=1` without `export`, a `sudo` that resets the environment, and a `sudo -E`,
+    /// which `sudo-rs` doesn't obey.
     fn lost_variables(&self, state: &ShellState, words: &[String]) -> Vec<LostVariable> {
         // An unknown word, as in `env $SETTINGS docker …`, might pass any variable.
         let has_unknown_word = words.iter().any(|it| may_pass_variables(it));
-        let at_risk = kept_only_by_option(state, words);
-        let count = state.unexported.len() + state.dropped_by_sudo.len() + at_risk.len();
+        let kept_by_sudo_option = kept_only_by_option(state, words);
+        let count = state.unexported.len() + state.dropped_by_sudo.len() + kept_by_sudo_option.len();
         if self.facts.is_example || has_unknown_word || count == 0 {
             return Vec::new();
         }
@@ -242,6 +247,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let mut lost = Vec::new();
+        // A command that was not understood may have exported them.
         if !state.is_opaque {
             lost.extend(state.unexported.iter().map(|it| (it, VariableLoss::NotExported)));
         }
@@ -251,8 +257,9 @@ impl ShellInterpreter<'_, '_> {
             lost.extend(dropped.map(|it| (it, VariableLoss::Sudo)));
         }
 
-        lost.extend(at_risk.into_iter().map(|it| (it, VariableLoss::SudoRs)));
+        lost.extend(kept_by_sudo_option.into_iter().map(|it| (it, VariableLoss::SudoRs)));
 
+        // `sudo TAG=$TAG docker …` passes the variable explicitly.
         let assignments = words.iter().filter_map(|it| it.split_once('='));
         lost.retain(|(name, _)| assignments.clone().all(|(assigned, _)| assigned != *name));
 
@@ -328,6 +335,8 @@ impl ShellInterpreter<'_, '_> {
         }
 
         for written in &wanted {
+            // The search also matches files in other directories, but Compose reads the default `.env` from only
+            // one.
             let is_exact =
                 |file: &str| state.folders.iter().any(|it| path::join(it, written) == file);
             let found =
@@ -335,6 +344,8 @@ impl ShellInterpreter<'_, '_> {
             if let Some(file) = found {
                 printed.env_files.push(file.path);
             } else {
+                // If the file is named, or has an example, it probably exists at the deploy and may set any
+                // variable.
                 printed.others |= is_named || self.has_example(state, written);
                 pipeline.absent_env_files.extend(state.absent_env_file(written));
             }

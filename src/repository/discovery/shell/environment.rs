@@ -62,6 +62,9 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Interprets `NAME=value` or `NAME[key]=value`, in a script or in an env file that it sources.
+    ///
+    /// The state keeps two forms of a value. The one in `variables` can have placeholders, and is used to expand
+    /// later commands. The *literal* is the exact value, which is used to interpolate the stack files.
     fn run_assignment(&mut self, state: &mut ShellState, assignment: Assignment) {
         let Assignment { name, key, right, .. } = assignment;
 
@@ -78,6 +81,8 @@ impl ShellInterpreter<'_, '_> {
             state.give(name);
         }
 
+        // A value such as `$(date +%s)` is unknown, but differs in every deploy. A named placeholder preserves that
+        // fact.
         let fresh = if literal.is_none() { state.fresh_value_in(right) } else { None };
         let fresh = fresh.map(|it| placeholder::variable(it.variable(), None));
         if self.env_file.is_none() {
@@ -228,7 +233,8 @@ impl ShellInterpreter<'_, '_> {
                 distinct(states.into_iter().flat_map(|it| self.export_word(it, word)).collect());
 
             let Some((name, value)) = word.split_once('=') else { continue };
-            // The shell expands all arguments before it assigns the first.
+            // The shell expands all arguments before it assigns the first, so `export A=1 B=$A` gives `B` the old
+            // `A`. We assign them in turn, and so can't trust the value of `B`.
             let uses_earlier_argument = self.facts.budget.spend(assigned.len())
                 && used(value).any(|it| assigned.contains(&it.as_str()));
             if uses_earlier_argument {
@@ -259,6 +265,7 @@ impl ShellInterpreter<'_, '_> {
             }
 
             match field.split_once('=') {
+                // An assignment that appears only after expansion is exported with an unknown value.
                 Some((name, _)) if is_name(name) => state.forget(name),
                 None if is_name(&field) => state.give(&field),
                 _ if placeholder::is_known(&field) => {}

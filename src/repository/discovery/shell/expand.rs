@@ -142,7 +142,7 @@ impl ShellInterpreter<'_, '_> {
                     }
                 }
                 '`' | '$' => {
-                    let skipped = self.dollar(state, piece, rest, is_quoted, out);
+                    let skipped = self.expand_substitution(state, piece, rest, is_quoted, out);
                     rest = &rest[skipped..];
                 }
                 '<' | '>' if rest.starts_with('(') => {
@@ -179,7 +179,7 @@ impl ShellInterpreter<'_, '_> {
                 let is_escape = escaped.starts_with(['$', '`', '"', '\\', '\n']);
                 out.push(if is_escape { escaped.trim_start_matches('\n') } else { piece });
             } else {
-                let skipped = self.dollar(state, piece, rest, is_quoted, out);
+                let skipped = self.expand_substitution(state, piece, rest, is_quoted, out);
                 rest = &rest[skipped..];
             }
         }
@@ -192,7 +192,10 @@ impl ShellInterpreter<'_, '_> {
 
     /// Expands `$name`, `${…}`, `$(…)` or a command in backticks. Returns the number of bytes of
     /// `after` that it consumed.
-    fn dollar(
+    ///
+    /// For `$name`, `piece` is only the `$`, and the name starts `after`. All other forms are completely in
+    /// `piece`.
+    fn expand_substitution(
         &mut self,
         state: &mut ShellState,
         piece: &str,
@@ -200,9 +203,10 @@ impl ShellInterpreter<'_, '_> {
         is_quoted: bool,
         out: &mut Fields,
     ) -> usize {
-        let mut skipped = 0;
+        let mut consumed = 0;
         let value = match piece.as_bytes() {
             [b'`', ..] => self.substituted(state, piece[1..].trim_end_matches('`')),
+            // Arithmetic, `$((…))`, is not evaluated.
             [b'$', b'(', b'(', ..] => placeholder::unknown(),
             [b'$', b'(', .., b')'] => self.substituted(state, &piece[2..piece.len() - 1]),
             [b'$', b'(', ..] => self.substituted(state, &piece[2..]),
@@ -210,15 +214,15 @@ impl ShellInterpreter<'_, '_> {
             [b'$', b'{', ..] => self.parameter(state, &piece[2..]),
             _ => {
                 // Special parameters such as `$1` and `$@` have one character.
-                skipped = match after.chars().next() {
+                consumed = match after.chars().next() {
                     Some(it) if it.is_ascii_digit() || "@*#?$!-".contains(it) => 1,
                     _ => name_length(after),
                 };
-                if skipped == 0 {
+                if consumed == 0 {
                     out.push("$");
                     return 0;
                 }
-                self.read(state, &after[..skipped])
+                self.read(state, &after[..consumed])
             }
         };
 
@@ -226,7 +230,7 @@ impl ShellInterpreter<'_, '_> {
             self.facts.budget.exceed();
         }
         if !self.facts.budget.spend(value.len()) {
-            return skipped;
+            return consumed;
         }
 
         if is_quoted {
@@ -236,7 +240,7 @@ impl ShellInterpreter<'_, '_> {
             out.split(&value);
             self.facts.budget.spend(32 * (out.done.len() - count));
         }
-        skipped
+        consumed
     }
 
     /// Expands the inside of `${…}`, including operators such as `:-` and `%`.
@@ -250,40 +254,42 @@ impl ShellInterpreter<'_, '_> {
             return keys.map_or_else(placeholder::unknown, |it| state.value(&format!("!{it}")));
         }
 
-        let (name, rest) = self.parameter_name(state, text);
+        let (name, operation) = self.parameter_name(state, text);
         if name.is_empty() {
             return placeholder::unknown();
         }
 
-        let set = state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len()));
-        if rest.is_empty() {
+        let current_value = state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len()));
+        if operation.is_empty() {
             return self.read(state, &name);
         }
-        let set = set.map(str::to_owned);
+        let current_value = current_value.map(str::to_owned);
 
-        if let Some(word) = rest.strip_prefix(":-").or_else(|| rest.strip_prefix('-')) {
-            return self.or_default(state, &name, set, word);
+        if let Some(word) = operation.strip_prefix(":-").or_else(|| operation.strip_prefix('-')) {
+            return self.or_default(state, &name, current_value, word);
         }
-        if let Some(word) = rest.strip_prefix(":=").or_else(|| rest.strip_prefix('=')) {
+        if let Some(word) = operation.strip_prefix(":=").or_else(|| operation.strip_prefix('=')) {
             if let Some(value) = state.literal(&name).filter(|it| !it.is_empty()) {
                 return value.to_owned();
             }
-            let value = self.or_default(state, &name, set, word);
+            let value = self.or_default(state, &name, current_value, word);
             state.set(&name, &value);
             return value;
         }
-        if let Some(word) = rest.strip_prefix(":+").or_else(|| rest.strip_prefix('+')) {
-            return if set.is_some() { self.string(state, word) } else { String::new() };
+        if let Some(word) = operation.strip_prefix(":+").or_else(|| operation.strip_prefix('+')) {
+            return if current_value.is_some() { self.string(state, word) } else { String::new() };
         }
 
         let value = self.read(state, &name);
-        if rest.starts_with([':', '?']) {
+        // `${NAME:?message}` yields the value. A substring such as `${NAME:0:7}` is approximated by the whole
+        // value.
+        if operation.starts_with([':', '?']) {
             return value;
         }
         if !placeholder::is_known(&value) {
-            return trimmed_hole(&value, rest);
+            return trimmed_hole(&value, operation);
         }
-        self.edited_value(state, value, rest)
+        self.edited_value(state, value, operation)
     }
 
     /// Splits the inside of `${…}` into the name under which its value is stored, and the rest.

@@ -18,6 +18,10 @@ use crate::repository::discovery::steps::is_understood;
 
 impl ShellInterpreter<'_, '_> {
     /// Interprets a program as one that copies files, or transforms its input into its output.
+    ///
+    /// This is the fallback for programs without a model of their own. Even if the output is unknown, it keeps
+    /// track of its source files and filters, so that `envsubst < stack.yml | docker stack deploy -c - shop` leads
+    /// to `stack.yml`.
     pub(super) fn filter(&mut self, state: &mut ShellState, program: &str, words: &[String]) {
         let action = ProgramAction::of(program);
         if let ProgramAction::Copies(with_value) = action {
@@ -143,6 +147,9 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Records the files and the directory that a program of unknown effect gets.
+    ///
+    /// After `python render.py stack.yml`, Docker may get another text than the repository has, so errors in that
+    /// file are uncertain.
     fn record_unread_step(&mut self, state: &ShellState, program: &str, words: &[String]) {
         // The step `python render.py` is named after its script.
         let is_interpreter = is_own_program(program) && !program.contains('.');
@@ -153,16 +160,17 @@ impl ShellInterpreter<'_, '_> {
         };
 
         // The last word can be a directory, unless it is a target. Most tools that get `.` only read it.
+        // In `make deploy`, for example, `deploy` is not the directory of that name.
         let has_targets = matches!(ProgramAction::of(program), ProgramAction::RunsTargets(_));
-        let is_here = |word: &str| matches!(word, "." | "./");
+        let is_current_directory = |word: &str| matches!(word, "." | "./");
         let directory = match words.last() {
-            Some(last) if is_here(last) && asks_to_write(words) => Some("./".to_owned()),
+            Some(last) if is_current_directory(last) && asks_to_write(words) => Some("./".to_owned()),
             Some(last) if !has_targets && !last.contains('.') => Some(format!("{last}/")),
             _ => None,
         };
 
         let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
-        for word in words.iter().filter(|it| !is_here(it)).chain(&directory) {
+        for word in words.iter().filter(|it| !is_current_directory(it)).chain(&directory) {
             self.facts.unread_step(state, step, word);
 
             // It may also create a file that a stack needs.
@@ -174,13 +182,16 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Records a command that can edit the YAML files among its arguments.
+    ///
+    /// An edit such as `sed -i s/__TAG__/1/ stack.yml` is kept with its words, to work out later what it replaces.
+    /// A command whose effect is unknown is recorded as an unread step.
     fn record_edits(&mut self, state: &ShellState, program: &str, words: &[String]) {
-        let has_option = || words.iter().any(|it| is_in_place_option(it));
-        let is_in_place = matches!(program, "sed" | "yq" | "perl") && has_option();
+        let has_in_place_option = || words.iter().any(|it| is_in_place_option(it));
+        let is_in_place = matches!(program, "sed" | "yq" | "perl") && has_in_place_option();
         let only_prints = matches!(
             ProgramAction::of(program),
             ProgramAction::Edits | ProgramAction::Queries | ProgramAction::Renders
-        ) && !has_option();
+        ) && !has_in_place_option();
         if !is_in_place && !only_prints && !only_reads(program, words) {
             self.record_unread_step(state, program, words);
         }
@@ -279,31 +290,31 @@ fn short_option_values(words: &[String], letter: char) -> Vec<String> {
 
 /// Returns the files and directories that a program writes according to its arguments.
 fn written_files(program: &str, words: &[String]) -> Vec<String> {
-    let plain = positionals(words, &[]);
-    let has_letter =
+    let operands = positionals(words, &[]);
+    let has_short_option =
         |letter: char| words.iter().any(|it| is_short_option(it) && it.contains(letter));
-    let value = |letter: char| short_option_values(words, letter);
+    let option_values = |letter: char| short_option_values(words, letter);
     let downloads = || {
-        let addresses = plain.iter().filter(|it| it.contains('/'));
+        let addresses = operands.iter().filter(|it| it.contains('/'));
         addresses.map(|it| path::name(it).trim_end_matches(".git").to_owned()).collect()
     };
 
-    let named =
+    let named_outputs =
         options(words, &["-o", "--output", "--out", "-out", "-keyout", "--output-document"]);
-    match (program, plain.as_slice()) {
-        ("tee" | "touch", _) => plain.into_iter().cloned().collect(),
-        ("curl", _) if has_letter('O') => downloads(),
-        ("curl", _) if named.is_empty() => value('o'),
-        ("wget", _) if has_letter('O') => value('O'),
-        ("wget", _) if named.is_empty() => downloads(),
+    match (program, operands.as_slice()) {
+        ("tee" | "touch", _) => operands.into_iter().cloned().collect(),
+        ("curl", _) if has_short_option('O') => downloads(),
+        ("curl", _) if named_outputs.is_empty() => option_values('o'),
+        ("wget", _) if has_short_option('O') => option_values('O'),
+        ("wget", _) if named_outputs.is_empty() => downloads(),
         ("git", [command, _, directory]) if *command == "clone" => vec![(*directory).clone()],
         ("git", [command, ..]) if *command == "clone" => downloads(),
-        ("htpasswd", [file, ..]) if has_letter('c') => vec![(*file).clone()],
+        ("htpasswd", [file, ..]) if has_short_option('c') => vec![(*file).clone()],
         ("ssh-keygen", _) => {
-            value('f').into_iter().flat_map(|it| [format!("{it}.pub"), it]).collect()
+            option_values('f').into_iter().flat_map(|it| [format!("{it}.pub"), it]).collect()
         }
-        ("unzip", _) => value('d'),
-        ("tar", _) if words.first().is_some_and(|it| it.contains('x')) => value('C'),
-        _ => named,
+        ("unzip", _) => option_values('d'),
+        ("tar", _) if words.first().is_some_and(|it| it.contains('x')) => option_values('C'),
+        _ => named_outputs,
     }
 }

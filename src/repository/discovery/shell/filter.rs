@@ -19,6 +19,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
     let letters: String = options.iter().map(|it| &it[1..]).collect();
 
     match program {
+        // An approximation: the order, repetition and layout of the lines are ignored.
         "cat" | "sort" | "tee" | "uniq" | "xargs" => Some(text.to_owned()),
         "sed" if letters.chars().all(|it| "Ere".contains(it)) => {
             sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
@@ -249,6 +250,9 @@ pub(in crate::repository::discovery) fn substitutions(
 }
 
 /// Adds the substitutions in one line of a script. Returns `None` if a pattern is unknown or invalid.
+///
+/// Unlike `sed` above, this collects only the patterns, so it also works for `s/__TAG__/$TAG/` with an unknown
+/// `TAG`.
 fn add_substitutions(
     line: &str,
     is_extended: bool,
@@ -276,6 +280,7 @@ fn add_substitutions(
                     break;
                 };
                 let Some((_, after)) = split_at_delimiter(after, delimiter) else { break };
+                // If `|` is the delimiter, `\|` is taken for a literal bar, and not for an alternation.
                 let from =
                     if delimiter == '|' { from.replace("\\|", "[|]") } else { from.to_owned() };
                 found

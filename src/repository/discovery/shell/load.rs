@@ -111,18 +111,19 @@ impl ShellInterpreter<'_, '_> {
         }
 
         // Only the text before a syntax error is run. What the rest assigns becomes uncertain.
-        let (readable, rest) = text.split_at(first_syntax_error(text).unwrap_or(text.len()));
+        let (readable, unparsed) = text.split_at(first_syntax_error(text).unwrap_or(text.len()));
         let parsed = self.facts.parsed.get(readable);
         parsed.mentions.add_to(&mut self.relevant);
 
         let exports = state.exports_all;
         let was_opaque = std::mem::take(&mut state.is_opaque);
+        // A sourced file can find its own directory with `dirname "$BASH_SOURCE"`.
         let outer_source = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
 
-        let outer = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
+        let outer_env_file = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
         let (mut states, unread_at) = self.run_sourced(state, &parsed.commands);
-        self.env_file = outer;
+        self.env_file = outer_env_file;
         if is_env_file && let Some(at) = unread_at {
             file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);
         }
@@ -138,7 +139,7 @@ impl ShellInterpreter<'_, '_> {
                 let start = readable[..at].rfind('\n').unwrap_or_default();
                 state.forget_literals_in(&readable[start..]);
             }
-            state.doubt_assignments(rest, exports || rest.contains("export "));
+            state.doubt_assignments(unparsed, exports || unparsed.contains("export "));
             let is_in_environment = is_env_file && exports && !text.is_empty();
             state.note_file(file.clone(), is_in_environment);
         }
@@ -186,6 +187,9 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Sets the variables in the output of a command that reads files.
+    ///
+    /// For example, `export $(grep -v '^#' .env | xargs)` has the source `.env` and two filters. `usage` says
+    /// whether the shell exports the resulting words or runs them as commands.
     pub(super) fn load(
         &mut self,
         mut state: ShellState,

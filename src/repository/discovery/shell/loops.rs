@@ -25,11 +25,11 @@ impl ShellInterpreter<'_, '_> {
                 self.values(&state, &it, &mut values);
             }
         }
-        self.turns(state, name, &values, body)
+        self.run_iterations(state, name, &values, body)
     }
 
     /// Runs the body of a loop once for each value.
-    fn turns(
+    fn run_iterations(
         &mut self,
         state: ShellState,
         name: &str,
@@ -45,11 +45,14 @@ impl ShellInterpreter<'_, '_> {
                 it.set(name, value);
             }
 
+            // An unknown value stands for a list that could not be read. Deploys in the body are marked, because
+            // the real list may not include every file that their paths match.
             let is_unread = placeholder::settled(path::name(value)).is_none() && !has_glob(value);
             self.facts.unread_loops += usize::from(is_unread);
             states = self.list(states, body);
             self.facts.unread_loops -= usize::from(is_unread);
 
+            // `break` is treated like `continue`, so the remaining values are still followed.
             for state in states.iter_mut().filter(|it| it.flow == ShellFlow::Next) {
                 state.flow = ShellFlow::On;
             }
@@ -138,7 +141,7 @@ impl ShellInterpreter<'_, '_> {
             }
             None => vec![placeholder::variable(name, None)],
         };
-        self.turns(state, name, &values, body)
+        self.run_iterations(state, name, &values, body)
     }
 
     /// Returns the text that a loop reads from its input, if it is known.

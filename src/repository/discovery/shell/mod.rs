@@ -1,4 +1,11 @@
 //! Interprets shell scripts to find what they would deploy. No command is actually run.
+//!
+//! Start with `ShellInterpreter` in `run`, which handles control flow, and keeps a `ShellState` (`state`) for each
+//! path through the script. Most other files add methods to these two types.
+//!
+//! A simple command goes to `program`, which has `expand` expand its words, and passes it to `builtin`, `docker`,
+//! `call` or `files`. `environment` and `load` track variables, and `output` and `processing` track what flows
+//! through pipes. `docker` records the deploy commands.
 
 mod builtin;
 mod call;

@@ -42,6 +42,9 @@ impl OutputProcessing {
     }
 
     /// Returns `method` with the Compose pipeline, if the output comes from Compose.
+    ///
+    /// Without Compose, it only records whether variables are replaced twice, as when the output of
+    /// `docker stack config` is deployed.
     pub(in crate::repository::discovery) fn apply(
         &self,
         method: &DeployMethod,
@@ -66,6 +69,8 @@ impl OutputProcessing {
         let edits = edits
             .iter()
             .filter(|it| self.saved_as.iter().any(|name| name == path::name(&it.file.path)));
+        // Scripts often repair the output of Compose with `sed`. The pipeline tries each filter on a sample to learn
+        // its effect.
         for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
             pipeline.add_filter(words, |sample| match words.split_first()? {
                 (program, _) if ProgramAction::of(program) == ProgramAction::Renders => {

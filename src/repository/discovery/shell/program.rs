@@ -89,36 +89,38 @@ impl ShellInterpreter<'_, '_> {
         states
     }
 
-    /// Interprets the unexpanded `words` of a command whose output goes to the file `made`. Its `assignments`, and those
-    /// of `env`, are for this command alone.
+    /// Expands and interprets the `words` of a command. `output_file` is the target of its `>`, if it has one.
+    ///
+    /// Its `assignments`, as in `TAG=1 docker …`, and those of `env` are for this command alone, so they are undone
+    /// in the returned states.
     fn invoke(
         &mut self,
         state: &ShellState,
         assignments: &[String],
         words: &[String],
-        made: Option<&str>,
+        output_file: Option<&str>,
     ) -> Vec<ShellState> {
-        let mut inner = state.clone();
-        let outer_output = std::mem::take(&mut inner.output);
+        let mut command_state = state.clone();
+        let outer_output = std::mem::take(&mut command_state.output);
         for word in assignments {
-            if let Some(name) = self.assign(&mut inner, word) {
-                inner.give(&name);
+            if let Some(name) = self.assign(&mut command_state, word) {
+                command_state.give(&name);
             }
         }
-        self.facts.budget.spend(inner.copied_size(state.addresses()) / 4);
-        let (ways, command) = self.env(inner, words);
+        self.facts.budget.spend(command_state.copied_size(state.addresses()) / 4);
+        let (start_states, command) = self.env(command_state, words);
 
-        self.captures += usize::from(made.is_some());
-        let mut after = self.expand_and_run(ways, command);
-        self.captures -= usize::from(made.is_some());
+        self.captures += usize::from(output_file.is_some());
+        let mut end_states = self.expand_and_run(start_states, command);
+        self.captures -= usize::from(output_file.is_some());
 
         // A function or a sourced file can set other variables for good.
         let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
             || self.functions.contains_key(&words[0]);
         let has_own_environment = !assignments.is_empty() || command.len() < words.len();
-        for outcome in &mut after {
+        for outcome in &mut end_states {
             let printed = std::mem::replace(&mut outcome.output, outer_output.clone()).take();
-            self.deliver(outcome, printed, made);
+            self.deliver(outcome, printed, output_file);
             if is_in_shell {
                 for (name, _) in assignments.iter().filter_map(|it| it.split_once('=')) {
                     outcome.restore_variable(name, state);
@@ -128,7 +130,7 @@ impl ShellInterpreter<'_, '_> {
             }
             outcome.input.clone_from(&state.input);
         }
-        after
+        end_states
     }
 
     /// Expands the words of a command and runs it, in each of the `states`.
@@ -247,10 +249,11 @@ impl ShellInterpreter<'_, '_> {
             return self.within(state, before, &script);
         }
 
-        // A slow program gives an earlier `docker stack rm` time to finish.
-        let is_object =
+        // A slow program gives an earlier `docker stack rm` time to finish. A command such as
+        // `docker secret create` doesn't count as slow.
+        let is_docker_object =
             |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
-        if !is_instant(program) && !arguments.first().is_some_and(is_object) {
+        if !is_instant(program) && !arguments.first().is_some_and(is_docker_object) {
             state.wait();
         }
         self.filter(&mut state, program, arguments);
@@ -258,6 +261,9 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Interprets a command whose first words load env files for the rest. Returns `None` for any other.
+    ///
+    /// There are two forms: a substitution, as in `sudo $(xargs < .env) docker …`, and a *loader*, as in
+    /// `dotenv -e prod.env docker …`. The *receiver* is the program that gets the variables.
     fn with_loaded_variables(
         &mut self,
         state: &mut ShellState,
@@ -275,14 +281,14 @@ impl ShellInterpreter<'_, '_> {
         if !has_loader && output.is_none() {
             return None;
         }
-        let receiver = words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
+        let receiver_index = words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
 
         // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
         if let Some((at, output)) = output
-            && at < receiver
-            && receiver < MAX_LEADING_WORDS
+            && at < receiver_index
+            && receiver_index < MAX_LEADING_WORDS
         {
-            let ways = self.export_output(state.clone(), &output);
+            let loaded_states = self.export_output(state.clone(), &output);
             let mut words = words.to_vec();
             words.remove(at);
             // `sudo` passes the variables that are its arguments.
@@ -294,13 +300,14 @@ impl ShellInterpreter<'_, '_> {
                     format!("--preserve-env={}", placeholder::unknown()),
                 );
             }
-            return Some(self.with_own_variables(state.clone(), ways, &words));
+            return Some(self.with_own_variables(state.clone(), loaded_states, &words));
         }
 
-        if has_loader && receiver > command.start {
-            let loader = &words[command.start..receiver];
-            return Some(self.with_env_files(state, loader, &words[receiver..]));
+        if has_loader && receiver_index > command.start {
+            let loader = &words[command.start..receiver_index];
+            return Some(self.with_env_files(state, loader, &words[receiver_index..]));
         }
+        // The loader's command was not recognized, so assume that any variable may be set.
         state.others |= has_loader;
         None
     }
@@ -420,6 +427,7 @@ fn doubt_variables(
         }
     }
 
+    // Another program that starts Docker, as in `with-secrets docker …`, may give it other values.
     let is_direct =
         action == ProgramAction::Docker && command.variables() != WrapperEnvironment::Unknown;
     if !is_direct

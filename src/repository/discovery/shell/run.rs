@@ -28,8 +28,18 @@ pub(super) const DEPTH: usize = 24;
 /// The maximum depth of the compound commands and expansions that are running, including those of callers.
 pub(super) const NESTING: usize = 120;
 
+/// Works out what a shell script would deploy, without running any program.
+///
+/// Its methods take a [`ShellState`], and return one for each path through a command. After
+/// `if [ "$1" = prod ]; then FILE=prod.yml; else FILE=test.yml; fi` there are two states, so a following
+/// `docker stack deploy -c "$FILE" shop` is recorded in `facts` twice. The interpreter itself holds what all paths
+/// share, such as the functions.
+///
+/// Paths multiply, so their number is limited, and the work is charged to `facts.budget`. Once that is exceeded,
+/// methods return early with incomplete results.
 pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
     pub(super) world: &'w DiscoveryFiles<'t>,
+    /// The script that is being interpreted, with its path and line numbers.
     pub(super) place: &'w ScriptSource,
     pub(super) facts: &'w mut ScriptFacts,
     pub(super) functions: FxHashMap<String, Rc<Vec<ShellCommand>>>,
@@ -235,7 +245,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         match command {
             ShellCommand::Simple(it) => self.simple(state, it),
             ShellCommand::Pipe(stages) => self.pipe(&state, stages),
-            ShellCommand::If { arms, otherwise } => self.branches(state, arms, otherwise),
+            ShellCommand::If { arms, otherwise } => self.run_if(state, arms, otherwise),
             ShellCommand::For { name, words, body } => self.each(state, name, words, body),
             ShellCommand::While { head, body } => {
                 state.wait();
@@ -385,33 +395,33 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     }
 
     /// Runs an `if`. Each of its `arms` has a condition and a body.
-    fn branches(
+    fn run_if(
         &mut self,
         state: ShellState,
         arms: &[(Vec<ShellCommand>, Vec<ShellCommand>)],
         otherwise: &[ShellCommand],
     ) -> Vec<ShellState> {
-        let mut ways = vec![state];
-        let mut ends = Vec::new();
+        let mut remaining = vec![state];
+        let mut end_states_by_arm = Vec::new();
         for (head, body) in arms {
-            self.facts.budget.spend(ways.iter().map(|it| it.copied_size(it.addresses())).sum());
-            let (taken, passed) = self.split_by_condition(ways, head);
+            self.facts.budget.spend(remaining.iter().map(|it| it.copied_size(it.addresses())).sum());
+            let (taken, not_taken) = self.split_by_condition(remaining, head);
             let taken = if head.is_empty() { taken } else { self.list(taken, head) };
-            ends.push(self.list(taken, body));
+            end_states_by_arm.push(self.list(taken, body));
 
-            ways = passed;
-            if ways.is_empty() {
+            remaining = not_taken;
+            if remaining.is_empty() {
                 break;
             }
         }
-        ends.push(self.list(ways, otherwise));
+        end_states_by_arm.push(self.list(remaining, otherwise));
 
-        // A stack that is removed if it exists is gone in either case.
-        let removes_stack = ends.iter().flatten().any(|it| it.trail.has_removals());
+        // After `if docker stack ls | grep shop; then docker stack rm shop; fi`, the stack is gone on both paths.
+        let removes_stack = end_states_by_arm.iter().flatten().any(|it| it.trail.has_removals());
         if removes_stack && matches!(arms, [(head, _)] if asks_for_stack(head)) {
-            share_removals(&mut ends);
+            share_removals(&mut end_states_by_arm);
         }
-        distinct(ends.into_iter().flatten().collect())
+        distinct(end_states_by_arm.into_iter().flatten().collect())
     }
 
     /// Returns the states in which a condition holds, and those in which it does not. An undecided one is in both.
@@ -421,27 +431,33 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         head: &[ShellCommand],
     ) -> (Vec<ShellState>, Vec<ShellState>) {
         let mut taken = Vec::new();
-        let mut passed = Vec::new();
+        let mut not_taken = Vec::new();
 
         for mut state in states {
             match self.holds(&mut state, head) {
                 Some(true) => taken.push(state),
-                Some(false) => passed.push(state),
+                Some(false) => not_taken.push(state),
                 None => {
+                    // Inside `if [ "$1" = prod ]`, the unknown `$1` is known to be `prod`.
                     let values = self.condition(&mut state, head);
                     let mut if_true = state.bound(&values, &self.facts.budget);
+                    // The trails record the branch, which later shows that deploys in the two arms exclude each
+                    // other.
                     let condition = self.facts.next_condition();
                     if_true.trail.take(condition, true);
                     state.trail.take(condition, false);
                     taken.push(if_true);
-                    passed.push(state);
+                    not_taken.push(state);
                 }
             }
         }
-        (taken, passed)
+        (taken, not_taken)
     }
 
     /// Runs each arm of a `case` that can match, up to the first that certainly does.
+    ///
+    /// For `case "$1" in prod) … ;; staging) … ;; esac` with an unknown `$1`, each arm runs with the value that
+    /// selects it.
     fn case(
         &mut self,
         mut state: ShellState,
@@ -449,8 +465,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         arms: &[(Vec<String>, Vec<ShellCommand>)],
     ) -> Vec<ShellState> {
         let word = self.string(&mut state, word);
-        let mut done = Vec::new();
-        let mut has_matched = false;
+        let mut end_states = Vec::new();
+        let mut has_certain_match = false;
         let condition = self.facts.next_condition();
 
         for (patterns, body) in arms {
@@ -460,31 +476,31 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                     return vec![state];
                 }
 
-                let mut way = match matches_pattern(&word, &pattern) {
+                let mut arm_state = match matches_pattern(&word, &pattern) {
                     Some(false) => continue,
                     Some(true) => {
-                        has_matched = true;
+                        has_certain_match = true;
                         state.clone()
                     }
                     None => self.assuming_match(&state, &word, &pattern),
                 };
-                if !has_matched {
-                    way.trail.take(condition, &pattern);
+                if !has_certain_match {
+                    arm_state.trail.take(condition, &pattern);
                 }
-                done.extend(self.list(vec![way], body));
+                end_states.extend(self.list(vec![arm_state], body));
             }
-            if has_matched {
-                return distinct(done);
+            if has_certain_match {
+                return distinct(end_states);
             }
         }
 
         // Add the path on which no arm matches.
         let has_default = arms.iter().flat_map(|(patterns, _)| patterns).any(|it| it == "*");
-        if done.is_empty() || !has_default {
+        if end_states.is_empty() || !has_default {
             state.trail.take(condition, "*");
-            done.push(state);
+            end_states.push(state);
         }
-        distinct(done)
+        distinct(end_states)
     }
 
     /// Runs a function of the script.

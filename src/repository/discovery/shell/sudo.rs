@@ -12,6 +12,8 @@ use crate::repository::discovery::shell::state::ShellState;
 const SET_BY_SUDO: [&str; 7] = ["HOME", "LOGNAME", "MAIL", "PATH", "SHELL", "TERM", "USER"];
 
 /// Returns the state in which a command starts, or `None` if no `sudo` resets its environment.
+///
+/// After `export TAG=1`, `sudo docker stack deploy …` doesn't see `TAG`, unless `--preserve-env=TAG` keeps it.
 pub(super) fn state_behind_sudo(
     outer: &ShellState,
     words: &[String],
@@ -45,6 +47,7 @@ pub(super) fn state_behind_sudo(
         }
     }
 
+    // `sudo TAG=$TAG docker …` passes a variable on. Restoring it also keeps the env file that it came from.
     let assignments = words[sudo.words.end..command.start].iter().filter(|it| is_assignment(it));
     for (name, value) in assignments.filter_map(|it| it.split_once('=')) {
         if outer.known_value(name) == Some(value) {

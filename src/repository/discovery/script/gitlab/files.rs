@@ -116,6 +116,7 @@ impl PipelineFiles {
         }
 
         let tree = self.add(world, path, &text, budget);
+        // The `rules` are not evaluated, so it is unknown whether the variables of this file apply.
         if include.get("rules").is_some()
             && let Some(variables) = tree.get("variables").and_then(Node::as_map)
         {

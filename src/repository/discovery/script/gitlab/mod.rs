@@ -1,5 +1,8 @@
 //! Builds the jobs of a GitLab pipeline as GitLab does: from its local includes, `extends`, `!reference`
 //! and defaults. Hidden jobs never run.
+//!
+//! `files` merges the included files, after `inputs` has prepared their text. Start with `with_children`, which
+//! builds the jobs from that result, and gives them the values from `variables`.
 
 mod files;
 mod inputs;

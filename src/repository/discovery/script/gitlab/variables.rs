@@ -70,6 +70,8 @@ fn names(node: Option<&Node>) -> impl Iterator<Item = String> {
 }
 
 /// Returns the variables of each way to run a job. It `is_incomplete` if it inherits from an unknown part.
+///
+/// There is one way for each pair of a rule's variables and a combination of `parallel:matrix`.
 pub(super) fn of_job(
     job: &Map,
     globals: &Node,
@@ -100,8 +102,10 @@ pub(super) fn of_job(
         }
         variant.set_all(*rule);
 
+        // Secrets, and variables such as those of a `dotenv` report, override the job's values with unknown ones.
         let hidden = names(job.get("secrets")).chain(overrides.all.names.iter().cloned());
         variant.values.extend(hidden.map(|name| (name, None)));
+        // A report whose variable names are unknown could replace any value.
         if overrides.all.is_open {
             variant.doubtful.extend(variant.values.keys().cloned());
         }

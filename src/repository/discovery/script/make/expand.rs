@@ -79,6 +79,9 @@ impl MakeScope<'_, '_> {
     }
 
     /// Looks a variable up in Make's order: automatic ones, the Makefile, its env files, and the environment.
+    ///
+    /// Clears `is_exact` if Make might use another value, as after an assignment inside `ifeq`. A variable that
+    /// nothing sets becomes a placeholder, since the user can pass it, as in `make deploy TAG=1`.
     pub(super) fn value(&mut self, name: &str, depth: usize) -> String {
         if let Some(value) = self.automatic.get(name) {
             self.budget.spend(64 + value.len());
@@ -121,6 +124,9 @@ impl MakeScope<'_, '_> {
     }
 
     /// Evaluates `$(function words)`. Only simple changes of text count as exact.
+    ///
+    /// The others are approximated well enough to find files. For example, `$(sort …)` keeps the order of its
+    /// words.
     fn function(&mut self, function: &str, words: &str, depth: usize) -> String {
         self.is_exact &=
             matches!(function, "addsuffix" | "addprefix" | "patsubst" | "subst" | "notdir");
@@ -128,35 +134,35 @@ impl MakeScope<'_, '_> {
         let budget: &ScriptBudget = self.budget;
         let each = |list: &str, change: &dyn Fn(&str) -> String| each(list, change, budget);
         let parts: Vec<&str> = words.splitn(3, ',').collect();
-        let mut part = |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
+        let mut expanded_argument = |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
 
         match (function, parts.len()) {
             ("wildcard", _) => self.wildcard(words, depth),
             ("addsuffix", 2) => {
-                let more = part(0);
-                let list = part(1);
-                each(&list, &|it| format!("{it}{more}"))
+                let affix = expanded_argument(0);
+                let list = expanded_argument(1);
+                each(&list, &|it| format!("{it}{affix}"))
             }
             ("addprefix", 2) => {
-                let more = part(0);
-                let list = part(1);
-                each(&list, &|it| format!("{more}{it}"))
+                let affix = expanded_argument(0);
+                let list = expanded_argument(1);
+                each(&list, &|it| format!("{affix}{it}"))
             }
             ("patsubst", 3) => {
-                let from = part(0);
-                let to = part(1);
-                let list = part(2);
+                let from = expanded_argument(0);
+                let to = expanded_argument(1);
+                let list = expanded_argument(2);
                 each(&list, &|it| substitute(it, &from, &to))
             }
             ("subst", 3) => {
-                let from = part(0);
-                let to = part(1);
-                let list = part(2);
+                let from = expanded_argument(0);
+                let to = expanded_argument(1);
+                let list = expanded_argument(2);
                 if from.is_empty() { list } else { budget.replace(&list, &from, &to) }
             }
             ("foreach", 3) => {
-                let name = part(0);
-                let list = part(1);
+                let name = expanded_argument(0);
+                let list = expanded_argument(1);
                 self.foreach(name.trim(), &list, parts[2], depth)
             }
             ("notdir", _) => each(&self.expand(words, depth), &|it| path::name(it).to_owned()),
@@ -167,8 +173,8 @@ impl MakeScope<'_, '_> {
             ("sort" | "strip" | "abspath" | "realpath", _) => self.expand(words, depth),
             ("shell", _) => self.shell(words, depth),
             // The first argument is assumed not to be empty.
-            ("or", _) => part(0),
-            ("if", _) => part(1),
+            ("or", _) => expanded_argument(0),
+            ("if", _) => expanded_argument(1),
             _ => placeholder::unknown(),
         }
     }

@@ -1,4 +1,7 @@
 //! Makefiles: the commands that each target runs, including those of its prerequisites.
+//!
+//! Start with `MakeScope::build`, which follows one target. `parse` supplies the rules, through `cache`. `expand`
+//! turns each line of a recipe into text for the shell interpreter.
 
 mod cache;
 mod expand;
@@ -225,17 +228,18 @@ impl<'s, 't> MakeScope<'s, 't> {
         // Target-specific variables also apply to the prerequisites of the target.
         self.specific.extend(self.make.specific.get(target));
         let (rules, stem) = self.rules_for(target);
-        let needs = self.prerequisites(&rules, &stem);
+        let prerequisite_list = self.prerequisites(&rules, &stem);
 
-        let mut are_needs_idle = true;
+        let mut are_prerequisites_idle = true;
         facts.calls.push(target.to_owned());
-        for need in needs.split_whitespace().filter(|it| *it != "|").take(TARGETS) {
-            self.build(need, depth + 1, facts);
-            are_needs_idle &= self.idle.contains(need);
+        // A `|` only separates the order-only prerequisites from the others.
+        for prerequisite in prerequisite_list.split_whitespace().filter(|it| *it != "|").take(TARGETS) {
+            self.build(prerequisite, depth + 1, facts);
+            are_prerequisites_idle &= self.idle.contains(prerequisite);
         }
         facts.calls.pop();
 
-        self.automatic = automatic_variables(target, stem, needs);
+        self.automatic = automatic_variables(target, stem, prerequisite_list);
         let writes_before = facts.made.len() + facts.steps.len();
         for (line, command) in rules.iter().flat_map(|it| &it.commands) {
             self.run(*line, command, facts);
@@ -244,7 +248,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         let has_effect = facts.deploys.len() != deploys_before
             || facts.made.len() + facts.steps.len() != writes_before
             || self.base.trail != trail_before;
-        if are_needs_idle && !has_effect {
+        if are_prerequisites_idle && !has_effect {
             self.idle.insert(target.to_owned());
         }
         self.specific.truncate(outer_layers);
@@ -309,11 +313,15 @@ impl<'s, 't> MakeScope<'s, 't> {
     }
 
     /// Reads the variables of an included env file, except those that the Makefile certainly assigns afterward.
+    ///
+    /// After `include .env`, Make reads the file with its own syntax: quotes stay in a value, and `#` starts a
+    /// comment.
     fn include_file(&mut self, path: &str, is_conditional: bool) {
         let Makefile { global, before_include, exports_all, .. } = self.make;
         let text = read_script(self.world.tree, path)
             .filter(|it| self.budget.spend(4 * it.len()))
             .unwrap_or_default();
+        // Conditions in the file are not evaluated, so with one `endif`, any line may be conditional.
         let is_conditional = is_conditional || text.contains("\nendif");
 
         for (left, value) in text.lines().filter_map(|it| it.split('#').next()?.split_once('=')) {
@@ -327,8 +335,9 @@ impl<'s, 't> MakeScope<'s, 't> {
             }
 
             let value = value.trim_start().to_owned();
-            let has_rival = self.included.get(name).is_some_and(|it| it.value != value);
-            let may_keep_other_value = has_rival && is_conditional;
+            let has_different_value = self.included.get(name).is_some_and(|it| it.value != value);
+            let may_keep_other_value = has_different_value && is_conditional;
+            // The results of `?=`, `+=`, `!=` and a continued line depend on more than this line.
             let is_plain_assignment = !left.ends_with(['?', '+', '!']) && !value.ends_with('\\');
             let included = IncludedAssignment {
                 path: path.to_owned(),

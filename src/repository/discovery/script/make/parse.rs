@@ -72,7 +72,11 @@ pub(super) fn read(
     make
 }
 
-/// Reads a Makefile that is included `depth` times. `included` returns the text of another one.
+/// Adds the rules and variables of a Makefile to `make`. `depth` is the nesting of `include`, and `included`
+/// returns the text of an included file.
+///
+/// Conditions such as `ifeq` are not evaluated: all branches are read, and their assignments are marked as
+/// conditional. The bodies of `define` are skipped.
 fn read_into(
     make: &mut Makefile,
     text: &str,
@@ -80,13 +84,13 @@ fn read_into(
     included: &dyn Fn(&str) -> Option<String>,
     budget: &ScriptBudget,
 ) {
-    let mut is_defining = false;
-    let mut conditionals = 0_usize;
+    let mut is_in_define = false;
+    let mut open_conditionals = 0_usize;
 
     for (line, text) in joined(text) {
-        let is_conditional = conditionals > 0;
+        let is_conditional = open_conditionals > 0;
         if let Some(command) = text.strip_prefix('\t') {
-            if !is_defining {
+            if !is_in_define {
                 make.add_indented(line, command, is_conditional, budget);
             }
             continue;
@@ -94,8 +98,8 @@ fn read_into(
 
         let text = text.trim();
         let word = text.split([' ', '\t', '(']).next().unwrap_or_default();
-        if is_defining || word == "define" {
-            is_defining = word != "endef";
+        if is_in_define || word == "define" {
+            is_in_define = word != "endef";
             continue;
         }
 
@@ -105,8 +109,8 @@ fn read_into(
                     read_include(make, file, is_conditional, depth, included, budget);
                 }
             }
-            "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
-            "endif" => conditionals = conditionals.saturating_sub(1),
+            "ifeq" | "ifneq" | "ifdef" | "ifndef" => open_conditionals += 1,
+            "endif" => open_conditionals = open_conditionals.saturating_sub(1),
             "unexport" => {
                 make.unexported.extend(text.split_whitespace().skip(1).map(str::to_owned));
             }
