@@ -103,6 +103,8 @@ impl<'a> ImageResolver<'a> {
             return Ok(ImageResolution::Found { digest: descriptor.digest, platforms });
         }
 
+        // The Engine passes on the registry's error, and registries differ. The status alone doesn't tell a missing
+        // image from a refused login.
         let message = answer.message().to_lowercase();
         let contains_any = |phrases: &[&str]| phrases.iter().any(|it| message.contains(it));
         Ok(match answer.status {

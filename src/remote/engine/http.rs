@@ -111,28 +111,30 @@ impl<'a> EngineHttpClient<'a> {
         })
     }
 
+    /// Sends one request and reads its whole response. Keeps the connection for the next request, if it stays open.
     fn exchange(
         &mut self,
-        mut on: BufferedConnection,
+        mut stream: BufferedConnection,
         request: &str,
     ) -> Result<EngineResponse, RequestFailure> {
-        if let Err(error) = on.connection.write(request.as_bytes(), self.clock) {
+        if let Err(error) = stream.connection.write(request.as_bytes(), self.clock) {
             return Err(match error.kind() {
                 ErrorKind::TimedOut | ErrorKind::WouldBlock => RequestFailure::Slow,
-                _ => RequestFailure::Early(on.connection.cli_error()),
+                _ => RequestFailure::Early(stream.connection.cli_error()),
             });
         }
 
-        let head = on.head(self.clock)?;
+        let head = stream.head(self.clock)?;
         let body = match head.body {
             Body::None => Vec::new(),
-            Body::Sized(length) => on.exactly(length, self.clock)?,
-            Body::Chunked => on.chunks(self.clock)?,
-            Body::ToTheEnd => on.rest(self.clock)?,
+            Body::Sized(length) => stream.exactly(length, self.clock)?,
+            Body::Chunked => stream.chunks(self.clock)?,
+            Body::ToTheEnd => stream.rest(self.clock)?,
         };
 
+        // A body without a length or chunks ends only when the server closes the connection.
         if head.stays_open && head.body != Body::ToTheEnd {
-            self.open = Some(on);
+            self.open = Some(stream);
         }
         Ok(EngineResponse { status: head.status, api_version: head.api_version, body })
     }

@@ -3,6 +3,10 @@
 //!
 //! It connects to sockets and plain TCP directly. For TLS and SSH it runs `docker system dial-stdio`,
 //! because the Docker CLI knows the user's keys.
+//!
+//! Start with `read`, which takes a snapshot of a swarm. `target` finds the address, `connection` opens it, and
+//! `http` sends a request. `answer` interprets the response, and keeps the fields that `keep` lists. `session`,
+//! `logs` and `distribution` make the requests that are not part of a snapshot.
 
 mod answer;
 mod client_options;
@@ -169,6 +173,7 @@ impl EngineClient<'_> {
         let mut info = match answer.status {
             200 => answer.pruned("/info", &INFO, &self.http)?,
             _ => match answer.refused("/info", &self.http) {
+                // A proxy in front of the socket can forbid `/info`, and still allow the lists.
                 UnsuccessfulResponse::Forbidden(_) => json!({}),
                 UnsuccessfulResponse::Error(error) => return Err(error),
             },

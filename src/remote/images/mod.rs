@@ -2,6 +2,8 @@
 //!
 //! The manager reports what the deploy itself will see: digest and platforms. A registry also
 //! reports the config. Each image is requested once in a process, however many stacks use it.
+//!
+//! Start with `look_up`. `manager` asks the Engine, and `batch` runs the lookups in parallel and remembers them.
 
 mod batch;
 mod manager;

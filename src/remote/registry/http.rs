@@ -113,7 +113,7 @@ impl RegistryTransport {
                 .map_err(|_| RegistryError::Invalid)
         };
         let secure = url("https")?;
-        let (first, second) = if is_loopback(&secure) {
+        let (preferred_scheme, fallback_scheme) = if is_loopback(&secure) {
             ("http", "https")
         } else if self.insecure.contains(authority) {
             ("https", "http")
@@ -127,16 +127,17 @@ impl RegistryTransport {
             return self.send(url(scheme)?, request);
         }
 
-        // This is the first request for an image, so it has no credentials.
-        let (scheme, response) = match self.send(url(first)?, request) {
+        // This is the first request for an image, so it has no credentials that plain HTTP could expose. A TLS
+        // server can answer plain HTTP with the status 400.
+        let (scheme, response) = match self.send(url(preferred_scheme)?, request) {
             Ok(RegistryResponse { status: 400, .. })
             | Err(
                 RegistryError::Invalid
                 | RegistryError::Unreachable
                 | RegistryError::Tls
                 | RegistryError::Proxy,
-            ) => (second, self.send(url(second)?, request)?),
-            response => (first, response?),
+            ) => (fallback_scheme, self.send(url(fallback_scheme)?, request)?),
+            response => (preferred_scheme, response?),
         };
         host.scheme.get_or_init(|| scheme);
         Ok(response)

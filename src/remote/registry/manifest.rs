@@ -48,11 +48,12 @@ pub(super) fn read(
     facts: &mut ImageFacts,
 ) -> Result<(), RegistryError> {
     let mut manifest: Manifest = parse(&repository.content(RegistryContent::Manifest, digest)?)?;
+    // An index lists one manifest for each platform. A single manifest names its platform only in its config.
     let entries = manifest.manifests.take();
     if let Some(entries) = &entries {
         facts.platforms = real_platforms(entries.iter().filter_map(|it| it.platform.clone()));
-        let is_common = |it: &&ImagePlatform| it.os == "linux" && it.architecture == "amd64";
-        let platform = facts.platforms.iter().find(is_common).or(facts.platforms.first());
+        let is_linux_amd64 = |it: &&ImagePlatform| it.os == "linux" && it.architecture == "amd64";
+        let platform = facts.platforms.iter().find(is_linux_amd64).or(facts.platforms.first());
         let entry = entries.iter().find(|it| it.platform.as_ref() == platform);
         let digest = &entry.ok_or(RegistryError::Invalid)?.digest;
         manifest = parse(&repository.content(RegistryContent::Manifest, digest)?)?;

@@ -1,4 +1,8 @@
 //! A read-only client for image registries. It reads manifests and configs, and never a layer.
+//!
+//! Start with `RegistryClient::read`. `repository` finds the digest of an image, using `auth` and `login` if the
+//! registry requires that. `manifest` then reads its platforms and config, which `cache` keeps. Requests go through
+//! `http`, and `proxy`, `insecure`, `tls` and `trust` decide how it connects.
 
 mod auth;
 mod cache;

@@ -57,15 +57,18 @@ impl<'a> ImageRepository<'a> {
     }
 
     /// Returns the digest of an image. It first asks without the login, as a node would.
+    ///
+    /// If only the request with the login succeeds, the image is private, and a deploy needs
+    /// `--with-registry-auth`.
     pub(super) fn find(&mut self, image: &Image) -> Result<String, RegistryError> {
         let reference = image.digest.as_ref().or(image.tag.as_ref());
         let path = format!("manifests/{}", reference.map_or("latest", |it| &it.text));
-        let refusal = match self.find_anonymously(&path) {
+        let anonymous_failure = match self.find_anonymously(&path) {
             Err(failure) if login_may_help(&failure) => failure,
             answer => return answer,
         };
 
-        if refusal == RegistryError::Limited && self.challenge.is_none() {
+        if anonymous_failure == RegistryError::Limited && self.challenge.is_none() {
             // Docker starts with this request. If it fails too, there is no challenge to answer.
             let _ = self.send_to("/v2/", false);
         }
@@ -73,19 +76,19 @@ impl<'a> ImageRepository<'a> {
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
             // The registry asks for no login, so it does not hide the repository either.
-            Ok(false) if refusal == RegistryError::NoRepository && self.challenge.is_none() => {
+            Ok(false) if anonymous_failure == RegistryError::NoRepository && self.challenge.is_none() => {
                 return Err(RegistryError::Missing);
             }
-            Ok(false) => return Err(refusal),
+            Ok(false) => return Err(anonymous_failure),
             Err(failure) => Err(failure),
         };
 
         // If only the pull limit called for the login, nothing shows that the image is private.
-        self.is_private = refusal != RegistryError::Limited;
+        self.is_private = anonymous_failure != RegistryError::Limited;
         with_login.map_err(|failure| match failure {
             RegistryError::NoRepository => RegistryError::Missing,
             // The repository is public, so a login that does not work changes nothing.
-            _ if refusal == RegistryError::Missing => RegistryError::Missing,
+            _ if anonymous_failure == RegistryError::Missing => RegistryError::Missing,
             RegistryError::LoginRequired => RegistryError::LoginRefused,
             other => other,
         })
