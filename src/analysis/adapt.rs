@@ -12,7 +12,11 @@ use swarm_plan_core::swarm::spec::Specs;
 use crate::analysis::prepare::DeployContext;
 use crate::deploy_tools::DeployFlags;
 
-/// Adapts the specs, and adds the facts that they have no fields for.
+/// Turns the specs of the stack files into those that the swarm would receive, and adds the `facts` that specs have
+/// no fields for.
+///
+/// A running service has things that no file mentions, such as the digest in `nginx:1.27@sha256:…`, or what the
+/// deploy tool has added. Without this step, they could look like changes.
 pub(super) fn adapt(
     specs: &mut Specs,
     facts: &mut SpecFacts,
@@ -61,6 +65,9 @@ pub fn keep_images(specs: &mut Specs, running: &Running) {
 }
 
 /// Gives the services that run in a real swarm the digests that the Docker CLI sends for them.
+///
+/// The CLI pins a tag to its current digest, so an unedited `image: nginx:1.27` restarts the service if the tag has
+/// moved. If the lookup fails, the CLI sends the bare tag, which is recorded in `facts`.
 fn resolve_images(
     specs: &mut Specs,
     stack: &Stack,
@@ -70,26 +77,27 @@ fn resolve_images(
 ) {
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
-        let Some(old) = running.services.get(&spec.name) else { continue };
+        let Some(running_service) = running.services.get(&spec.name) else { continue };
 
-        let is_changed = old.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
-        if !flags.resolves(is_changed) {
+        // This label has the image as the stack file names it. `--resolve-image changed` compares that.
+        let is_image_edited = running_service.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
+        if !flags.resolves(is_image_edited) {
             spec.task_template.placement.iter_mut().for_each(|it| it.platforms.clear());
             continue;
         }
 
-        let (Some(found), Some(image)) = (stack.images.facts(service), &service.reference) else {
+        let (Some(lookup), Some(image)) = (stack.images.facts(service), &service.reference) else {
             continue;
         };
         // A service without an id comes from earlier stack files, whose digests are unknown.
-        if old.id.is_empty() || image.digest.is_some() {
+        if running_service.id.is_empty() || image.digest.is_some() {
             continue;
         }
 
         let with_login = stack.images.deploy.with_registry_auth;
-        if let Some(digest) = readable_digest(found, with_login) {
+        if let Some(digest) = readable_digest(lookup, with_login) {
             spec.task_template.container_spec.image = format!("{}@{digest}", with_tag(image));
-        } else if lookup_fails(found, with_login, stack.images.is_built(service)) {
+        } else if lookup_fails(lookup, with_login, stack.images.is_built(service)) {
             facts.entry(spec).drops_digest = true;
         }
     }

@@ -16,23 +16,26 @@ use crate::rules::{COVERED, id};
 const MAX_EFFECTS: usize = 8;
 
 /// Joins the conflicts that the ports of one range have with one stack into that of the first port.
+///
+/// Docker expands `8000-8009:8000-8009` to ten ports, so that one line would otherwise get up to ten findings.
 pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
-    let is_of_port = |finding: &mut JudgedFinding| {
+    let is_port_conflict = |finding: &mut JudgedFinding| {
         [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&finding.rule)
             && finding.origin != FindingOrigin::Change
     };
 
-    let mut ranges: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
-    for finding in findings.extract_if(.., is_of_port) {
+    let mut findings_by_range: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
+    for finding in findings.extract_if(.., is_port_conflict) {
         let stacks = match finding.conflict() {
             Some(FindingSubject::Shared { stacks, .. }) => Some(stacks.clone()),
             _ => None,
         };
+        // The ports of a range all have the span of that range.
         let key = (finding.rule, finding.span, finding.severity, finding.service.clone(), stacks);
-        ranges.entry(key).or_default().push(finding);
+        findings_by_range.entry(key).or_default().push(finding);
     }
 
-    for mut others in ranges.into_values() {
+    for mut others in findings_by_range.into_values() {
         let mut first = others.remove(0);
         if !others.is_empty() {
             first.add_effect(format!(

@@ -33,21 +33,26 @@ pub(super) struct Uncertainty<'a> {
 }
 
 impl<'a> Uncertainty<'a> {
+    /// Indexes the variables of a stack whose values are uncertain, and the problems that remain whatever the unknown
+    /// inputs are.
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
-        let is_open = |it: &VariableUse| !it.is_set || stack.assumed.contains(&it.name);
+        // The deploy might set the variable of `${PORT:-80}`, or not load the `.env` that we assume.
+        let is_unset_or_assumed = |it: &VariableUse| !it.is_set || stack.assumed.contains(&it.name);
         let mut uses: Vec<_> = (stack.variables.iter())
-            .filter(|it| stack.is_unknown(it.place.span) || stack.unknown.variables && is_open(it))
+            .filter(|it| stack.is_unknown(it.place.span) || stack.unknown.variables && is_unset_or_assumed(it))
             .collect();
+        // `uses_at` does a binary search.
         uses.sort_by_key(|it| it.place.span);
 
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
             // The tool that merges the files may be Compose, which understands more keys.
-            let is_of_file = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
+            let fails_before_merge = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
                 && !rules::is_compose_only(problem);
-            *problems.entry(problem.span).or_default() |= is_of_file;
+            *problems.entry(problem.span).or_default() |= fails_before_merge;
         }
 
+        // A step such as `sed` can fill in an invalid value, but is hardly there to correct a misspelled key.
         let mut typos = FxHashSet::default();
         if stack.unknown.may_be_repaired() {
             typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
@@ -63,7 +68,11 @@ impl<'a> Uncertainty<'a> {
     }
 
     /// Adds to each finding what it assumes, and removes the fixes that could be wrong.
+    ///
+    /// For example, an error about `${PORT:-99999}` assumes that the deploy leaves `PORT` unset. No severity changes
+    /// here: `assumption::decide` later lowers or hides the finding.
     pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding>) {
+        // These two assumptions can apply even if all variables and files are known.
         for finding in findings.iter_mut() {
             let assumption = self.about_role(finding).or_else(|| self.about_steps(finding));
             finding.assumptions.extend(assumption);
@@ -84,7 +93,7 @@ impl<'a> Uncertainty<'a> {
                 continue;
             };
 
-            let assumption = self.assumption(rule, finding.span, finding.severity);
+            let assumption = self.about_unknown_inputs(rule, finding.span, finding.severity);
             finding.assumptions.extend(assumption);
             if !self.is_fix_right(rule, finding) {
                 finding.fix = None;
@@ -172,8 +181,11 @@ impl<'a> Uncertainty<'a> {
                 && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
     }
 
-    /// Returns what a finding of a rule assumes about the unknown inputs.
-    fn assumption(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
+    /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.
+    ///
+    /// It can assume that a default such as `${PORT:-80}` applies. In a *partial* stack, which seems to be merged
+    /// with further files, it can also assume that those do not resolve it, as by supplying a missing `image`.
+    fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
         if rules::is_about_written_text(rule) {
             return None;
         }

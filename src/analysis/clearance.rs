@@ -73,6 +73,9 @@ pub(crate) fn started_jobs(specs: &Specs, context: &DeployContext) -> BTreeSet<S
 
 /// Returns the swarm without the `removed` services and their tasks, and without the finished tasks of
 /// the `jobs`.
+///
+/// This is the state from which a deploy is simulated. A service that `--prune` removes frees its ports and
+/// reservations, and a job that runs again must not count as completed. The swarm is copied only if needed.
 pub(crate) fn without<'a>(
     cluster: &'a Cluster,
     removed: &BTreeSet<String>,

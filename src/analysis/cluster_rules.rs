@@ -60,13 +60,15 @@ pub(super) fn run(
         schedule: in_swarm.map(|it| it.simulation().schedule()),
         diff: None,
     };
+    // A service of unknown size, as with `replicas: ${COUNT}`, must not cause errors in other services. The certain
+    // simulation leaves it out.
     let view = in_swarm.map(|it| View::new(it, it.certain_simulation(), deployment));
 
     runner.check_placement(deployment, view.as_ref(), found);
 
     // An error elsewhere in the file must not hide what the rest of it changes.
-    let of_rest = if diff.is_none() { runner.diff_of_rest() } else { None };
-    if let Some(diff) = diff.or(of_rest.as_ref()) {
+    let partial_diff = if diff.is_none() { runner.diff_of_rest() } else { None };
+    if let Some(diff) = diff.or(partial_diff.as_ref()) {
         let histories = manual_changes::search(prepared, diff, scope);
         found.change =
             Some(ChangeFacts { histories, ..change_facts(diff, stack, observer) }.into());
@@ -74,6 +76,7 @@ pub(super) fn run(
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
     }
 
+    // Whether tasks stay pending also depends on the other stacks, and on the order of the deploys.
     if let Some(in_swarm) = in_swarm {
         drop_passing_waits(in_swarm, in_swarm.simulation(), found);
         for finding in found.listed.iter_mut().filter(|it| is_of_pending(it)) {
@@ -207,6 +210,9 @@ impl Runner<'_> {
     }
 
     /// Adds the findings about capacity that the stack gets only if it is deployed after the others of its swarm.
+    ///
+    /// If `shop` and `blog` each fit on the nodes alone but not together, the shared simulation only fails the one
+    /// that it deploys second. Unless a script fixes the order, that could be either, so both should get the finding.
     fn check_as_last(
         &self,
         in_swarm: &StackInSwarm,
@@ -217,28 +223,29 @@ impl Runner<'_> {
         if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
             return;
         }
-        let Some((last, is_certain)) = in_swarm.deployed_last() else { return };
+        let Some((simulation_as_last, is_certain)) = in_swarm.deployed_last() else { return };
 
-        let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
-        let view = View::new(in_swarm, &last, deployment);
+        let deployment = Deployment { schedule: Some(simulation_as_last.schedule()), ..deployment };
+        let view = View::new(in_swarm, &simulation_as_last, deployment);
         let capacity_rules = rules::checking(Subjects::CLUSTER).filter(|it| it.depends_on_capacity);
-        let mut more = CollectedFindings::for_swarm(context.swarm);
-        self.run(capacity_rules, deployment, Some(&view), &mut more);
+        let mut found_as_last = CollectedFindings::for_swarm(context.swarm);
+        self.run(capacity_rules, deployment, Some(&view), &mut found_as_last);
 
-        drop_passing_waits(in_swarm, &last, &mut more);
-        more.listed
+        drop_passing_waits(in_swarm, &simulation_as_last, &mut found_as_last);
+        found_as_last.listed
             .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
 
-        for finding in &mut more.listed {
+        for finding in &mut found_as_last.listed {
+            // The failure is uncertain if this stack might not be deployed at all.
             if is_certain {
                 finding.origin = FindingOrigin::OtherSide;
-                name_rivals(finding, in_swarm, &last);
+                name_rivals(finding, in_swarm, &simulation_as_last);
             } else {
                 finding.assumptions.push(Assumption::WeakStack);
             }
         }
-        super::inventory::name_file(more.listed.iter_mut(), context);
-        found.listed.extend(more.into_vec());
+        super::inventory::name_file(found_as_last.listed.iter_mut(), context);
+        found.listed.extend(found_as_last.into_vec());
     }
 }
 
@@ -341,6 +348,9 @@ impl SimulationView for View<'_> {
 }
 
 /// Simulates a `deployment` on its own, and passes the result to `work`. There is none if it has no schedule.
+///
+/// This serves the public `Rule::run_on`, whose caller has a `Deployment` but no prepared deploy or model of the
+/// swarm.
 pub(crate) fn with_simulation(
     deployment: &Deployment,
     work: impl FnOnce(Option<&dyn SimulationView>),

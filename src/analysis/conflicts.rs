@@ -9,7 +9,8 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::DeployContext;
 
-/// Returns the first marker of each input. `env_files` are the absolute paths of those that the deploy loads.
+/// Returns the first marker of an unfinished Git merge, `<<<<<<<`, in each input of a deploy. `env_files` are the
+/// absolute paths of those that the deploy loads.
 ///
 /// An `env_file` of a service needs no search, because Docker refuses the markers there.
 pub(super) fn find(
@@ -18,23 +19,23 @@ pub(super) fn find(
     env_files: &BTreeSet<PathBuf>,
     sources: &mut Sources,
 ) -> Vec<Span> {
-    let mut lines: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
+    let mut marker_line_by_path: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
 
     let contents = &stack.surroundings.config_contents;
     for (path, text) in contents {
-        lines.extend(first_line(text).map(|line| (path.into(), line)));
+        marker_line_by_path.extend(first_line(text).map(|line| (path.into(), line)));
     }
 
     // These have a hash because they are readable and small.
     let configs = stack.beside.hashes.keys().filter(|it| !contents.contains_key(*it));
     for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
         let Ok(Ok(text)) = context.request.disk.read(path).map(decode) else { continue };
-        lines.extend(first_line(&text).map(|line| (path.to_owned(), line)));
+        marker_line_by_path.extend(first_line(&text).map(|line| (path.to_owned(), line)));
     }
 
     let mut markers: Vec<Span> =
         stack.files.iter().filter_map(|it| first_marker(it.source, sources)).collect();
-    for (path, line) in lines {
+    for (path, line) in marker_line_by_path {
         // The secrets of these files are not located, so a report gets only the marker.
         // Empty lines before it keep its line number, which is then also its offset.
         let padded_marker = format!("{}{MARKER}\n", "\n".repeat(line));

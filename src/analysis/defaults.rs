@@ -40,6 +40,10 @@ pub(super) fn unavoidable_refusals(
 }
 
 /// Removes the assumption about a default from the errors that hold for every value.
+///
+/// An error in a value with `${NAME:-default}` is normally lowered, because the deploy may set the variable. To see
+/// whether the default is really the cause, the stack is judged again with those variables unknown. An error that is
+/// still certain then keeps its severity.
 pub(super) fn confirm_errors(
     findings: &mut [Finding],
     uncertainty: &Uncertainty,
@@ -48,29 +52,29 @@ pub(super) fn confirm_errors(
 ) {
     let is_default = |it: &Assumption| matches!(it, Assumption::Default { .. });
     let errors = findings.iter_mut().filter(|it| it.severity == Severity::Error);
-    let doubted: Vec<_> = errors.filter(|it| it.assumptions.iter().any(is_default)).collect();
-    if doubted.is_empty() {
+    let doubted_errors: Vec<_> = errors.filter(|it| it.assumptions.iter().any(is_default)).collect();
+    if doubted_errors.is_empty() {
         return;
     }
 
-    let variables = uncertainty.variables_at(doubted.iter().map(|it| it.span));
+    let variables = uncertainty.variables_at(doubted_errors.iter().map(|it| it.span));
     let mut levels = context.request.levels.clone();
-    levels.run_only(doubted.iter().map(|it| it.rule).collect());
+    levels.run_only(doubted_errors.iter().map(|it| it.rule).collect());
     let context =
         DeployContext { request: Request { levels: &levels, ..context.request }, ..*context };
-    let remaining = with_unknown_variables(&variables, sources, &context, |prepared, sources| {
+    let findings_without_defaults = with_unknown_variables(&variables, sources, &context, |prepared, sources| {
         judge(prepared, sources, JudgmentScope::default()).report.findings
     });
 
-    for finding in doubted {
+    for finding in doubted_errors {
         let is_same =
             |it: &&TrackedFinding| it.rule == finding.rule && overlap(it.span, finding.span);
-        let Some(general) = remaining.iter().filter(is_same).find(|it| it.is_certain) else {
+        let Some(confirmed) = findings_without_defaults.iter().filter(is_same).find(|it| it.is_certain) else {
             continue;
         };
         finding.assumptions.retain(|it| !is_default(it));
         // Use the fix from the second analysis, because the first might replace the variable with its default.
-        finding.fix.clone_from(&general.fix);
+        finding.fix.clone_from(&confirmed.fix);
     }
 }
 

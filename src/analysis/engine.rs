@@ -33,6 +33,9 @@ pub(super) fn newest(swarm: Option<&Cluster>, engine: Option<Version>) -> Option
 }
 
 /// Runs the rules about versions of Docker on assumed nodes, if a version is given but no node is known.
+///
+/// These rules read the version from the nodes. Without an inventory, they would not run at all, although the user
+/// has asked about that version.
 pub(super) fn run_on_assumed(
     prepared: &PreparedDeploy,
     sources: &Sources,

@@ -14,7 +14,10 @@ use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::paths::SpanPaths;
 use crate::rules::framework::rule::Stops;
 
-/// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
+/// Gives each finding the identities by which it is recognized in another commit or in a baseline.
+///
+/// Line numbers change with unrelated edits, so an identity rests on a *subject*. Unless the rule has named one, that
+/// is normally the service and the path of keys at the span, such as `web` and `deploy.replicas`.
 pub(super) fn identify(
     findings: Vec<JudgedFinding>,
     stack: &Stack,
@@ -25,6 +28,7 @@ pub(super) fn identify(
         return Vec::new();
     }
 
+    // A covered finding reappears once the one that covers it is fixed, and must not look new then.
     let covered = findings.iter().flat_map(|it| &it.covered);
     let mut paths =
         SpanPaths::new(stack, sources, findings.iter().chain(covered).map(|it| it.span));
@@ -37,6 +41,7 @@ pub(super) fn identify(
         let (path, marked) = paths.locate(span, finding.service.as_deref());
         if finding.subjects.is_empty() {
             let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
+                // For these rules, all uses of one name are the same problem, wherever they are.
                 let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
                 FindingSubject::named(name.trim_matches(['"', '\'']))
             } else {
@@ -45,6 +50,7 @@ pub(super) fn identify(
             finding.subjects.push(subject);
         }
 
+        // *Rotation* gives a config or secret a new key, such as `site_v2` for `site_v1`. Most findings survive it.
         // Docker rejects a wrong key itself, so another wrong key is another mistake.
         let survives_rotation = finding.stops != Stops::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };

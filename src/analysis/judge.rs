@@ -218,6 +218,9 @@ impl<'a> Trial<'a, '_> {
 
     /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and
     /// applies the suppression comments.
+    ///
+    /// The order matters: assumptions decide the severities, and an ignore comment can only be called unused once all
+    /// findings are known.
     fn report(mut self, diff: Option<&Diff>, observer: Option<ChangeObserver>) -> DeployFindings {
         let Self { prepared, sources, scope, .. } = self;
         let Request { levels, environment, stack_name, .. } = prepared.context.request;
@@ -250,6 +253,7 @@ impl<'a> Trial<'a, '_> {
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
         let findings = identify(findings, stack, sources, environment);
+        // The findings beyond a rule's limit are kept apart, and the list only gets a summary of them.
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
@@ -265,6 +269,7 @@ impl<'a> Trial<'a, '_> {
     ) {
         unparsed.add_assumptions(findings, self.sources);
 
+        // An override file that is checked alone can lack a setting that its base file has.
         if rules::is_part(self.prepared.stack.files.iter().map(|it| &it.document.root)) {
             for finding in findings.iter_mut() {
                 if rules::lookup(finding.rule).is_some_and(Rule::reports_absence) {
@@ -276,6 +281,7 @@ impl<'a> Trial<'a, '_> {
         uncertainty.add_assumptions(findings);
         confirm_errors(findings, uncertainty, self.sources, &self.prepared.context);
 
+        // Without a running swarm, we only assume that the base commit is what is deployed.
         if self.scope.rules == RulesToRun::AssumedChange {
             for finding in findings {
                 if !rules::definition(finding.rule).is_of_repository {

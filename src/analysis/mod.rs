@@ -1,6 +1,18 @@
 //! Prepares a deploy and judges it. All commands show parts of the one outcome.
 //!
 //! [`analyze`] does both for a deploy with Docker's defaults, and returns its findings.
+//!
+//! To read the code, start with `prepare.rs`, which turns stack files into specs. `judge.rs` then runs the rules, and
+//! `outcome.rs` holds the result. Most other files are steps of these:
+//!
+//! - Preparing: `contents`, `problems`, `adapt` and `clearance`.
+//! - Placing tasks: `inventory`, `swarm`, `simulation` and `cluster_rules`.
+//! - Recording what a finding assumes: `certainty`, `defaults` and `unparsed`.
+//! - Joining, dropping and silencing findings: `indentation`, `causes`, `filters` and `suppressions`.
+//! - Matching the findings of two versions: `identify` and `tally`.
+//!
+//! `settings` and `policy` read the user's configuration, `fix` applies fixes, and `verdict` decides whether a
+//! command fails.
 
 pub(crate) mod adapt;
 pub(crate) mod causes;

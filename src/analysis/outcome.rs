@@ -17,7 +17,14 @@ use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::rule::{Group, Impact, Stops};
 use crate::rules::framework::suppression::Silenced;
 
-/// Everything that is known about a deploy. Each command shows a part of it.
+/// The result of `judge` for one deploy. Each command shows a part of it.
+///
+/// A plain `check` of `stack.yml` fills only `report`. `diff` is `None` without an earlier state to compare with, and
+/// `plan` is `None` unless the `JudgmentScope` asks for a simulation. Both are `None` if Docker cannot load the
+/// files.
+///
+/// It borrows from its `PreparedDeploy`. In contrast, an `AnalyzedDeploy` owns the stack, the specs and the findings,
+/// and has no diff or plan.
 #[derive(Debug, Default)]
 pub(crate) struct Judgment<'a> {
     /// The changes, if the state before the deploy is known and Docker reads the files.
@@ -43,6 +50,9 @@ pub(crate) struct DeployFindings {
 }
 
 /// How a deploy ends, from best to worst.
+///
+/// The status of one deploy is a prediction. The `Verdict` of a command uses the same scale, but also applies the
+/// user's options: a deploy that `Fails` as it did before the change gives `diff --new` only the status `Risk`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum DeployStatus {
     #[default]
@@ -323,6 +333,9 @@ impl DeployStatus {
 }
 
 /// Returns the status that a finding gives a deploy in which its service has this `fate`.
+///
+/// A deploy is judged by what it adds or runs into. For example, a certain error that keeps tasks from starting fails
+/// a deploy that restarts the service. If the error is old and the tasks are left alone, it is only a risk.
 fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     // Whether a restart can move a task depends on the nodes, and not on this change.
     let is_of_any_restart = finding.origin == FindingOrigin::Restart;
@@ -338,24 +351,25 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     let rule = rules::lookup(finding.rule);
     // Too little room on the nodes counts in every command, even if the deploy does not cause it.
     let lacks_capacity = rule.is_some_and(|it| it.depends_on_capacity);
-    let fails = finding.is_certain && finding.severity == Severity::Error;
+    let is_certain_error = finding.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
     let adds_outage = finding.is_new() && !finding.outages.is_empty();
 
     match finding.stops {
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_old_and_untouched => {
-            let is_serious = fails || lacks_capacity || doubted_service(finding).is_some();
+            let is_serious = is_certain_error || lacks_capacity || doubted_service(finding).is_some();
             if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
         }
         // If both stacks of a conflict run, they are in different swarms.
-        Stops::Deploy if is_old_and_untouched && !fails && finding.conflict().is_some() => {
+        Stops::Deploy if is_old_and_untouched && !is_certain_error && finding.conflict().is_some() => {
             DeployStatus::Works
         }
-        Stops::Deploy | Stops::Tasks => DeployStatus::of_problem(fails),
+        Stops::Deploy | Stops::Tasks => DeployStatus::of_problem(is_certain_error),
 
-        Stops::Nothing if lacks_capacity || adds_outage => DeployStatus::of_problem(fails),
+        Stops::Nothing if lacks_capacity || adds_outage => DeployStatus::of_problem(is_certain_error),
         Stops::Nothing if finding.is_new() => DeployStatus::Risk,
+        // An old problem also counts if a restart triggers it.
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         Stops::Nothing
             if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>

@@ -31,7 +31,11 @@ use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::models::calls::{self, ServiceCalls};
 use crate::rules;
 
-/// The inputs of a deploy.
+/// The argument of [`prepare`]: the borrowed inputs of a deploy, and the options for one analysis of it.
+///
+/// `DeployInputs` owns the files and variables, and its `context` method lends them out. A caller overrides fields to
+/// ask another question about the same files. For example, `diff` prepares the old `stack.yml` with an empty swarm,
+/// and a stack that only takes up room in a simulation gets the `depth` [`PreparationDepth::Specs`].
 #[derive(Clone, Copy)]
 pub(crate) struct DeployContext<'a> {
     /// The files, and the swarm before the deploy. `cluster.running` is what the deploy is compared with.
@@ -82,7 +86,14 @@ pub(crate) enum PreparationDepth {
     Secrets,
 }
 
-/// A deploy that is ready to be judged.
+/// A deploy whose files are merged and converted to specs. [`prepare`] builds it, and `judge` runs the rules on it.
+///
+/// It has three sets of specs, each derived from the one before:
+///
+/// - `specs` is what the tool sends, with stand-ins for unknown values.
+/// - `assumed` takes those values from the running services, so that `image: app:${TAG}` does not look like a change
+///   just because `TAG` is unknown.
+/// - `stored` lacks the fields that the manager's version does not know. The simulation uses this set.
 pub(crate) struct PreparedDeploy<'a> {
     pub context: DeployContext<'a>,
     /// The merged stack files, with the problems that Docker and the manager have with them.
@@ -200,6 +211,8 @@ fn swarm_at_start<'a>(
 }
 
 /// Converts the stack to specs, and adds the problems for which the client or the manager would refuse it.
+///
+/// Returns the specs, and Docker's first error if it certainly refuses the deploy.
 fn convert(
     stack: &mut Stack,
     facts: &mut SpecFacts,
@@ -215,6 +228,7 @@ fn convert(
                 read_data,
             )
         });
+    // The stand-in for a value such as `memory: ${MEMORY}` must not decide what the manager accepts or places.
     unknown::withdraw(stack, request.stack_name, &mut specs, facts);
 
     let invalid_name = convert::check_name(request.stack_name);
@@ -237,6 +251,9 @@ fn convert(
 }
 
 /// Returns Docker's first error among the certain refusals. Records in `facts` which services have only doubtful ones.
+///
+/// A refusal is doubtful if the real deploy might avoid it: by setting `PORT` in `${PORT:-99999}`, or through a step
+/// such as `sed` that edits the file first.
 fn certain_verdict(
     stack: &Stack,
     specs: &Specs,
@@ -271,6 +288,9 @@ fn certain_verdict(
 }
 
 /// Adds what rules know besides the stack files: the files that they name, and the rest of the deploy.
+///
+/// Rules do not read files themselves, so this stores what they need in `stack.beside` and `stack.surroundings`, such
+/// as the content of an `nginx.conf` or the configuration of Traefik.
 fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
@@ -311,6 +331,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     if stack.variables.iter().any(|it| !it.is_set) {
         stack.surroundings.set_variables = request.environment.keys().cloned().collect();
     }
+    // The application's source code is searched only if a finding depends on it.
     stack.surroundings.reads_secret_paths = match &context.method.source_code {
         Some(code) if rules::depends_on_source_code(stack) => code.reads_secret_paths(request.disk),
         _ => None,

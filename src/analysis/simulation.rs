@@ -246,6 +246,7 @@ impl Simulation {
                 .freeze()
             })
         };
+        // One plan is cached for each kind of shortage. A plan borrows from its input, so `OwnedPlan` holds both.
         Some(self.remedies[shortage as usize].get_or_init(plan).with_dependent(|_, plan| plan()))
     }
 

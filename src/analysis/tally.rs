@@ -180,6 +180,9 @@ impl<'a> FindingTally<'a> {
     }
 
     /// Matches later findings, each with its home. An earlier finding stands for at most one of them.
+    ///
+    /// A *home* is a number for the finding's stack or file. A finding has one entry for each of its identities, and
+    /// is new if any entry finds no partner. So widening a conflicting range of ports makes the conflict new.
     pub(crate) fn matches<'f>(
         &self,
         findings: impl Iterator<Item = (u64, &'f TrackedFinding)>,

@@ -111,7 +111,10 @@ impl<'a> UnparsedLines<'a> {
     }
 
     /// Whether a finding might disappear if the parser could read these lines.
+    ///
+    /// For example, a service seems to lack an image if a syntax error is on the line of its `image`.
     fn might_explain(&self, rule: &Rule, finding: &Diagnostic, sources: &Sources) -> bool {
+        // The syntax errors themselves must stay, and the inventory is another file.
         let is_of_inventory = matches!(rule.check, Check::Inventory(_));
         if rule.group == Group::Yaml || is_of_inventory {
             return false;
@@ -153,15 +156,17 @@ fn objects_with_tabs(document: &Document, text: &str) -> Vec<Span> {
         return Vec::new();
     }
 
+    // Cut the text at each key of the first two levels, such as `services` and `web`. A key after a tab is no
+    // boundary, because its level is a guess.
     let sections = document.root.as_map().into_iter().flat_map(|it| &it.entries);
     let objects = sections.clone().filter_map(|it| it.node.as_map()).flat_map(|it| &it.entries);
-    let mut starts: Vec<_> =
+    let mut block_starts: Vec<_> =
         sections.chain(objects).map(|it| line_start(it.key.span.start())).collect();
-    starts.retain(|it| !has_tab(&text[*it..]));
-    starts.push(text.len());
-    starts.sort_unstable();
+    block_starts.retain(|it| !has_tab(&text[*it..]));
+    block_starts.push(text.len());
+    block_starts.sort_unstable();
 
-    let blocks = starts.windows(2).map(|it| (it[0], text[it[0]..it[1]].trim_end()));
+    let blocks = block_starts.windows(2).map(|it| (it[0], text[it[0]..it[1]].trim_end()));
     blocks
         .filter(|(_, block)| block.lines().any(has_tab))
         .map(|(start, block)| Span::new(error.span.source, start, start + block.len()))

@@ -14,6 +14,7 @@ pub(crate) fn explain<T>(
     services: &[&str],
     describe: impl Fn(&Plan, &[Reason]) -> T,
 ) -> BTreeMap<String, T> {
+    // Nothing is deployed, so the plan has empty specs, and only schedules what the swarm already has.
     let specs = &Specs::default();
     let policy = &Policy::default();
     let what_if = &WhatIf::default();
@@ -28,14 +29,14 @@ pub(crate) fn explain<T>(
     let options = Options::of(specs, cluster);
     let schedule = scheduler::schedule(&[], cluster, &options);
 
-    let explained = |name: &&str| {
+    let explain_service = |name: &&str| {
         let reasons = match plan.place_of(name).and_then(|it| plan.pending_of(it)) {
             Some(pending) => pending.reasons.clone(),
             None => of_extra_task(&schedule, name)?,
         };
         Some(((*name).to_owned(), describe(&plan, &reasons)))
     };
-    services.iter().filter_map(explained).collect()
+    services.iter().filter_map(explain_service).collect()
 }
 
 /// Returns the reasons for a task that no slot lacks: that of a `start-first` update, or the first of a

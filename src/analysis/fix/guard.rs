@@ -43,7 +43,10 @@ struct Edited<'a> {
     is_repaired: bool,
 }
 
-/// Checks that a fix declares each difference in the YAML.
+/// Checks that one of the `fixes` declares each difference in the YAML. An edit of the text can change more than it
+/// is meant to, as when it is inside an anchor that other services use.
+///
+/// Returns the edited parts, which `check_specs` allows to differ, or the reason for rejecting the fixes.
 fn check_trees<'a>(
     before: &'a Analysis,
     after: &'a Analysis,
@@ -66,6 +69,7 @@ fn check_trees<'a>(
             }
 
             match difference.path[..] {
+                // Docker ignores extension fields. A service that uses one through an alias has its own difference.
                 [TreePathStep::Key(section), ..] if section.starts_with("x-") => {}
                 [TreePathStep::Key("services"), TreePathStep::Key(name), ..] => {
                     edited.services.insert(name);

@@ -3,6 +3,9 @@
 //! The stack is analyzed again after the edits. A fix is rejected if it changes the parsed YAML or
 //! the specs sent to Docker in a way that it did not declare. It counts as safe only if it leaves the
 //! specs as they are, or repairs something that Docker rejects.
+//!
+//! Start at `fix_guarded`. In each round, `select` picks fixes that do not overlap, and `guard` verifies their
+//! result, using `tree` to compare the YAML. `safety` decides which fixes need `--unsafe-fixes`.
 
 mod guard;
 pub(crate) mod safety;
@@ -98,6 +101,9 @@ fn mark_unsafe_for_one_stack(
 }
 
 /// Like [`fix`], but `mark_unsafe` decides before each round which fixes are safe.
+///
+/// Fixing takes several rounds, because overlapping fixes cannot be applied together, and one fix can reveal the next
+/// finding. `most` is the least safe kind of fix to apply.
 pub(crate) fn fix_guarded(
     sources: &Sources,
     files: &[SourceId],
@@ -106,24 +112,25 @@ pub(crate) fn fix_guarded(
     mark_unsafe: MarkUnsafe,
 ) -> Fixed {
     let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
-    let mut now = fixer.state(sources.clone());
+    let mut current = fixer.state(sources.clone());
     let mut applied = Vec::new();
     let mut refused = Vec::new();
 
     for _ in 0..MAX_ROUNDS {
-        mark_unsafe(&now.texts, &mut now.analysis, fixer.analyze);
+        mark_unsafe(&current.texts, &mut current.analysis, fixer.analyze);
 
         let mut rejected = Vec::new();
-        let Some((state, accepted)) = fixer.run_round(&now, most, &mut rejected) else {
-            refused = note_rejections(&mut now.analysis.diagnostics, rejected);
+        let Some((state, accepted)) = fixer.run_round(&current, most, &mut rejected) else {
+            // Only the rejections of the last round are final. A fix from an earlier one has been tried again.
+            refused = note_rejections(&mut current.analysis.diagnostics, rejected);
             break;
         };
 
         applied.extend(accepted.into_iter().map(FixCandidate::into_applied));
-        now = state;
+        current = state;
     }
 
-    Fixed { sources: now.loaded, analysis: now.analysis, applied, refused }
+    Fixed { sources: current.loaded, analysis: current.analysis, applied, refused }
 }
 
 /// Adds each reason to the finding with its index, and returns these indexes.
@@ -162,12 +169,15 @@ pub(crate) fn has_sound_fix(
 
 /// Like [`is_sound`] for all findings of `analysis`, which is that of `sources`. Returns the rule and the span of those
 /// whose fix [`fix`] would make. Fixes are tried together, and in halves only if that fails.
+///
+/// `check` uses this to avoid offering a fix that `--fix` would then reject.
 pub(crate) fn sound(
     sources: &Sources,
     analysis: Analysis,
     files: &[SourceId],
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
 ) -> BTreeSet<(&'static str, Span)> {
+    // Each try analyzes the whole stack again, so large files get fewer tries.
     let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
     let mut fixer =
         Fixer { files, analyze, tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES) };
@@ -176,6 +186,7 @@ pub(crate) fn sound(
     let mut sound = BTreeSet::new();
     let base = AnalyzedSources { texts: sources.clone(), loaded: Sources::default(), analysis };
 
+    // Overlapping fixes need separate batches. Every batch is tried on the original text.
     for _ in 0..MAX_ROUNDS {
         let Some(batch) = batches(&untried, files, Safety::Unsafe).next() else { break };
         let mut round = Round { base: &base, accepted: Vec::new(), next: None };

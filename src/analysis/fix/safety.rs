@@ -95,8 +95,9 @@ pub(crate) fn require_same_specs(
     }
 
     let before = deploy(texts);
-    let rejected: BTreeSet<_> = before.rejections.iter().flatten().collect();
-    findings.retain(|it| !rejected.contains(&it.span));
+    // A fix at a place that Docker rejects is a repair, so it may change the specs.
+    let rejected_spans: BTreeSet<_> = before.rejections.iter().flatten().collect();
+    findings.retain(|it| !rejected_spans.contains(&it.span));
 
     let files = texts.all().map(|(file, _)| file).collect();
     let mut comparison = Comparison { texts, files, before, deploy, trials_left: MAX_TRIALS };

@@ -3,6 +3,9 @@
 //! Such a mistake can turn a key into a service, repeat keys or hide declarations, and the parser cannot tell which
 //! repair suits a stack file. This module shifts the lines near the first problem, and keeps the shift that fits the
 //! schema best. The findings that the shift would remove are then replaced with one.
+//!
+//! Start at `explain_indentation`. `outline` reduces a file to *rows*, which are its keys and list items. `shift`
+//! proposes ways to move them, and `search` picks the one after which `faults` finds the fewest errors.
 
 mod faults;
 mod outline;
@@ -69,7 +72,11 @@ fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
 }
 
 /// Returns the rows near which the indentation might be wrong, from top to bottom.
+///
+/// The results are indexes into `file.rows`. In valid YAML, they come from *symptoms*: findings that a misplaced key
+/// can cause, such as a service called `deploy` that has no image.
 fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -> Vec<usize> {
+    // The findings of a file that does not parse are unreliable, so only the first misaligned row is tried.
     if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {
         return file.alignment.first_misfit.into_iter().collect();
     }
@@ -82,18 +89,18 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
         }
 
         let line = line_at(file.text, finding.span.start());
-        let at = file.row_at(line)?;
+        let row_index = file.row_at(line)?;
         let can_be_misplaced = if finding.rule == id::IMAGE_MISSING {
             // The service is really a key such as `deploy` or `networks`.
-            file.rows[at].key.is_some_and(|it| !places(it, NEWEST).is_empty())
-        } else if has_word_below(file, at) {
+            file.rows[row_index].key.is_some_and(|it| !places(it, NEWEST).is_empty())
+        } else if has_word_below(file, row_index) {
             // The word is probably an unfinished key, but any mapping of free names would accept it as a value.
             false
         } else {
             !rules::is_misspelled_key(finding.span, stack)
         };
         (can_be_misplaced && file.faults.lines.range(line..=line + 1).next().is_some())
-            .then_some(at)
+            .then_some(row_index)
     });
 
     let mut rows: Vec<_> = rows.collect();

@@ -68,15 +68,18 @@ impl<'t> Row<'t> {
 }
 
 /// Returns the rows of a file, or `None` if it is indented with tabs.
+///
+/// A row is a key or a list item. Other lines, such as the text below `command: |`, extend the row before them, so
+/// that they are shifted with it.
 pub(super) fn rows<'t>(lines: &[&'t str]) -> Option<Vec<Row<'t>>> {
     let mut rows: Vec<Row> = Vec::new();
     // The lines of a block scalar are indented by more than this.
-    let mut scalar_parent = None;
+    let mut scalar_parent_column = None;
 
     for (line, text) in lines.iter().enumerate() {
         let indent = indent_of(text);
         let content = text[indent..].trim_end();
-        let is_in_scalar = scalar_parent.is_some_and(|it| indent > it);
+        let is_in_scalar = scalar_parent_column.is_some_and(|it| indent > it);
         if content.is_empty() || (!is_in_scalar && (content.starts_with('#') || content == "---")) {
             continue;
         }
@@ -88,11 +91,11 @@ pub(super) fn rows<'t>(lines: &[&'t str]) -> Option<Vec<Row<'t>>> {
             Row::parse(line, indent, content).filter(|_| !is_in_scalar)
         {
             let column = if row.key.is_some() { row.column() } else { row.indent };
-            scalar_parent = starts_scalar.then_some(column);
+            scalar_parent_column = starts_scalar.then_some(column);
             rows.push(row);
-        } else if let Some(last) = rows.last_mut() {
-            last.last_line = line;
-            last.is_open = false;
+        } else if let Some(previous_row) = rows.last_mut() {
+            previous_row.last_line = line;
+            previous_row.is_open = false;
         }
     }
     Some(rows)
@@ -123,31 +126,36 @@ pub(super) struct Alignment {
 }
 
 impl Alignment {
+    /// Finds the first row that does not line up, and how far the file usually indents its blocks.
     pub(super) fn of(rows: &[Row]) -> Self {
         let margin = rows.iter().map(|it| it.indent).min();
         // The rows whose blocks are open, each with its first child.
-        let mut open: Vec<(Row, Option<Row>)> = Vec::new();
+        let mut ancestors: Vec<(Row, Option<Row>)> = Vec::new();
         let (mut mapping_steps, mut list_steps) = (Vec::new(), Vec::new());
         let mut first_misfit = None;
 
-        for (at, row) in rows.iter().enumerate() {
+        for (row_index, row) in rows.iter().enumerate() {
+            // A row such as `- target: 80` has two levels: the list item, and the key within it.
             for level in row.levels() {
-                while open.pop_if(|(parent, _)| !parent.contains(&level)).is_some() {}
-                let fits = match open.last_mut() {
+                while ancestors.pop_if(|(parent, _)| !parent.contains(&level)).is_some() {}
+                let fits = match ancestors.last_mut() {
+                    // The top level must be a mapping at the left margin.
                     None => Some(level.indent) == margin && !level.is_item(),
-                    Some((_, Some(first))) => {
-                        first.indent == level.indent && first.is_item() == level.is_item()
+                    // Siblings share a column, and are either all keys or all list items.
+                    Some((_, Some(first_child))) => {
+                        first_child.indent == level.indent && first_child.is_item() == level.is_item()
                     }
-                    Some((parent, first)) => {
-                        *first = Some(level);
+                    // A first child can have any column, but `image: nginx` already has a value and takes no child.
+                    Some((parent, first_child)) => {
+                        *first_child = Some(level);
                         let steps =
                             if level.is_item() { &mut list_steps } else { &mut mapping_steps };
                         steps.extend((!parent.is_item()).then_some(level.indent - parent.indent));
                         parent.is_open
                     }
                 };
-                first_misfit = first_misfit.or((!fits).then_some(at));
-                open.push((level, None));
+                first_misfit = first_misfit.or((!fits).then_some(row_index));
+                ancestors.push((level, None));
             }
         }
 

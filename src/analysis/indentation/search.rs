@@ -67,6 +67,7 @@ impl<'a> SuspectFile<'a> {
     /// Returns the shift near the row `at` that leaves the fewest faults, if there is one that helps.
     pub(super) fn correct(&self, at: usize) -> Option<Reindentation> {
         let shifts = Shift::near(&self.rows, at, &self.alignment);
+        // Trying a shift parses the file again, so the results are cached.
         let trials = self.trials();
         let mut trials = trials.lock().unwrap_or_else(PoisonError::into_inner);
         let mut best: Option<(Shift, StructureFaults)> = None;
@@ -79,7 +80,7 @@ impl<'a> SuspectFile<'a> {
             };
 
             let count = faults.count();
-            let is_best = best.as_ref().is_none_or(|(_, least)| count < least.count());
+            let is_best = best.as_ref().is_none_or(|(_, best_faults)| count < best_faults.count());
             if is_best && self.is_improved(faults, at) {
                 best = Some((shift, faults.clone()));
                 if count == 0 {
@@ -121,7 +122,11 @@ impl<'a> SuspectFile<'a> {
     }
 
     /// Whether the user can have meant a shift, or it only hides an error.
+    ///
+    /// For example, indenting an unknown key of a service into the `environment` above it satisfies the schema, but
+    /// only by turning the key into a variable.
     fn is_plausible(&self, shift: Shift) -> bool {
+        // The rows do not line up, so the indentation is certainly wrong.
         if self.alignment.first_misfit.is_some() {
             return true;
         }
@@ -129,13 +134,14 @@ impl<'a> SuspectFile<'a> {
         let moved = shift.moved_rows(&self.rows);
         let row = &moved[shift.first];
         let keys_here = known(&path_to(&self.rows, shift.first), NEWEST);
-        let is_valid_here = keys_here.iter().any(|it| row.key == Some(it.name));
+        let is_valid_before_shift = keys_here.iter().any(|it| row.key == Some(it.name));
         if !shift.is_to_the_right(&self.rows) {
             // Any empty key would be a valid name for a network or a volume.
             let has_children = moved.get(shift.first + 1).is_some_and(|it| row.contains(it));
-            return !is_valid_here || !row.is_open || has_children;
+            return !is_valid_before_shift || !row.is_open || has_children;
         }
-        if is_valid_here || self.faults.lines.range(shift.lines(&self.rows)).next().is_none() {
+        // There is no reason to indent a key that is valid where it is, or lines that have no fault.
+        if is_valid_before_shift || self.faults.lines.range(shift.lines(&self.rows)).next().is_none() {
             return false;
         }
 

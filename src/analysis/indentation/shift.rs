@@ -106,6 +106,9 @@ impl Shift {
     }
 
     /// Returns a message and a help that name keys, if the shift moves keys from one level to another.
+    ///
+    /// An example is "`replicas` is next to `deploy`, not under it", with the help "indent `replicas` under
+    /// `deploy`".
     pub(super) fn in_keys(self, rows: &[Row]) -> Option<(String, String)> {
         if self.is_to_the_right(rows) && !self.is_one_level_deeper(rows) {
             return None;
@@ -118,9 +121,11 @@ impl Shift {
             moved.filter(|it| it.indent == row.indent && !it.is_item()).filter_map(|it| it.key),
         );
 
-        let level = row.indent.min(self.width);
-        let other = rows[..self.first].iter().rfind(|it| it.indent <= level && !it.is_item())?;
-        let other = code(other.key.filter(|_| other.indent == level)?);
+        // Find the key above, at the outer of the two levels. It is the new parent after a shift to the right, and
+        // the new sibling after a shift to the left.
+        let outer_indent = row.indent.min(self.width);
+        let other = rows[..self.first].iter().rfind(|it| it.indent <= outer_indent && !it.is_item())?;
+        let other = code(other.key.filter(|_| other.indent == outer_indent)?);
         let (message, help) = if self.is_to_the_right(rows) {
             (
                 format!("{key} is next to {other}, not under it"),
@@ -134,7 +139,7 @@ impl Shift {
         };
 
         // The names say which lines to move only if the keys keep exactly the lines that are under them now.
-        let moves_whole_blocks = rows.get(self.last + 1).is_none_or(|next| next.indent <= level);
+        let moves_whole_blocks = rows.get(self.last + 1).is_none_or(|next| next.indent <= outer_indent);
         Some((message, if moves_whole_blocks { help } else { self.in_spaces(rows).1 }))
     }
 }

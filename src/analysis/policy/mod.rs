@@ -1,4 +1,7 @@
 //! A team's own rules: JSON Schemas that every service must satisfy.
+//!
+//! Start at `check`. `declaration` and `schema` read a policy, and `view` builds the JSON that it validates. `survey`
+//! finds the results that depend on unknown values, and `locate` traces the other violations to the stack files.
 
 mod declaration;
 mod locate;
@@ -134,6 +137,9 @@ impl CompiledPolicy {
     }
 
     /// Returns one finding for each place at which a service certainly breaks the policy.
+    ///
+    /// A violation that depends on an unknown value, such as a minimum for `replicas: ${COUNT}`, is left out. Several
+    /// violations at one place become notes of one finding.
     fn check(
         &self,
         service: &Named<Service>,
@@ -152,13 +158,14 @@ impl CompiledPolicy {
             }
 
             let located = locate::locate(service, &path_of(&error), view, stack);
+            // A missing key has no location, so the finding points at the key of the mapping that lacks it.
             let place = if is_missing { located.key } else { located.value };
-            let (finding, notes) = findings
+            let (finding, violation_count) = findings
                 .entry(place.span)
                 .or_insert_with(|| (self.violation(&service.name.value, place, &error), 0));
 
-            *notes += 1;
-            if *notes <= MAX_NOTES {
+            *violation_count += 1;
+            if *violation_count <= MAX_NOTES {
                 finding.note(describe(&error));
             }
         }

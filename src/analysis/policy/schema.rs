@@ -139,7 +139,7 @@ impl PolicySchema {
 
         let targets = targets(&parts);
         let schema = Self { root, targets };
-        schema.expand(&schema.root, &mut Vec::new(), &mut 0)?;
+        schema.check_expansion(&schema.root, &mut Vec::new(), &mut 0)?;
         Ok(schema)
     }
 
@@ -149,38 +149,42 @@ impl PolicySchema {
         pointers.into_iter().flatten().filter_map(|it| self.root.pointer(it))
     }
 
-    /// Counts the parts below `part` and below its references. `open` are the enclosing parts.
-    fn expand<'s>(
+    /// Rejects a schema that has a dangling `$ref`, or is too large once its references are replaced by their
+    /// targets. A short schema grows exponentially if each definition refers to the next one twice.
+    ///
+    /// Adds `part` and all subschemas below it to `count`. `ancestors` are the enclosing parts.
+    fn check_expansion<'s>(
         &'s self,
         part: &'s Json,
-        open: &mut Vec<&'s Json>,
+        ancestors: &mut Vec<&'s Json>,
         count: &mut usize,
     ) -> Result<(), UnusableSchema> {
         *count += 1;
-        if *count > MAX_PARTS || open.len() > MAX_DEPTH {
+        if *count > MAX_PARTS || ancestors.len() > MAX_DEPTH {
             let reason = "is too large once its references are replaced by their targets";
             return Err(UnusableSchema::too_large(reason.to_owned()));
         }
 
-        let is_cycle = open.iter().any(|it| std::ptr::eq(*it, part));
+        // A recursive schema is valid, so a cycle only ends the descent.
+        let is_cycle = ancestors.iter().any(|it| std::ptr::eq(*it, part));
         if is_cycle {
             return Ok(());
         }
 
-        open.push(part);
+        ancestors.push(part);
         for (keyword, value) in part.as_object().into_iter().flatten() {
             if REFERENCES.contains(&keyword.as_str()) {
                 if self.is_dangling(value) {
                     return Err(UnusableSchema::unresolved());
                 }
-                self.resolve(value).try_for_each(|it| self.expand(it, open, count))?;
+                self.resolve(value).try_for_each(|it| self.check_expansion(it, ancestors, count))?;
             } else if !DEFINITIONS.contains(&keyword.as_str()) {
                 for (_, child) in children(keyword, value) {
-                    self.expand(child, open, count)?;
+                    self.check_expansion(child, ancestors, count)?;
                 }
             }
         }
-        open.pop();
+        ancestors.pop();
         Ok(())
     }
 

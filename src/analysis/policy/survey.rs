@@ -185,6 +185,9 @@ impl Survey<'_> {
 
     /// Applies the schemas of one keyword of `part`, such as the alternatives of `anyOf`. `path` ends with the
     /// keyword. Returns whether one of the results can depend on an unknown value.
+    ///
+    /// `path` is a place in the schema, whereas `pointer` is the place of `value` in the service, such as
+    /// `/deploy/replicas`. A *gap* is an unknown part of the service.
     fn apply_subschemas(
         &mut self,
         part: &Json,
@@ -205,6 +208,7 @@ impl Survey<'_> {
 
         for (suffix, subschema) in children(keyword, argument) {
             let path = format!("{path}{suffix}");
+            // `anyOf` applies its schemas to the value itself, but `properties` and `items` to its members.
             if !is_for_members(keyword) {
                 depends_on_gap |= self.part(subschema, &path, value, pointer)?;
                 continue;

@@ -71,16 +71,19 @@ impl PolicyVisibility<'_> {
 
     /// Returns the view of a service, given its `config`. Returns `None` if a file outside the repository
     /// defines it.
+    ///
+    /// `config` is the merged service as JSON. The view marks its unknown and confidential values as *gaps*, so that
+    /// a policy neither fails on the stand-in for `${COUNT}` nor reveals a secret.
     pub(super) fn view(&self, service: &Named<Service>, config: Json) -> Option<PolicyView> {
         let trees = self.stack.files.iter().map(|it| it.tree().get("services"));
-        let written: Vec<&Node> = trees.filter_map(|it| it?.get(&service.name.value)).collect();
-        if written.iter().any(|it| self.confidential.has_file(it.span().source)) {
+        let definitions: Vec<&Node> = trees.filter_map(|it| it?.get(&service.name.value)).collect();
+        if definitions.iter().any(|it| self.confidential.has_file(it.span().source)) {
             return None;
         }
 
         let mut view = PolicyView { config, gaps: BTreeMap::new(), items: BTreeMap::new() };
-        for (path, gap) in self.find_gaps(&written) {
-            view.open(&path, gap);
+        for (path, gap) in self.find_gaps(&definitions) {
+            view.record_gap(&path, gap);
         }
 
         self.hide_variables(service, &mut view);
@@ -92,7 +95,7 @@ impl PolicyVisibility<'_> {
             ("volumes", service.volumes.iter().map(|it| it.place).collect()),
         ];
         for (key, places) in lists {
-            self.hide_items(key, places, &written, &mut view);
+            self.hide_items(key, places, &definitions, &mut view);
         }
         Some(view)
     }
@@ -129,7 +132,7 @@ impl PolicyVisibility<'_> {
             let is_name_known =
                 self.gap(name.place, name).is_none() || self.knows_name(variable.place, name);
             if is_name_known {
-                view.open(
+                view.record_gap(
                     &["environment", name.value.as_str()].map(str::to_owned),
                     UnknownValuePart::Value,
                 );
@@ -140,7 +143,7 @@ impl PolicyVisibility<'_> {
         }
 
         if has_unknown_names {
-            view.open(&["environment".to_owned()], UnknownValuePart::Members);
+            view.record_gap(&["environment".to_owned()], UnknownValuePart::Members);
         }
     }
 
@@ -192,6 +195,8 @@ struct GapFinder<'a, 'k> {
 
 impl GapFinder<'_, '_> {
     /// Records the gaps in the `node` that the current node has under `key`.
+    ///
+    /// It walks the YAML as written, but each recorded path must fit the merged service that a policy sees.
     fn visit(&mut self, key: &str, node: &Node) {
         self.path.push(key.to_owned());
         match &node.value {
@@ -201,6 +206,7 @@ impl GapFinder<'_, '_> {
                     self.visit(&entry.key.text, &entry.node);
                 }
             }
+            // `labels: [tier=web]` becomes the mapping `tier: web`.
             Value::List(items) if matches!(key, "args" | "labels" | "sysctls") => {
                 self.visit_assignments(items);
             }
@@ -260,7 +266,10 @@ impl PolicyView {
     }
 
     /// Records a gap at `path`. The keys are added if they are missing, since an empty value is not printed.
-    fn open(&mut self, path: &[String], mut gap: UnknownValuePart) {
+    ///
+    /// For `replicas: ${COUNT}`, the value becomes `null`, and `gaps` gets the JSON pointer `/deploy/replicas`.
+    /// Nothing is recorded below a value that is already unknown as a whole.
+    fn record_gap(&mut self, path: &[String], mut gap: UnknownValuePart) {
         let mut value = &mut self.config;
         let mut pointer = String::new();
         for key in path {

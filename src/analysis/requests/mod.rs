@@ -1,4 +1,6 @@
 //! How an update affects requests. [`Entrance`] is their route to a service, and [`Outage`] the time in which they fail.
+//!
+//! This file finds the route. `outage` then computes when requests fail, and `remedy` chooses the edits to suggest.
 
 mod outage;
 mod remedy;
@@ -173,6 +175,9 @@ fn through_ports(spec: &ServiceSpec) -> RequestPath {
 
 /// Returns how requests reach a service through Traefik, if its labels route any, with the edit that makes Traefik
 /// follow an update sooner. `reader` is the routing table that has the service, and the name of its stack.
+///
+/// Traefik polls Swarm for the addresses of tasks, and sends requests to a stopped task until the next poll. The edit
+/// either shortens that interval, or routes through the service's virtual IP, which Swarm keeps up to date.
 fn through_traefik(
     labels: &TraefikLabels,
     spec: &ServiceSpec,
@@ -189,6 +194,7 @@ fn through_traefik(
     let proxy = reader.and_then(|(view, _)| view.proxy());
     let name = reader.and_then(|(view, stack_name)| proxy_name(view, stack_name));
 
+    // With `endpoint_mode: dnsrr` there is no virtual IP, and sticky sessions must reach one particular task.
     let needs_task_addresses = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
         || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
     let edit = if name.is_some() || needs_task_addresses {

@@ -35,6 +35,9 @@ pub(crate) struct OutageRemedy<'a> {
 
 impl Entrances {
     /// Returns the remedy for those of the services that lose requests even while a task runs.
+    ///
+    /// That happens if Traefik notices new tasks late, or if a task without a health check gets requests before it is
+    /// ready. The remedy lists each edit with the services that need it.
     pub(crate) fn remedy<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
@@ -42,6 +45,7 @@ impl Entrances {
         let mut remedy = OutageRemedy::default();
         for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
             let entrance = self.of(spec);
+            // The gap is a time without any task, as when the only replica is updated with `order: stop-first`.
             let has_gap = stops_all_tasks(spec);
             let lacks_only_health_check = entrance.has_health_check == Some(false) && !has_gap;
             let mut edits = match &entrance.way {

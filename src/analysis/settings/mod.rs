@@ -1,5 +1,8 @@
 //! The settings file, `swarm-plan.toml`: which rules run, their severities, and which files form a
 //! stack.
+//!
+//! The types are in this file, `deploys` and `rendering`. To follow a key, start in `read`, which parses the TOML.
+//! `schema` describes the keys for the JSON Schema, and `declare` edits a settings file.
 
 mod declare;
 mod deploys;

@@ -210,17 +210,18 @@ impl Reader {
     /// Reads `[rules]`, whose keys are ids of rules or policies. Rules of earlier releases are skipped.
     fn rules(&mut self, value: &Value) -> Vec<RuleSetting> {
         let Some(table) = self.table(value) else { return Vec::new() };
-        let mut found = Vec::new();
+        let mut rule_settings = Vec::new();
         for (key, value) in table {
             let name = key.get_ref().as_ref();
             if rules::is_gone(name) {
                 continue;
             }
             if let Some(&id) = self.policy_ids.iter().find(|it| **it == name) {
-                found.push(self.rule(id, value));
+                rule_settings.push(self.rule(id, value));
                 continue;
             }
 
+            // In TOML, a `fail-on = …` that is appended below `[rules]` belongs to that table.
             if TOP_LEVEL_KEYS.contains(&name) {
                 self.misplaced_setting(key.span(), name);
                 continue;
@@ -233,9 +234,9 @@ impl Reader {
                 self.mistake(key.span(), format!("unknown rule `{name}`"), help);
                 continue;
             };
-            found.push(self.rule(rule.id, value));
+            rule_settings.push(self.rule(rule.id, value));
         }
-        found
+        rule_settings
     }
 
     fn rule(&mut self, id: &'static str, value: &Value) -> RuleSetting {

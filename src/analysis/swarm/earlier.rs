@@ -268,6 +268,8 @@ impl EarlierSwarm {
 impl PreparedDeploy<'_> {
     /// Simulates the deploy on assumed nodes, and passes the plan to `work`. Returns `None` if it is too large,
     /// or if it is not known what runs.
+    ///
+    /// This lets a report chart a rolling update although there is no inventory.
     pub(crate) fn with_assumed_plan<T>(
         &self,
         sources: &Sources,
@@ -277,16 +279,17 @@ impl PreparedDeploy<'_> {
         let nodes = assume([(&self.stack, self.context.node_signs)].into_iter()).inventory();
         let (nodes, _) = inventory::read(SourceId::default(), &nodes);
 
+        // An update needs tasks to replace, so the old services are placed on the nodes first.
         let running = self.context.running()?.services_of(self.context.request.stack_name);
         let services = running.map(|(name, it)| (name.to_owned(), it.spec.clone())).collect();
-        let EarlierSwarm(before) = EarlierSwarm::with_room_for(
+        let EarlierSwarm(swarm_before) = EarlierSwarm::with_room_for(
             &Specs { services, ..Specs::default() },
             None,
             &Arc::new(nodes),
             Vec::new,
         );
 
-        let alone = StackInSwarm::of(SwarmMember::of(self, sources), &before, None, false);
+        let alone = StackInSwarm::of(SwarmMember::of(self, sources), &swarm_before, None, false);
         let simulation = alone.simulation();
         simulation
             .excess()

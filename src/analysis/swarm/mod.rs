@@ -2,6 +2,9 @@
 //!
 //! Usually there is one simulation. There is a second one only if some stacks or services rest on a guess,
 //! because these must not make the others fail.
+//!
+//! Start at `SwarmMember`, which is what one stack brings to a `SwarmModel`. A stack reads the simulations through
+//! its `StackInSwarm`. `earlier` builds the state of the swarm before a change.
 
 pub(crate) mod earlier;
 
@@ -48,7 +51,10 @@ pub(crate) struct SwarmMember {
 }
 
 impl SwarmMember {
-    /// Takes a deploy that was prepared with these sources.
+    /// Extracts what the simulation needs from a deploy that was prepared with these `sources`.
+    ///
+    /// Services that Docker refuses or that have unparsable lines are left out, because their specs are unreliable.
+    /// One that only lacks a secret or config stays, since that does not affect where its tasks fit.
     pub(crate) fn of(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let PreparedDeploy { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
@@ -221,7 +227,11 @@ impl SwarmModel {
     }
 }
 
-/// The place of one stack in a swarm.
+/// A handle through which one stack reads the simulations of its swarm.
+///
+/// A [`SwarmMember`] has only the stack's own specs and requirements. This type points at that member within a
+/// [`SwarmModel`]. If `shop` and `blog` run on the same nodes, their handles share one model, so the memory that
+/// `shop` reserves is not available to `blog`.
 #[derive(Clone, Debug)]
 pub(crate) struct StackInSwarm {
     swarm: Arc<SwarmModel>,
@@ -245,27 +255,30 @@ impl StackInSwarm {
 
     /// Returns the place of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
     /// files, such as those before a fix, or for another state of the swarm.
+    ///
+    /// `is_same_state` says whether `known` was made for `cluster`. Reusing it saves simulating the swarm again.
     pub(super) fn of(
         member: SwarmMember,
         cluster: &Cluster,
         known: Option<&Self>,
         is_same_state: bool,
     ) -> Self {
-        let current = if is_same_state { known } else { None };
-        if let Some(current) = current
-            && current.member().is_like(&member)
+        let on_same_cluster = if is_same_state { known } else { None };
+        if let Some(on_same_cluster) = on_same_cluster
+            && on_same_cluster.member().is_like(&member)
         {
-            return current.clone();
+            return on_same_cluster.clone();
         }
 
+        // Build a new model that keeps the other stacks, if there are any, and replaces this stack's member.
         let (mut entries, index) = match known {
             Some(known) => (known.swarm.entries.clone(), known.index),
             None => (vec![SwarmEntry { member: Arc::default(), is_weak: false, run: None }], 0),
         };
         entries[index].member = Arc::new(member);
 
-        let before = match current {
-            Some(current) => Arc::clone(&current.swarm.before),
+        let before = match on_same_cluster {
+            Some(on_same_cluster) => Arc::clone(&on_same_cluster.swarm.before),
             None => Arc::new(cluster.clone()),
         };
         Self::new(&SwarmModel::with_focus(entries, before, Some([index].into())), index)
@@ -323,9 +336,12 @@ impl StackInSwarm {
 
     /// Returns the stacks that take room from the service with this `key` in a `simulation`, although they might be
     /// deployed after it. There are none if the service does not fit without them either.
+    ///
+    /// A finding about pending tasks names these *rivals*, because the cause is not visible in its own stack file.
     pub(super) fn rivals_of(&self, key: &str, simulation: &Simulation) -> BTreeSet<&str> {
         let swarm = &self.swarm;
         let run = &self.entry().run;
+        // Only the stacks that one run of a script deploys have a known order. Any other can be a rival.
         let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm
             .strong()
             .partition(|at| *at == self.index || run.is_some() && swarm.entries[*at].run == *run);
@@ -343,16 +359,17 @@ impl StackInSwarm {
             return BTreeSet::new();
         }
 
-        let nodes: FxHashSet<u32> = schedule.candidates(service).map(|it| it.node).collect();
+        // A rival has a task with reservations on a node that the service could use.
+        let eligible_nodes: FxHashSet<u32> = schedule.candidates(service).map(|it| it.node).collect();
         let takes_room = |other: &&Scheduled| {
             plan::reserves(other.spec)
-                && other.tasks.iter().filter_map(|it| it.node).any(|it| nodes.contains(&it))
+                && other.tasks.iter().filter_map(|it| it.node).any(|it| eligible_nodes.contains(&it))
         };
-        let holders: FxHashSet<&str> =
+        let competing_services: FxHashSet<&str> =
             schedule.services.iter().filter(takes_room).map(|it| it.name).collect();
         let others = unordered.into_iter().map(|at| &swarm.entries[at].member);
         others
-            .filter(|it| it.names().any(|it| holders.contains(it)))
+            .filter(|it| it.names().any(|it| competing_services.contains(it)))
             .map(|it| it.name.as_str())
             .collect()
     }

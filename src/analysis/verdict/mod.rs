@@ -2,6 +2,8 @@
 //!
 //! Each command lists its problems as [`Entry`] values, and passes them to [`Verdict::of`] with the user's options. A
 //! report only puts the verdict into words, and the exit code follows from it.
+//!
+//! `weight` defines how much one problem counts, and `ports` decides the result of the command of that name.
 
 mod ports;
 mod weight;
@@ -77,7 +79,13 @@ pub(crate) enum Reason {
     Objection(Objection),
 }
 
-/// The result of a command.
+/// The result of a whole command, from which both its closing sentence and its exit code follow.
+///
+/// A failing deploy need not fail the command. If an edited stack already failed before the change, `diff --new`
+/// passes: `reason` is `None`, `status` is `Risk`, and `tolerated` names the stack. Conversely, `diff --exit-code`
+/// fails for a harmless change, whose `status` stays `Works`.
+///
+/// The core's `stack::Verdict` is something else: the first error that Docker prints for a stack.
 #[derive(Clone, Debug)]
 pub(crate) struct Verdict {
     status: DeployStatus,

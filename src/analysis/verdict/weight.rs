@@ -7,6 +7,10 @@ use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::Stops;
 
 /// What a problem does to a deploy, from the least to the most serious.
+///
+/// [`Stops`] says what would fail if a finding holds. The effect also takes its certainty into account: an invalid
+/// port `Rejects` the deploy, but is only a `Risk` if it is the default in `${PORT:-99999}` and the deploy may set
+/// `PORT`. The `Effect` of a fix is unrelated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Effect {
     None,
@@ -38,6 +42,10 @@ pub(crate) enum Blame {
 }
 
 /// All that a verdict needs to know about a problem.
+///
+/// For example, a commit attaches a service to an undeclared network. The severity is `Error`, which `--fail-on`
+/// looks at. The effect is [`Effect::Rejects`], because Docker refuses the deploy. The blame is [`Blame::Change`],
+/// because the base did not have the mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Weight {
     severity: Severity,
