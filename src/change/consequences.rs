@@ -171,7 +171,10 @@ impl RepositoryChange {
 }
 
 impl ChangeBase {
-    /// Tells the swarms of today's stacks what the touched ones were in this base.
+    /// Gives the simulation of each swarm the specs that its edited stacks had in this base.
+    ///
+    /// If one commit edits both `shop` and `blog`, the update of `shop` must start from nodes that run the old
+    /// versions of both.
     pub(super) fn give_old_specs_to_simulations(
         &self,
         today: &StacksToCheck,
@@ -182,14 +185,17 @@ impl ChangeBase {
                 && relations[index] >= ChangeProximity::Touched
             {
                 in_swarm.set_earlier(|nodes| {
+                    // If the old version already has a place in a simulated swarm, its specs need not be loaded
+                    // again.
                     if let Some(old) = self.version(index)
-                        && let Some(known) = &old.swarm.in_swarm
+                        && let Some(old_in_swarm) = &old.swarm.in_swarm
                     {
                         if self.has_same_inventory(old, new, &today.workspace) {
-                            in_swarm.reuse_simulation_of(known);
+                            in_swarm.reuse_simulation_of(old_in_swarm);
                         }
-                        return known.shared_member();
+                        return old_in_swarm.shared_member();
                     }
+                    // Otherwise, load it. A stack that is new or cannot be read counts as having had no services.
                     let old = self.before(index, new);
                     let member = old.and_then(|it| it.member(nodes, false, &self.stacks.workspace));
                     member.unwrap_or_default().into()

@@ -46,9 +46,12 @@ pub(crate) struct ExistingOutage<'a> {
 }
 
 impl<'a> ExistingOutage<'a> {
+    /// Finds the services that are down regardless of this deploy, so that `diff --live --new` does not blame an edit
+    /// of `web` for a `worker` that was already crashing.
     pub(crate) fn of(diff: &'a Diff) -> Self {
-        let resumes = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
-        let is_left_alone = |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes);
+        // A deploy can resume a paused update without changing any field, and is then responsible for the result.
+        let resumes_update = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
+        let is_left_alone = |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes_update);
         let is_down = |change: &&Change| {
             diff.running.services.get(&change.name).is_some_and(|service| {
                 service.shortfall_among(None, Some(diff.running)).is_some()

@@ -5,6 +5,15 @@
 //! 1. [`RepositoryChange::open`] finds the changed paths, and pairs each stack with its version in the base.
 //! 2. [`RepositoryChange::compare`] checks the base too, so that [`age`] can decide which findings are new.
 //! 3. [`compare::judge_after`] simulates the deploy of each affected stack after its earlier version.
+//!
+//! Start with this file, and follow those steps through the others:
+//!
+//! - Step 1: `paths`, `earlier` and `base`. `reach` finds the changes that only affect a deploy through its scripts.
+//! - Step 2: `difference`, which also compares `routes` and finds `lost_inputs`.
+//! - Step 3: `old_state`, `compare` and `trial`. `history` searches Git if the base might never have been deployed.
+//!
+//! `unfollowed_files`, `unshown_edits` and `outside_git` cover what the specs do not show, and `weigh` lists the
+//! problems for the verdict.
 
 pub(crate) mod age;
 mod base;

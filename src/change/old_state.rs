@@ -31,7 +31,13 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::models::traefik::route_change::OtherStacks;
 
-/// The state of the swarm before a deploy. It belongs to one inventory.
+/// What a deploy is compared with: a real swarm, or the result of deploying earlier stack files.
+///
+/// [`Running`] lists the services and objects. This type adds where they come from. For `diff --live`, `running` is
+/// read from the manager, and `stack` is `None`. For `diff main`, `running` is derived from the `stack.yml` of that
+/// revision, and `stack` keeps those files, so that their findings and text can be compared too.
+///
+/// It caches the nodes of the first deploy that it is used with, so it must not be reused with another inventory.
 #[derive(Debug)]
 pub(crate) struct OldState {
     pub running: Running,
@@ -296,23 +302,28 @@ impl OldState {
         Some(self.earlier(inputs)?.place(inputs.deploy.swarm.in_swarm.as_ref()?))
     }
 
-    /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
+    /// Returns the swarm before the deploy of `inputs`: the nodes, if they are known, with the services and tasks of
+    /// this state. The result of the first call is cached.
     pub(super) fn on(&self, inputs: &DeployInputs) -> &Cluster {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
+            // Stack files do not say where their tasks run, so that comes from a simulation.
             if let Some(earlier) = self.earlier(inputs) {
                 cluster = earlier.part(self.specs(), cluster);
             }
 
             let mut running = self.running.clone();
-            if let Some(old) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
-                old.rename_earlier_versions(&mut running, inputs);
+            // Docker rejects new content for an existing config or secret. Avoid that error if the old object
+            // probably had another name, as with `name: site-${VERSION}` or a renamed stack.
+            if let Some(old_inputs) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
+                old_inputs.rename_earlier_versions(&mut running, inputs);
                 if let Some(name) =
                     self.impact.as_ref().and_then(|it| it.facts.earlier_name.as_ref())
                 {
                     inputs.return_edited_objects(&mut running, name);
                 }
             }
+            // A service that moves here from another stack has left its data behind, so the rules must see it.
             for service in self.change_context().departed.iter().flat_map(|it| it.services()) {
                 running
                     .services

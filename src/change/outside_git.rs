@@ -122,11 +122,14 @@ impl DeployInputs {
         }
     }
 
-    /// Avoids the same error if the stack seems to have had the `earlier_name`. Both sides are compared under today's
-    /// name, but a config or secret with new content cannot conflict with one of the earlier stack. Nor can a service
-    /// with a new mode.
+    /// Avoids false errors about immutable objects if the stack seems to have been renamed from `earlier_name`.
+    ///
+    /// Both sides are compared under today's name. If `shop` becomes `store` and its config `site` is edited, that
+    /// looks like an update of `store_site`, which Docker rejects. So the old object gets back its name `shop_site`
+    /// in `running`.
     pub(super) fn return_edited_objects(&self, running: &mut Running, earlier_name: &str) {
         let stack = self.clone().load();
+        // Docker cannot change the mode of a service either. Without the old service, the new one is created.
         for service in &stack.services {
             let name = Namespace(&self.name).name_of(&service.name.value);
             let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
@@ -149,11 +152,11 @@ impl DeployInputs {
                     self.read_content(declaration).is_some_and(|new| new != old.content)
                 });
                 if is_edited && let Some(object) = objects.remove(&name) {
-                    let earlier = Namespace(earlier_name).name_of(key);
+                    let old_object_name = Namespace(earlier_name).name_of(key);
                     for service in running.services.values_mut() {
-                        rename_references(&mut service.spec, is_secret, &name, &earlier);
+                        rename_references(&mut service.spec, is_secret, &name, &old_object_name);
                     }
-                    objects.insert(earlier, object);
+                    objects.insert(old_object_name, object);
                 }
             }
         }

@@ -241,16 +241,17 @@ impl ChangedPaths {
         context: &ChangeContext,
         workspace: &Workspace,
     ) -> ChangeProximity {
-        let mut stack_files = deploy.source.files.iter().filter(|it| self.has(it)).peekable();
-        let has_script = match &deploy.source.from {
+        let mut changed_stack_files = deploy.source.files.iter().filter(|it| self.has(it)).peekable();
+        let is_script_changed = match &deploy.source.from {
             Some(Origin::Deployed { path, .. }) if self.counts_any_script_edit => {
                 self.has(&deploy.source.root.join(path))
             }
             _ => false,
         };
-        if stack_files.peek().is_some() || has_script || !deploy.is_repeatable() {
+        // A stack from a pipe cannot be read again to find its inputs, so it counts as touched.
+        if changed_stack_files.peek().is_some() || is_script_changed || !deploy.is_repeatable() {
             // `pre-commit run --all-files` passes unchanged files, and expects all their findings.
-            let names_unchanged_file = !self.is_merge && stack_files.any(|it| !self.differs(it));
+            let names_unchanged_file = !self.is_merge && changed_stack_files.any(|it| !self.differs(it));
             return if names_unchanged_file {
                 ChangeProximity::CountsInFull
             } else {
@@ -259,27 +260,31 @@ impl ChangedPaths {
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
-        let by_reads = self.of_reads(deploy, context, &StackReads::of(deploy, workspace));
-        if is_reconfigured { by_reads.max(ChangeProximity::Reconfigured) } else { by_reads }
+        let by_other_inputs = self.relation_by_reads(deploy, context, &StackReads::of(deploy, workspace));
+        if is_reconfigured { by_other_inputs.max(ChangeProximity::Reconfigured) } else { by_other_inputs }
     }
 
-    fn of_reads(
+    /// Returns how closely the change affects a deploy through its other inputs, such as an env file or the file of a
+    /// config. `reads` records each file access that loading the stack makes.
+    fn relation_by_reads(
         &self,
         deploy: &StackDeploy,
         context: &ChangeContext,
         reads: &StackReads,
     ) -> ChangeProximity {
-        let questions = reads.record.questions();
-        let relations = questions.filter_map(|(question, path)| {
-            let relation = self.of_question(question, path)?;
-            let is_for_others = self.has_several_stacks
+        let accesses = reads.record.questions();
+        let relations = accesses.filter_map(|(access, path)| {
+            let relation = self.relation_by_access(access, path)?;
+            // If stacks share a `.env`, an edit of `BLOG_TAG` does not touch those that never use that variable.
+            let is_edit_for_other_stacks = self.has_several_stacks
                 && self.base.as_ref().is_some_and(|base| {
                     edits_only_unused_variables(path, deploy, &**base, base.later())
                 });
-            Some(if is_for_others { ChangeProximity::Bystander } else { relation })
+            Some(if is_edit_for_other_stacks { ChangeProximity::Bystander } else { relation })
         });
         let relation = relations.max().unwrap_or(ChangeProximity::Unaffected);
 
+        // The record lacks the files that only a container or a deploy script reads, such as a bind mount.
         if relation < ChangeProximity::Touched
             && let Some((inputs, stack)) = &reads.stack
             && self.has_unread_input(ChangedDeploy { inputs, context }, stack)
@@ -290,7 +295,7 @@ impl ChangedPaths {
     }
 
     /// Returns the relation to a stack that asks this about `path`, if the change can alter the answer.
-    fn of_question(&self, question: FileAccess, path: &Path) -> Option<ChangeProximity> {
+    fn relation_by_access(&self, question: FileAccess, path: &Path) -> Option<ChangeProximity> {
         match question {
             FileAccess::Hint => self.has(path).then_some(ChangeProximity::Bystander),
             FileAccess::IsIgnored => {

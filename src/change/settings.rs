@@ -98,6 +98,9 @@ impl WrittenStack {
 
 impl Setting {
     /// Reads the value of the setting at the path `key`.
+    ///
+    /// Equivalent spellings get one form, so that rewriting `environment: [A=1]` as a mapping is not an edit. Nor is
+    /// turning a single value into a list, for a key that accepts both.
     fn read(node: &Node, key: &str, depth: usize, sources: &Sources) -> Self {
         let span = node.span();
         let child = |node, key: &str| Self::read(node, key, depth + 1, sources);
@@ -233,6 +236,9 @@ pub(crate) fn is_harmless(key: &str) -> bool {
 }
 
 /// Returns the edits between two versions of the setting at `key`, which is empty for a whole object.
+///
+/// Mappings are compared by key, and lists by their items regardless of order. A command is compared as a whole,
+/// because the order of its words matters.
 pub(crate) fn edits<'a>(
     key: &str,
     old: Option<&'a Setting>,
@@ -245,16 +251,17 @@ pub(crate) fn edits<'a>(
     }
 
     if let Some(names) = names_to_compare(key, old, new) {
-        let mut all = Vec::new();
+        let mut entry_edits = Vec::new();
         for name in names {
             let [old, new] = [old, new].map(|it| it?.entries()?.get(name));
+            // `deploy` has nested settings. In `environment`, the keys are names that the user has chosen.
             if !has_named_entries(key) {
-                all.extend(edits(&joined(key, name), old, new));
+                entry_edits.extend(edits(&joined(key, name), old, new));
             } else if old != new {
-                all.push(edit(Some(name), old, new));
+                entry_edits.push(edit(Some(name), old, new));
             }
         }
-        return all;
+        return entry_edits;
     }
 
     let (Some(before), Some(after), false) = (items(old), items(new), is_command(key)) else {
@@ -262,6 +269,7 @@ pub(crate) fn edits<'a>(
     };
     let removed: Vec<_> = before.iter().filter(|it| !after.contains(it)).collect();
     let added: Vec<_> = after.iter().filter(|it| !before.contains(it)).collect();
+    // If `80:80` goes and `8080:80` comes, that is shown as one edited item.
     if let ([old], [new]) = (&removed[..], &added[..]) {
         return vec![edit(None, Some(*old), Some(*new))];
     }

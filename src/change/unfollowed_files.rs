@@ -70,7 +70,7 @@ impl ChangedDeploy<'_> {
             .collect();
 
         let new = self.tree();
-        let mut mounting: IndexMap<String, IndexSet<&str>> = IndexMap::new();
+        let mut services_by_edited_file: IndexMap<String, IndexSet<&str>> = IndexMap::new();
         let mut edits_by_source = BTreeMap::new();
         let reloads = LazyCell::new(|| self.scripted_reloads(stack));
         let not_restarted = stack.services.iter().filter(|it| !restarted.contains(&it.name.value));
@@ -79,10 +79,10 @@ impl ChangedDeploy<'_> {
         for (service, mount) in mounts {
             let Some(source) = self.source_of(mount, Some(old)) else { continue };
             // Several services can mount the same source, which is compared only once.
-            let edited = edits_by_source
+            let edited_files = edits_by_source
                 .entry(source.clone())
                 .or_insert_with(|| self.edits_below(&source, old, MAX_FILES));
-            for path in &*edited {
+            for path in &*edited_files {
                 let target = target_of(path, &source, mount);
                 let is_single_file_mount = *path == source;
                 let file = MountedFile {
@@ -96,7 +96,7 @@ impl ChangedDeploy<'_> {
                     continue;
                 }
 
-                let shown = self.shown_path(path.clone());
+                let shown_path = self.shown_path(path.clone());
                 let uptake = file.uptake(stack);
                 let name = &service.name.value;
                 let applies_edit = |reload| match reload {
@@ -114,16 +114,16 @@ impl ChangedDeploy<'_> {
                 let is_certainly_stale = uptake == ConfigUptake::Stale
                     && !reloads.of_unknown_service().any(applies_edit);
                 if is_certainly_stale {
-                    facts.stale_configs.entry(name.clone()).or_default().push(shown);
+                    facts.stale_configs.entry(name.clone()).or_default().push(shown_path);
                 } else {
-                    mounting.entry(shown).or_default().insert(name);
+                    services_by_edited_file.entry(shown_path).or_default().insert(name);
                 }
             }
         }
 
         // Add changed inputs such as `VERSION`. Skip the files of new configs and secrets, which the diff shows.
         let already_shown = self.files_of_new_objects(stack, diff);
-        let mounted = mounting.into_iter().map(|(path, services)| {
+        let mounted = services_by_edited_file.into_iter().map(|(path, services)| {
             let verb = if services.len() == 1 { "mounts" } else { "mount" };
             UncheckedFile { path, reason: format!("which {} {verb}", together(services)) }
         });

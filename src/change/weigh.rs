@@ -81,8 +81,12 @@ impl Scale {
     }
 
     /// Lists the problems of a deploy whose files Docker can load.
+    ///
+    /// Each gets a weight: its effect on the deploy, and whether the change is to blame. A failure that no finding
+    /// reports, as when its rule is turned off, is returned as `unexplained`, so that it still counts.
     pub(crate) fn weigh<'a>(self, outcome: &'a Judgment, diff: &Diff) -> WeighedDeploy<'a> {
-        let is_swarm = matches!(self.old_side, OldSide::Swarm { .. });
+        let is_against_swarm = matches!(self.old_side, OldSide::Swarm { .. });
+        // If the user excuses existing outages, services that are already down are blamed on the past.
         let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
             && diff.running.is_whole
         {
@@ -91,20 +95,22 @@ impl Scale {
             ExistingOutage::default()
         };
         let failed_before =
-            if is_swarm { outage.is_only_failure(outcome) } else { has_only_old_failures(outcome) };
-        let existing = self.blame_for_existing(failed_before);
+            if is_against_swarm { outage.is_only_failure(outcome) } else { has_only_old_failures(outcome) };
+        let blame_if_not_new = self.blame_for_existing(failed_before);
 
         let mut findings = Vec::new();
         for StatusFinding { finding, status } in self.candidates(outcome) {
             let blame = match (outage.explains(finding), finding.is_new()) {
                 (true, _) => Blame::Past,
                 (false, true) => Blame::Change,
-                (false, false) => existing,
+                (false, false) => blame_if_not_new,
             };
             let mut weight = Weight::in_deploy(finding, status, blame);
+            // The diff refines a risk. It is worse if Docker might stop there. Between two versions of the files, an
+            // old risk does not count unless it affects tasks that this deploy starts.
             if weight.effect() == Effect::Risk && might_stop(finding, diff) {
                 weight = weight.with_effect(Effect::MightStop);
-            } else if weight.effect() == Effect::Risk && !is_swarm && is_aside(finding, diff) {
+            } else if weight.effect() == Effect::Risk && !is_against_swarm && is_aside(finding, diff) {
                 weight = weight.with_effect(Effect::None);
             }
             findings.push((finding, weight));
@@ -112,45 +118,47 @@ impl Scale {
 
         let mut failure = unexplained_failure(outcome, diff, &findings);
         // A service that the deploy leaves alone still makes it fail if its tasks find no node.
-        let mut all = outcome.report.findings.iter();
+        let mut all_findings = outcome.report.findings.iter();
         if failure == Some(Effect::Breaks)
-            && let Some(cause) = all.find(|it| it.fails_deploy() && it.keeps_tasks_pending())
+            && let Some(cause) = all_findings.find(|it| it.fails_deploy() && it.keeps_tasks_pending())
         {
             failure = None;
             findings.retain(|(it, _)| !std::ptr::eq(*it, cause));
-            findings.insert(0, (cause, Weight::in_deploy(cause, DeployStatus::Fails, existing)));
+            findings.insert(0, (cause, Weight::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)));
         }
         WeighedDeploy {
             findings,
-            unexplained: failure.map(|it| Weight::without_finding(it, existing)),
+            unexplained: failure.map(|it| Weight::without_finding(it, blame_if_not_new)),
         }
     }
 
     /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the first old mistake.
     pub(crate) fn weigh_rejected<'a>(self, outcome: &'a Judgment) -> WeighedDeploy<'a> {
         let candidates = self.candidates(outcome);
-        let adds_cause = candidates.iter().map(|it| it.finding).any(|it| {
+        // If a change to the files adds no reason to fail, the earlier revision must have been rejected too.
+        let adds_reason_to_fail = candidates.iter().map(|it| it.finding).any(|it| {
             it.is_new()
                 && (it.fails_deploy()
                     || it.stops == Stops::Deploy && it.severity >= Severity::Warning)
         });
-        let existing = self
-            .blame_for_existing(!adds_cause && matches!(self.old_side, OldSide::Revision { .. }));
+        let blame_if_not_new = self
+            .blame_for_existing(!adds_reason_to_fail && matches!(self.old_side, OldSide::Revision { .. }));
 
         let weigh = |StatusFinding { finding, status }: StatusFinding<'a>| {
-            let blame = if finding.is_new() { Blame::Change } else { existing };
+            let blame = if finding.is_new() { Blame::Change } else { blame_if_not_new };
             (finding, Weight::in_deploy(finding, status, blame))
         };
-        let (mut findings, old): (Vec<_>, Vec<_>) =
+        let (mut findings, old_findings): (Vec<_>, Vec<_>) =
             candidates.into_iter().map(weigh).partition(|(it, _)| it.is_new());
 
+        // The report has to say why Docker rejects the files. An old mistake is listed only if no new one does.
         let rejects = |(_, weight): &(_, Weight)| weight.effect() == Effect::Rejects;
         if !findings.iter().any(rejects) {
-            findings.extend(old.into_iter().find(rejects));
+            findings.extend(old_findings.into_iter().find(rejects));
         }
         let is_explained = findings.iter().any(rejects);
         let unexplained =
-            (!is_explained).then(|| Weight::without_finding(Effect::Rejects, existing));
+            (!is_explained).then(|| Weight::without_finding(Effect::Rejects, blame_if_not_new));
         WeighedDeploy { findings, unexplained }
     }
 

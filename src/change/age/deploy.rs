@@ -12,7 +12,11 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
 
-/// Compares the findings of a deploy with the `old` state. Those below the severity `least` need not be compared.
+/// Marks each finding of a deploy as new or existing, compared with the `old` state. Those below the severity `least`
+/// need not be compared.
+///
+/// If `old` comes from stack files, the findings of those files decide. A running swarm has no files, so the ages
+/// follow from what the deploy would edit in it.
 pub(in crate::change) fn set_ages(
     outcome: &mut Judgment,
     old: &OldState,
@@ -24,7 +28,7 @@ pub(in crate::change) fn set_ages(
     let findings = &mut report.findings;
 
     if let Some(old_files) = &old.stack {
-        // `Change::compare` has already decided on the findings that `check` reports for this stack.
+        // `RepositoryChange::compare` has already decided on the findings that `check` reports for this stack.
         let on_listed_nodes;
         let decided: Vec<_> = if let Some(impact) = &old.impact {
             impact.findings.iter().map(|it| &it.tracked).collect()
@@ -85,30 +89,33 @@ fn compare_remaining(
 }
 
 /// Makes sure that each new one of the `decided` findings is among `findings`, and is marked as new there.
+///
+/// `decided` comes from checking the files, and `findings` from judging the deploy after the old state. The two can
+/// differ, but `diff` must not miss a problem that `check --new` reports, or give it a lower severity.
 fn adopt_new_findings(
     findings: &mut Vec<TrackedFinding>,
     decided: &[&TrackedFinding],
     silenced: &[Silenced],
 ) {
-    for &new in decided.iter().filter(|it| it.is_new()) {
+    for &new_finding in decided.iter().filter(|it| it.is_new()) {
         let has_more_specific =
-            findings.iter().any(|it| it.origin == FindingOrigin::Change && new.is_covered_by(it))
-                || silenced.iter().any(|it| new.is_covered_by(&it.diagnostic));
+            findings.iter().any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))
+                || silenced.iter().any(|it| new_finding.is_covered_by(&it.diagnostic));
         if has_more_specific {
             continue;
         }
 
         // Among identical findings, take one that has not been marked yet.
         let is_same =
-            |it: &&mut TrackedFinding| it.is_at_place_of(new) && it.subjects == new.subjects;
+            |it: &&mut TrackedFinding| it.is_at_place_of(new_finding) && it.subjects == new_finding.subjects;
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {
-            Some(same) if same.highest_level() >= new.severity => {
-                same.settle_age(new.age);
-                same.outages.clone_from(&new.outages);
-                same.effects.clone_from(&new.effects);
+            Some(same) if same.highest_level() >= new_finding.severity => {
+                same.settle_age(new_finding.age);
+                same.outages.clone_from(&new_finding.outages);
+                same.effects.clone_from(&new_finding.effects);
             }
-            Some(milder) => milder.clone_from(new),
-            None => findings.push(new.clone()),
+            Some(milder) => milder.clone_from(new_finding),
+            None => findings.push(new_finding.clone()),
         }
     }
 }

@@ -52,6 +52,10 @@ impl RepositoryChange {
         }
     }
 
+    /// Returns the age of a finding before the base is checked. `relation` says how the change affects its stack.
+    ///
+    /// `AbsentFromBase` is provisional: a later step takes it back if the base has the finding too. In an unedited
+    /// stack, a finding below the severity `least` is not worth that comparison.
     fn initial_age(
         &self,
         finding: &RepositoryFinding,

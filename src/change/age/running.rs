@@ -55,6 +55,9 @@ impl<'a> SwarmEdits<'a> {
     }
 
     /// Decides whether these edits introduce a finding.
+    ///
+    /// After the obvious cases, the best evidence comes from exporting the services to stack files and checking
+    /// those. If that gives no answer, a finding is new if the deploy edits the setting that it points at.
     pub(super) fn age_of(&self, finding: &TrackedFinding) -> Age {
         if finding.origin == FindingOrigin::Restart {
             return Age::Existing(WhyExisting::CausedByAnyRestart);

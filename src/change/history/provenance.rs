@@ -109,7 +109,8 @@ struct BestMatch {
 }
 
 impl BestMatch {
-    /// Adds the comparison with the next older commit.
+    /// Updates the best match with the `comparison` of the running service and a `commit`. Commits must be added from
+    /// the newest to the oldest.
     fn add(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
         let CommitComparison {
             other_fields,
@@ -124,6 +125,7 @@ impl BestMatch {
             self.with_image.get_or_insert_with(|| commit.clone());
         }
 
+        // An image that is only known at deploy time, such as `app:${TAG}`, does not rule out a match.
         let is_exact = other_fields.is_empty() && has_image != Some(false);
         if is_exact {
             self.exact = Some(commit.clone());
@@ -195,6 +197,9 @@ fn compare(version: LoadedStack, swarm: &Cluster) -> Vec<(String, CommitComparis
 }
 
 /// Returns the [`ServiceHistory::committed_values`] of one version of a service.
+///
+/// Running variables are only kept as hashes, because any of them could be a password. If a commit has
+/// `LOG_LEVEL: debug` in plain text, the hash of `debug` can safely be turned back into that value.
 fn committed_values(
     service: &Service,
     stack: &Stack,
@@ -234,6 +239,8 @@ fn compare_object(
 ) -> CommitComparison {
     let differing_settings = drift::certain_fields(change).filter(|it| is_setting(it));
     let mut differing_fields: BTreeSet<_> = differing_settings.map(|it| it.path.clone()).collect();
+    // The image and the values from outside Git are recorded apart from the other fields. A variable from the shell
+    // can differ even if the service was deployed from exactly this commit.
     let would_change_image = differing_fields.remove(IMAGE_PATH);
     let (fields_outside_git, fields_in_git): (BTreeSet<_>, _) = differing_fields
         .into_iter()

@@ -53,7 +53,8 @@ impl StackCommits {
         Self { root: root.to_owned(), head, inputs, documents, unfollowed, next, listed }
     }
 
-    /// Also selects the commits that change what a deploy reads among these `files`.
+    /// Adds the inputs of one version of a `deploy` to the paths whose commits are listed. `files` is the tree of
+    /// that version. Versions can have different inputs, as when an older one still used `prod.env`.
     pub(crate) fn follow(&mut self, deploy: &StackDeploy, files: &SharedFileSource) {
         let reads = StackReads::of(&deploy.without_nodes(), &Workspace::of(files.clone()));
         let contents = reads.record.questions().filter(|(it, _)| *it == FileAccess::Content);
@@ -68,6 +69,7 @@ impl StackCommits {
         paths.extend(deploy.source.files.iter().map(|it| full_path(it)));
         paths.extend(contents.map(|(_, path)| full_path(path)));
         paths.extend(reads.stack.iter().flat_map(|(inputs, stack)| inputs.needed_files(stack)));
+        // Git records an edit under the link's target, and not under the link.
         let link_targets: Vec<_> = paths.iter().flat_map(|it| it.canonicalize()).collect();
 
         for path in paths.iter().chain(&link_targets) {
@@ -78,8 +80,9 @@ impl StackCommits {
             } else {
                 path
             };
-            let Ok(inside) = path.strip_prefix(&self.root) else { continue };
-            let name = inside.to_string_lossy().replace('\\', "/");
+            let Ok(path_in_repository) = path.strip_prefix(&self.root) else { continue };
+            let name = path_in_repository.to_string_lossy().replace('\\', "/");
+            // The commits were listed without this path, so they have to be listed again.
             if !name.is_empty() && self.inputs.insert(name) {
                 self.listed.clear();
             }

@@ -3,6 +3,9 @@
 //!
 //! Nothing is executed or expanded. The *scope* of a statement records its job, its function and the conditions around
 //! it. "Job" means a CI job or a target of Make, just or Task. The default scope applies to all jobs.
+//!
+//! Start at `ScriptOutline`. This file reads Makefiles and justfiles, `shell` reads scripts, `yaml` reads pipelines
+//! and playbooks, and `lines` finds assignments in any language. `command` represents one parsed command.
 
 pub(in crate::change) mod command;
 mod lines;
