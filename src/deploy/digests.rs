@@ -23,7 +23,7 @@ pub(crate) fn reasons(
             return None;
         }
         let found = stack.images.facts(service)?;
-        Some((new.name.clone(), reason(old, new, found, facts.of(new).drops_digest)?))
+        Some((new.name.clone(), why_digest_differs(old, new, found, facts.of(new).drops_digest)?))
     });
     reasons.collect()
 }
@@ -33,7 +33,7 @@ pub(crate) fn reasons(
 ///
 /// A deploy normally pins the tag to its current digest. `lookup` is the registry's answer for the tag, and
 /// `drops_digest` says that this deploy certainly sends the image without a digest.
-fn reason(
+fn why_digest_differs(
     old: &ServiceSpec,
     new: &ServiceSpec,
     lookup: &ImageFacts,

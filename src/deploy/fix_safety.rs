@@ -52,22 +52,24 @@ impl<'a> FixSafetyGuard<'a> {
             return;
         }
 
-        let own = AffectedStack::new(inputs, inputs);
+        let own_stack = AffectedStack::new(inputs, inputs);
         let changing = findings.iter_mut().filter(|it| may_change_own_stack(it, stack));
-        own.compare(changing.collect(), texts, &inputs.environment, "");
-        own.compare_with_other_values(findings, texts, stack);
+        own_stack.compare(changing.collect(), texts, &inputs.environment, "");
+        own_stack.compare_with_other_values(findings, texts, stack);
 
+        // A fix in `base.yml` that is harmless for `staging` can still change `prod`, which merges it with other
+        // files.
         for deploy in self.other_users(inputs, findings) {
             match deploy.clone().read_from(&self.workspace) {
                 Ok(other_inputs) => {
-                    let other = AffectedStack::new(&other_inputs, inputs);
-                    other.compare(
+                    let other_stack = AffectedStack::new(&other_inputs, inputs);
+                    other_stack.compare(
                         findings.iter_mut().collect(),
                         texts,
                         &other_inputs.environment,
                         "",
                     );
-                    other.compare_with_other_values(findings, texts, stack);
+                    other_stack.compare_with_other_values(findings, texts, stack);
                 }
                 Err(error) => error.log("fixes are not compared for another stack"),
             }
@@ -165,6 +167,10 @@ impl<'a> AffectedStack<'a> {
         }
     }
 
+    /// Returns up to two other sets of variables with which the stack might be deployed, to test fixes against.
+    ///
+    /// In the first, every variable that the stack uses has an unknown value. The second differs in that the
+    /// variables which now override a default are unset, so that `${MODE:-global}` becomes `global`.
     fn other_environments(&self, texts: &Sources) -> Vec<Environment> {
         let mut sources = self.sources(texts);
         if !sources.all().any(|(_, it)| it.text.contains('$')) {
@@ -173,7 +179,7 @@ impl<'a> AffectedStack<'a> {
 
         let interpolate = true;
         let uses = analysis::load(&mut sources, &self.inputs.request(), interpolate).variables;
-        let all: BTreeSet<_> = uses.iter().map(|it| it.name.clone()).collect();
+        let used_names: BTreeSet<_> = uses.iter().map(|it| it.name.clone()).collect();
         let overridden_defaults: BTreeSet<_> = uses
             .iter()
             .filter(|it| it.has_default && it.is_set)
@@ -182,12 +188,12 @@ impl<'a> AffectedStack<'a> {
 
         let current = &self.inputs.environment;
         let mut environments = Vec::new();
-        if !all.is_empty() {
-            environments.push(current.with_unknown_values(&all));
+        if !used_names.is_empty() {
+            environments.push(current.with_unknown_values(&used_names));
         }
         if !overridden_defaults.is_empty() {
-            let given = Given { names: &all - &overridden_defaults, others: false };
-            environments.push(current.with_unknown_values(&all).with(given));
+            let given = Given { names: &used_names - &overridden_defaults, others: false };
+            environments.push(current.with_unknown_values(&used_names).with(given));
         }
         environments
     }

@@ -131,7 +131,10 @@ pub(crate) enum LoadPurpose {
     Check,
 }
 
-/// A stack as its deploy loads it.
+/// A parsed and merged [`Stack`], together with the inputs that it came from and the texts that its spans point into.
+///
+/// It is the stage between [`DeployInputs`] and a `PreparedDeploy`, and has no specs yet. It saves parsing twice:
+/// `shop` is loaded so that its neighbors learn its ports and networks, and the same value then serves its own check.
 #[derive(Clone)]
 pub(crate) struct LoadedStack {
     pub inputs: DeployInputs,

@@ -36,7 +36,13 @@ impl fmt::Debug for SharedFiles {
     }
 }
 
-/// A deploy whose files are read.
+/// A deploy whose files have been read, but whose stack has not been parsed and merged.
+///
+/// Where a [`StackDeploy`] has the paths `stack.yml`, `prod.env` and `nodes.yml`, this type has the text of the first
+/// in `sources`, the variables of the second in `environment`, and the nodes of the third in `cluster`. Files that
+/// the stack itself names, such as an `env_file`, are read later through `disk`.
+///
+/// [`StackDeploy::read_from`] builds it, and [`Self::context`] lends it to the analysis as a [`DeployContext`].
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeployInputs {
     pub deploy: StackDeploy,

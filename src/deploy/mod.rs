@@ -6,6 +6,13 @@
 //!
 //! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
+//!
+//! Start with [`StackDeploy`] and its parts: `source`, `options` and `swarm_context`. From there:
+//!
+//! - `read`, `variables` and `lookups` read the inputs, and `inputs` passes them to the analysis.
+//! - `neighbors`, `footprint` and `shared_simulation` link the stacks of one swarm.
+//! - `report` checks the stacks of a repository, and `judged_swarm` judges those of a swarm for `plan` and `ports`.
+//! - `export` goes the other way, from running services to a stack file.
 
 mod derived;
 pub(crate) mod digests;
@@ -57,7 +64,28 @@ use crate::repository::discovery::{
     deployed_by, label,
 };
 
-/// The deploy of one stack.
+/// Describes how one stack is deployed, before its inputs are read.
+///
+/// For example, a repository has this script:
+///
+/// ```sh
+/// . ./prod.env
+/// docker stack deploy --prune -c base.yml -c prod.yml shop
+/// ```
+///
+/// Then `source` has the name `shop`, the paths of the three files, and the flag `--prune`. `options` has our own
+/// settings, such as the rules that run. `swarm` has the path of the inventory or the running swarm, and the other
+/// stacks on the same nodes.
+///
+/// The commands and the language server all start from this type, so that they agree on a stack's inputs. The later
+/// stages are:
+///
+/// 1. [`Self::read_from`] reads the files and variables into [`DeployInputs`].
+/// 2. `analysis::prepare` merges the files and converts them to specs, in a `PreparedDeploy`.
+/// 3. `analysis::judge` runs the rules, and returns a `Judgment`.
+///
+/// Unlike discovery's [`Deployment`], it need not come from a repository: it can also describe standard input, or the
+/// export of a running stack.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StackDeploy {
     /// Shared, and so read-only. For other files or variables, derive another deploy, as with [`Self::with_files`].

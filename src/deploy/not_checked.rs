@@ -46,6 +46,8 @@ impl DeployInputs {
         self.add_unknown_variables(stack, &mut gaps);
         gaps.add(GapKind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
 
+        // The name of the stack prefixes those of its objects, as in `shop_web`. A guessed name matters if it makes
+        // one too long, if the files depend on it, or if there are running services to match.
         if stack.unknown.is_name_inferred && has_overlong_name(stack, &self.name) {
             gaps.add(GapKind::StackName, [Gap::from(&self.name)]);
         } else if stack.unknown.name {

@@ -27,6 +27,9 @@ pub(crate) struct ReleaseVariable {
 impl DeployInputs {
     /// Returns the release variables of a stack, once for each service. Placeholders such as `__TAG__` count too.
     /// `is_outside` tells whether the value of a name comes from outside Git.
+    ///
+    /// With `image: app:${TAG}` and a `TAG` from CI, the specs of both sides are equal, although a real release
+    /// restarts the service. A *fresh* value, which is new in each deploy, does that in any setting of the task.
     pub(crate) fn release_variables(
         &self,
         stack: &Stack,
@@ -34,7 +37,7 @@ impl DeployInputs {
         is_outside: impl Fn(&String) -> bool,
     ) -> BTreeSet<ReleaseVariable> {
         let mut found = BTreeSet::new();
-        let mut add = |name: &String, service: &str, is_in_image: bool| {
+        let mut add_if_restarting = |name: &String, service: &str, is_in_image: bool| {
             let exported = self.deploy.source.method.fresh_values.get(name).copied();
             let fresh = exported.or_else(|| FreshValue::of_variable(name));
             if is_outside(name) && (is_in_image || fresh.is_some()) {
@@ -58,20 +61,21 @@ impl DeployInputs {
             };
             if is_in_task {
                 for service in users(section, key, stack) {
-                    add(&used.name, service, setting == "image");
+                    add_if_restarting(&used.name, service, setting == "image");
                 }
             }
         }
+        // Two kinds of use have no `$`: a bare name, as in `environment: [BUILD_ID]`, and a placeholder in the image.
         for service in &stack.services {
             for entry in service.environment.iter().filter(|it| it.from_shell || it.value.is_none())
             {
-                add(&entry.name.value, &service.name.value, false);
+                add_if_restarting(&entry.name.value, &service.name.value, false);
             }
             let image = service.image.as_ref().and_then(|it| text_at(sources, it.span()));
-            for mark in
-                stack.unknown.marks.iter().filter(|mark| image.is_some_and(|it| it.contains(*mark)))
+            for placeholder in
+                stack.unknown.marks.iter().filter(|placeholder| image.is_some_and(|it| it.contains(*placeholder)))
             {
-                add(mark, &service.name.value, true);
+                add_if_restarting(placeholder, &service.name.value, true);
             }
         }
         found

@@ -16,6 +16,12 @@ use crate::repository::discovery::{
 use crate::repository::disk;
 
 /// The files, variables and command of a deploy. Paths are as the user sees them, and `-` is standard input.
+///
+/// For `docker stack deploy --prune -c stack.yml shop` in `deploy.sh`, `files` has `stack.yml`, `name` is `shop`,
+/// `method` has the flag, and `from` points at that line of the script.
+///
+/// It repeats fields of discovery's `DeployFacts`, because it holds their final values, after `swarm-plan.toml` has
+/// overridden the tool, the flags or the variables. It also describes deploys that discovery has never seen.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeploySource {
     /// The stack files, in the order in which they are merged.

@@ -13,6 +13,13 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::SkippedInventory;
 
 /// The nodes of a stack, and the other stacks that run on them.
+///
+/// It starts empty, and is filled in stages:
+///
+/// - Selecting the stack sets `nodes`, as for a `nodes.yml` next to `stack.yml`, or `live` for `--live`.
+/// - The search for neighbors sets `neighbors`, `created_earlier` and `in_swarm`. If `infra` is deployed first and
+///   creates the network `proxy`, that name is in the `created_earlier` of `shop`.
+/// - Only the analysis of a change sets `has_disputed_port`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SwarmContext {
     /// The inventory, or a snapshot.

@@ -2,6 +2,10 @@
 //!
 //! The file is loaded again and compared with the services. Each difference becomes a comment, so there
 //! is no list of unsupported fields to maintain.
+//!
+//! Start at the method `export`. `service` writes one service, with the help of `container` and `deploy`. Along the
+//! way, `objects` collects the declarations that it needs, and `variables` replaces its passwords. `verify` and
+//! `notes` supply the comments.
 
 mod container;
 mod deploy;

@@ -128,8 +128,8 @@ impl Baseline {
         Ok(Self { folder: folder.to_owned(), with_subjects, without_subjects, missing_files })
     }
 
-    /// Marks the findings that it has as accepted, except errors that make Docker refuse the deploy. Returns the
-    /// number of those exceptions.
+    /// Marks the findings of `stacks` that this baseline lists as accepted. Errors that make Docker refuse the deploy
+    /// are not accepted, because the deploy would still fail. Returns the number of those errors.
     pub(super) fn accept(&self, stacks: &mut [StackReport]) -> usize {
         let findings = stacks.iter().flat_map(|stack| {
             let listed = stack.findings.iter().filter(|it| it.listing.is_some());
@@ -138,6 +138,7 @@ impl Baseline {
             })
         });
         let mut are_new = self.tally(stacks).matches(findings).are_new;
+        // A baseline from an earlier release has no subjects, and needs its own way of matching.
         if !self.without_subjects.is_empty() {
             let accepted =
                 crate::compat::baseline::accepted(&self.without_subjects, stacks, &self.folder);
@@ -148,12 +149,13 @@ impl Baseline {
 
         let listed =
             stacks.iter_mut().flat_map(|it| &mut it.findings).filter(|it| it.listing.is_some());
-        let mut refused = 0;
+        // `are_new` has one flag for each listed finding, in the same order.
+        let mut refusal_count = 0;
         for (finding, _) in listed.zip(are_new).filter(|(_, is_new)| !is_new) {
             finding.is_accepted = !rules::is_refusal(finding.rule, finding.severity);
-            refused += usize::from(!finding.is_accepted);
+            refusal_count += usize::from(!finding.is_accepted);
         }
-        refused
+        refusal_count
     }
 
     /// Returns the findings that have subjects. One can have moved if its file is gone, or belongs to `stacks`.

@@ -5,6 +5,10 @@ use std::ops::{Deref, DerefMut};
 use crate::rules::framework::finding::TrackedFinding;
 
 /// A finding, and whether the report of its repository lists it.
+///
+/// A [`TrackedFinding`] only knows its own stack. If `staging` and `prod` both use `base.yml`, each gets a finding
+/// for a mistake in that file. One copy has a `listing` with both labels, and the other has none, so the user sees
+/// the mistake once.
 #[derive(Clone, Debug)]
 pub(crate) struct RepositoryFinding {
     pub tracked: TrackedFinding,

@@ -1,7 +1,10 @@
 //! The report of a tree of files: the final findings of its stacks.
 //!
 //! The tree is the disk, a commit, or the disk with the buffers of an editor. `check` shows its report, and
-//! The `change` module compares those of two trees.
+//! the `change` module compares those of two trees.
+//!
+//! Start at `StacksToCheck::report`. `batch` analyzes the stacks, and `stack` holds the result for each. Then
+//! `duplicate_findings` and `baseline` decide which findings are listed.
 
 mod accessed_files;
 mod baseline;

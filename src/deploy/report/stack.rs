@@ -20,6 +20,12 @@ use crate::rules::framework::finding::{Finding, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack, and the files that they refer to.
+///
+/// This is what remains of an [`AnalyzedDeploy`] once the parsed files are freed. It keeps enough to compare two
+/// commits, such as the fact that `shop` had a service `web` and used `${TAG}`.
+///
+/// Its findings are not masked, and include duplicates and those that a baseline accepts. `check` sets those aside in
+/// a `CheckedStack`, and the output formats get the masked findings from a `ReportedStack`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StackReport {
     /// Its index among the chosen stacks.
