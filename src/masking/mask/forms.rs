@@ -17,12 +17,15 @@ const SHORTEST: usize = 4;
 const BEGINNING: usize = 8;
 
 /// Adds the forms in which a message can quote a secret: unquoted, escaped, by line and by word.
-pub(super) fn add_forms(text: &str, found: &mut BTreeSet<String>) {
+///
+/// `text` is the secret as it is written in the file, which a message rarely repeats exactly. For example, the YAML
+/// `'it''s-secret'` is printed as `it's-secret`.
+pub(super) fn add_forms(text: &str, forms: &mut BTreeSet<String>) {
     let mut values = vec![text.to_owned()];
     // A quoted or block scalar of YAML is also shown as its value.
     if text.starts_with(['"', '\'', '|', '>']) {
-        let read = yaml::parse(SourceId::default(), text);
-        if let Value::Text(value) = read.root.value {
+        let document = yaml::parse(SourceId::default(), text);
+        if let Value::Text(value) = document.root.value {
             values.push(value);
         }
     }
@@ -36,11 +39,11 @@ pub(super) fn add_forms(text: &str, found: &mut BTreeSet<String>) {
         let quoted = quote(line);
 
         // A YAML tag or a command-line option can precede the value.
-        let is_odd = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
-        let words = line.split_whitespace().filter(is_odd);
+        let is_distinctive_word = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
+        let words = line.split_whitespace().filter(is_distinctive_word);
         for variant in words.chain([line, quoted.trim_matches('"')]) {
             if variant.len() >= SHORTEST {
-                found.insert(variant.to_owned());
+                forms.insert(variant.to_owned());
             }
         }
     }

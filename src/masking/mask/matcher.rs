@@ -125,19 +125,22 @@ impl SecretMatcher {
     }
 
     /// Returns the byte ranges of the words to hide: confidential words, and those that overlap a confidential value.
+    ///
+    /// Matching by words still finds a secret after a report has wrapped it or changed its punctuation. A match stays
+    /// readable if `public` allows it, as for the name of a service.
     fn find_words(&self, text: &str, kind: TextKind, public: &mut PublicText) -> Vec<Range<usize>> {
         if self.words.is_empty() && self.values.is_empty() {
             return Vec::new();
         }
         let words = WordSequence::new(text);
-        let place = |index: usize| words.place(index);
+        let range_of_word = |index: usize| words.place(index);
 
-        let mut hidden = BTreeSet::new();
+        let mut hidden_word_indexes = BTreeSet::new();
         for (index, word) in words.iter().enumerate() {
             if self.has_word(word)
-                && !public.has(MatchedSecretPart::Word(word), text, &place(index), kind)
+                && !public.has(MatchedSecretPart::Word(word), text, &range_of_word(index), kind)
             {
-                hidden.insert(index);
+                hidden_word_indexes.insert(index);
             }
         }
 
@@ -146,21 +149,22 @@ impl SecretMatcher {
             self.value_finder.get_or_init(|| searcher(self.values.keys(), MultiSearchMode::All));
         for hit in finder.iter().flat_map(|it| it.find_overlapping_iter(&words.joined)) {
             let value = &words.joined[hit.range()];
+            // A unique value is hidden even if the same text is also public.
             let is_unique = self.values.get(value) == Some(&true);
-            let found = if is_unique {
+            let matched_part = if is_unique {
                 MatchedSecretPart::Unique
             } else {
                 MatchedSecretPart::Phrase(value)
             };
 
             let indexes = words.overlapping(hit.range());
-            let range = place(indexes.start).start..place(indexes.end - 1).end;
-            if !public.has(found, text, &range, kind) {
-                hidden.extend(indexes);
+            let range = range_of_word(indexes.start).start..range_of_word(indexes.end - 1).end;
+            if !public.has(matched_part, text, &range, kind) {
+                hidden_word_indexes.extend(indexes);
             }
         }
 
-        hidden.into_iter().map(place).filter(|it| !is_json_number(text, it)).collect()
+        hidden_word_indexes.into_iter().map(range_of_word).filter(|it| !is_json_number(text, it)).collect()
     }
 
     fn has_word(&self, word: &str) -> bool {

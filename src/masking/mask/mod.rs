@@ -3,6 +3,9 @@
 //! Reports apply it to their values before they cut or format them. The [`stream`] hides the same secrets in
 //! the text that belongs to no single stack, such as the plan of a swarm. Both search with a [`SecretMatcher`], and both leave
 //! readable what is [`PublicText`].
+//!
+//! Start with `Mask` in this file. `forms` lists the spellings of a secret, and `matcher` finds them, using `words`
+//! to ignore the formatting. `fields` masks the specs of running services, which have no files.
 
 mod fields;
 mod forms;
