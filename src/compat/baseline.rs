@@ -53,7 +53,7 @@ const BY_LOCATION: &[Matcher] = &[
 /// Returns whether one of the `saved` findings accepts each finding of `stacks`, except duplicates. A saved finding
 /// accepts at most one. Their fingerprints have paths from `folder`.
 pub(crate) fn accepted(saved: &[SavedFinding], stacks: &[StackReport], folder: &Path) -> Vec<bool> {
-    let found = findings(stacks, folder);
+    let found = in_saved_form(stacks, folder);
     let mut accepted = vec![false; found.len()];
     let (with_key, without): (Vec<_>, Vec<_>) = saved.iter().partition(|it| it.key.is_some());
 
@@ -98,8 +98,10 @@ impl Divided {
     }
 }
 
-/// Converts the findings to their saved form, and skips duplicates.
-fn findings(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
+/// Converts today's findings to the form in which a JSON report saves them, so that they can be matched with those of
+/// an old baseline. Duplicates are skipped.
+fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
+    // The fingerprints must equal those in a saved report, so they come from the code that writes reports.
     let parts: Vec<_> = stacks.iter().map(Divided::of).collect();
     let views = stacks.iter().zip(&parts).map(|(stack, part)| Checked {
         hidden: stack.hidden(),
@@ -110,7 +112,7 @@ fn findings(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
     let views: Vec<_> = views.collect();
     let prints = output::fingerprints(CheckView { folder, ..CheckView::of(&views) });
 
-    let mut all = Vec::new();
+    let mut saved_findings = Vec::new();
     for ((stack, Divided { listed, marks, .. }), prints) in stacks.iter().zip(&parts).zip(prints) {
         let names = prints.diagnostics.into_iter().zip(prints.keys);
         for ((finding, mark), (fingerprint, key)) in listed.iter().zip(marks).zip(names) {
@@ -125,10 +127,10 @@ fn findings(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
             };
             let start = &mut saved.range.start;
             (start.line, start.column) = place(&stack.sources, finding.span, finding.span.start());
-            all.push(saved);
+            saved_findings.push(saved);
         }
     }
-    all
+    saved_findings
 }
 
 impl SavedFinding {

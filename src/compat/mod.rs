@@ -1,5 +1,9 @@
 //! Deprecated functions and types of earlier releases. Each forwards to its replacement, and is
 //! re-exported at its old path.
+//!
+//! The program runs on private types, and these files convert at the edge. Start with the one for the API in
+//! question: `rule` and `found` for running rules, or `check`, `diff` and `plan` for printing reports. `baseline` is
+//! different: the program itself uses it, to match baselines that earlier releases saved.
 
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 

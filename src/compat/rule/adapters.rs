@@ -53,7 +53,10 @@ const fn ten_adapters<const HUNDREDS: usize, const TENS: usize>() -> [Check; 10]
     for_each_digit!(adapter, HUNDREDS, TENS)
 }
 
+/// Returns the released form of the check whose index in [`CHECKS`] has these three digits. Its function runs the
+/// private check, and passes the findings on to the released collector.
 const fn adapter<const HUNDREDS: usize, const TENS: usize, const ONES: usize>() -> Check {
+    // The closure looks the check up again, because it can only become a function pointer if it captures nothing.
     macro_rules! adapt {
         ($kind:ident, $($input:ident),+) => {
             Check::$kind(|$($input,)+ found| {
@@ -75,6 +78,7 @@ const fn adapter<const HUNDREDS: usize, const TENS: usize, const ONES: usize>() 
         PrivateCheck::Placement(_) => adapt!(Placement, service, deployment),
         PrivateCheck::Change(_) => adapt!(Change, diff, deployment),
         PrivateCheck::Suppression(_) => adapt!(Suppression, directive),
+        // The unused entries at the end of `CHECKS` have this kind.
         PrivateCheck::Several(_) => Check::Several(&[]),
     }
 }

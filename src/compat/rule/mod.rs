@@ -1,4 +1,7 @@
 //! Defines [`Rule`], a constant with a rule's metadata and check function, and runs rules.
+//!
+//! Start with [`Rule`]. `list` derives one for each built-in rule, with functions from `adapters`. `run` calls the
+//! checks, which report to the collector in `findings`.
 
 // The program runs on the private types of the same names in `rules::framework::rule`.
 
