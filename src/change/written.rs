@@ -81,7 +81,6 @@ impl YamlText<'_> {
                 line.keys.iter().map(|key| self.masked(key, &secrets).replace(['"', '\''], ""));
             let mut keys: Vec<_> = keys.collect();
             // A line of a template may never have been loaded and searched for secrets, so most values are hidden.
-            // harmless.
             let shows_value =
                 is_in_harmless_setting(&keys) && !self.text[line.content.clone()].starts_with("{%");
             if !shows_value {
