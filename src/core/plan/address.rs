@@ -118,6 +118,8 @@ impl AddressUsage {
         specs: &Specs,
         cluster: &Cluster,
     ) -> Vec<Addresses> {
+        // An old task and its replacement briefly hold one address each, so `parallelism: 2` needs two extra
+        // addresses on each of the service's networks. A parallelism of 0 replaces all tasks at once.
         let mut surges: BTreeMap<&str, u64> = BTreeMap::new();
         for spec in services {
             let Some(&tasks) = self.deployed.get(&spec.name) else { continue };
@@ -131,14 +133,14 @@ impl AddressUsage {
             }
         }
 
-        let network = |(name, surge): (&str, u64)| {
+        let usage_with_surge = |(name, surge): (&str, u64)| {
             let (subnet, size) = subnet_of(name, specs, cluster)?;
             let usage = self.networks.get(name)?.clone();
             // The routing mesh is on every node.
             let nodes = if name == INGRESS { cluster.nodes.len() as u64 } else { usage.nodes };
             Some(Addresses { name: name.to_owned(), subnet, size, nodes, surge, ..usage })
         };
-        surges.into_iter().filter_map(network).collect()
+        surges.into_iter().filter_map(usage_with_surge).collect()
     }
 }
 

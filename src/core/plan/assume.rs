@@ -14,6 +14,9 @@ use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, m
 
 /// Replaces each unknown value in `specs` by that of `running`, if it can have that value. The facts of
 /// a service keep what was written. `earlier` has the facts of `running`, if it comes from stack files.
+///
+/// For example, the file has `image: app:${TAG}`, the value of `TAG` is unknown, and `app:1.4` runs. Comparing
+/// the two texts would predict a restart that may never happen, so the spec gets `app:1.4`.
 pub fn assume(
     specs: &mut Specs,
     facts: &mut SpecFacts,
@@ -33,6 +36,7 @@ pub fn assume(
     assume_networks(specs, names, running, namespace);
 
     for spec in specs.services.values_mut() {
+        // References must follow the secrets and configs that were named as new versions.
         let container = &mut spec.task_template.container_spec;
         for secret in &mut container.secrets {
             rename(&mut secret.name, &secrets);
@@ -48,6 +52,7 @@ pub fn assume(
         if let Some((assumed, rest)) = assume_service(spec, &written, &old.spec, &old_unknown) {
             facts.unknown = Some(rest);
             let written_spec = std::mem::replace(spec, assumed);
+            // The diff needs the original to report which fields depend on unknown values.
             facts.written = Some(Box::new((written_spec, written)));
         }
     }
@@ -62,6 +67,8 @@ fn rename(name: &mut String, new_names: &BTreeMap<String, String>) {
 /// Names the secrets or configs whose names have unknown parts. One with the content of a running
 /// version is that version. One with other content is a new version: that is what the variable is for.
 /// Returns the names of the new versions by their written names.
+///
+/// For example, `site_${VERSION}` becomes the running `site_3` if their content may be the same.
 fn name_versions(
     objects: Vec<(&mut String, &Data)>,
     running: &BTreeMap<String, RunningObject>,
@@ -69,14 +76,16 @@ fn name_versions(
     namespace: &str,
 ) -> BTreeMap<String, String> {
     let mut renewed = BTreeMap::new();
-    let taken: Vec<String> = objects.iter().map(|(name, _)| String::clone(name)).collect();
+    let declared_names: Vec<String> = objects.iter().map(|(name, _)| String::clone(name)).collect();
 
     for (name, data) in objects.into_iter().filter(|(name, _)| names.are_in(name)) {
         let is_version = |(other, object): &(&String, &RunningObject)| {
             if *other == name {
                 return true;
             }
-            let is_free = !taken.contains(other) && !running.contains_key(name.as_str());
+            // A running object is no candidate if the file declares it separately, or if another one has
+            // exactly the written name.
+            let is_free = !declared_names.contains(other) && !running.contains_key(name.as_str());
             is_free && is_of(&object.labels, namespace) && names.may_equal(name, other)
         };
         let versions: Vec<_> = running.iter().filter(is_version).collect();
@@ -133,6 +142,8 @@ fn assume_service(
     let before = to_json(spec);
     let old = to_json(&comparable(old, spec));
     let mut json = before.clone();
+    // Free text, such as an image, still has its `${NAME}` in the spec. Other unknown values, such as
+    // `replicas`, were taken out of it, and are in `written.parts`.
     fill(&mut json, &old, &names);
 
     // A part stays unknown if the old spec has no known value for it.

@@ -113,14 +113,17 @@ fn room_on_node(demand: &Demand, node: &NodeState, candidate: Room) -> Option<(u
     }
 }
 
-/// Returns how many more tasks fit on a node that runs `own` of them, and the limit that they reach
+/// Returns how many more tasks fit on a node that runs `own_tasks` of them, and the limit that they reach
 /// first. Returns `None` if there is no limit.
-fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, Limit)> {
-    let mut least: Option<(u64, Limit)> = None;
-    let mut take = |room: u64, limit: Limit| {
+///
+/// For example, a task reserves 1 CPU and 2 GiB, and 4 CPUs and 5 GiB are free. Two more fit, limited by
+/// memory.
+fn tightest_limit(demand: &Demand, node: &NodeState, own_tasks: u64) -> Option<(u64, Limit)> {
+    let mut tightest: Option<(u64, Limit)> = None;
+    let mut keep_if_tighter = |room: u64, limit: Limit| {
         let candidate = (room, limit);
-        if least.as_ref().is_none_or(|least| candidate < *least) {
-            least = Some(candidate);
+        if tightest.as_ref().is_none_or(|tightest| candidate < *tightest) {
+            tightest = Some(candidate);
         }
     };
     let room = |wanted: i64, free: i64| (free.max(0) / wanted) as u64;
@@ -128,29 +131,29 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, L
     if demand.nano_cpus > 0
         && let Some(free) = node.nano_cpus
     {
-        take(room(demand.nano_cpus, free), Limit::Cpus);
+        keep_if_tighter(room(demand.nano_cpus, free), Limit::Cpus);
     }
     if demand.memory_bytes > 0
         && let Some(free) = node.memory_bytes
     {
-        take(room(demand.memory_bytes, free), Limit::Memory);
+        keep_if_tighter(room(demand.memory_bytes, free), Limit::Memory);
     }
     for resource in &demand.generic {
         let pool = node.generic.iter().find(|pool| pool.kind == resource.kind);
         let free = pool.map_or(0, |pool| pool.left.count());
         let wanted = resource.count.unwrap_or(i64::MAX);
         if wanted > 0 {
-            take(room(wanted, free), Limit::Generic(resource.kind.to_owned()));
+            keep_if_tighter(room(wanted, free), Limit::Generic(resource.kind.to_owned()));
         }
     }
 
     if demand.max_replicas > 0 {
-        take(demand.max_replicas.saturating_sub(own), Limit::MaxReplicas);
+        keep_if_tighter(demand.max_replicas.saturating_sub(own_tasks), Limit::MaxReplicas);
     }
     for port in &demand.host_ports {
         // A free host port serves exactly one task.
-        take(u64::from(!node.ports.contains(port)), Limit::HostPort(port.port));
+        keep_if_tighter(u64::from(!node.ports.contains(port)), Limit::HostPort(port.port));
     }
 
-    least
+    tightest
 }

@@ -18,6 +18,9 @@ const MAX_WORK: usize = 2_000_000;
 impl Plan<'_> {
     /// Returns the indices of the services that recover more tasks in one order than in another, after
     /// the loss in [`Plan::what_if`].
+    ///
+    /// If `web` and `worker` each lose a task and only one fits elsewhere, the service that Swarm schedules
+    /// first gets the room. The orders are only sampled, so the result can miss a service.
     #[doc(hidden)]
     pub fn left_to_chance(&self) -> Vec<usize> {
         let Some(failure) = &self.what_if else { return Vec::new() };

@@ -72,14 +72,22 @@ pub(super) fn random_order_count(size: usize) -> usize {
     (RANDOM_ORDER_BUDGET / size.max(1)).min(MAX_RANDOM_ORDERS)
 }
 
-/// The input of a simulated deploy.
+/// The input of a simulated deploy: the new specs, and the swarm that receives them.
+///
+/// For example, a stack file changes the image of `web` and adds `worker`. Then `wanted` has the specs of both,
+/// and `existing` has only `web`, with the effect that its tasks are replaced.
+///
+/// The main crate's `DeployInputs` is a much earlier stage, with the user's files and variables. This type has
+/// no files. It borrows specs that are already converted, so the same deploy can be simulated in many orders.
 pub(super) struct DeployInput<'d> {
     /// The specs that the deploy sends.
     pub(super) wanted: &'d [&'d ServiceSpec],
+    /// The wanted services that already run, each compared with its new spec.
     pub(super) existing: &'d ExistingServices,
     /// The cluster before the deploy.
     pub(super) cluster: &'d Cluster,
     pub(super) options: &'d Options,
+    /// The assumed durations, the facts about the specs, and the order of the services.
     pub(super) conditions: TaskConditions<'d>,
 }
 

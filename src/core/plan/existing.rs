@@ -29,6 +29,8 @@ pub(super) struct ExistingService {
 impl ExistingService {
     /// Compares a running service with the `new` spec that a deploy sends for it.
     pub(super) fn new(running: &Running, new: &ServiceSpec, facts: &ServiceFacts) -> Self {
+        // Neither the fields that an inventory's short form omits nor the values that a snapshot has hashed
+        // should count as changes.
         let old = if running.is_short {
             complete_partial_spec(&running.spec, new)
         } else {
@@ -63,6 +65,9 @@ impl ExistingService {
 }
 
 /// Completes a partial spec from the inventory, assuming that omitted fields match the new spec.
+///
+/// An inventory can describe a service as just `{image: nginx, replicas: 2}`. Taken literally, it would differ
+/// from the new spec in every variable and mount, and each deploy would seem to replace its tasks.
 fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let omits_replicas = matches!(&partial.mode, Mode::Replicated(it) if it.replicas.is_none());
     let mode = if omits_replicas { new.mode.clone() } else { partial.mode.clone() };
@@ -81,12 +86,12 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
     }
 
     if let Some(placement) = &given.placement {
-        let own = task.placement.get_or_insert_default();
+        let completed_placement = task.placement.get_or_insert_default();
         if !placement.constraints.is_empty() {
-            own.constraints.clone_from(&placement.constraints);
+            completed_placement.constraints.clone_from(&placement.constraints);
         }
         if placement.max_replicas > 0 {
-            own.max_replicas = placement.max_replicas;
+            completed_placement.max_replicas = placement.max_replicas;
         }
     }
 
@@ -100,8 +105,8 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
 fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
     let a = &old.task_template;
     let b = &new.task_template;
-    let one = &a.container_spec;
-    let other = &b.container_spec;
+    let old_container = &a.container_spec;
+    let new_container = &b.container_spec;
     let is_scaled = match (&old.mode, &new.mode) {
         (Mode::Replicated(a), Mode::Replicated(b)) => {
             a.replicas.unwrap_or(1) != b.replicas.unwrap_or(1)
@@ -110,19 +115,19 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
     };
 
     let differs = [
-        ("image", one.image != other.image),
-        ("entrypoint", one.command != other.command),
-        ("command", one.args != other.args),
-        ("environment", one.env != other.env),
-        ("labels", one.labels != other.labels),
-        ("hostname", one.hostname != other.hostname),
-        ("working_dir", one.dir != other.dir),
-        ("user", one.user != other.user || one.groups != other.groups),
-        ("volumes", one.mounts != other.mounts),
-        ("secrets", one.secrets != other.secrets),
-        ("configs", one.configs != other.configs),
-        ("healthcheck", one.healthcheck != other.healthcheck),
-        ("stop_grace_period", one.stop_grace_period != other.stop_grace_period),
+        ("image", old_container.image != new_container.image),
+        ("entrypoint", old_container.command != new_container.command),
+        ("command", old_container.args != new_container.args),
+        ("environment", old_container.env != new_container.env),
+        ("labels", old_container.labels != new_container.labels),
+        ("hostname", old_container.hostname != new_container.hostname),
+        ("working_dir", old_container.dir != new_container.dir),
+        ("user", old_container.user != new_container.user || old_container.groups != new_container.groups),
+        ("volumes", old_container.mounts != new_container.mounts),
+        ("secrets", old_container.secrets != new_container.secrets),
+        ("configs", old_container.configs != new_container.configs),
+        ("healthcheck", old_container.healthcheck != new_container.healthcheck),
+        ("stop_grace_period", old_container.stop_grace_period != new_container.stop_grace_period),
         ("networks", a.networks != b.networks),
         ("logging", a.log_driver != b.log_driver),
         ("resources", a.resources != b.resources),
@@ -132,12 +137,13 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
         ("replicas", is_scaled),
     ];
 
-    let mut found: Vec<_> =
+    let mut keys: Vec<_> =
         differs.iter().filter(|(_, differs)| *differs).map(|(key, _)| *key).collect();
-    if found.is_empty() && a != b {
-        found.push("container settings");
+    // Cover the fields that the table lacks, such as `sysctls`.
+    if keys.is_empty() && a != b {
+        keys.push("container settings");
     }
-    found
+    keys
 }
 
 /// The tasks that were created from the same outdated spec.

@@ -263,6 +263,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let tasks = running_tasks_by_node(services, settled.nodes.len());
 
+        // The scheduler does not see a constraint such as `node.hostname == ${DB_NODE}`, and would move the
+        // task. `is_pinned` lets `record_moves` correct that.
         let facts = |it: &Service| {
             let left_behind = left_behind(it.spec, &conditions.facts.shared_paths);
             let unknown = conditions.facts.of(it.spec).unknown.as_ref();
@@ -288,6 +290,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     pub(super) fn lose(&mut self, lost: Lost) -> Failure {
         let (down, drain) = self.nodes(&lost);
         let nodes: Vec<u32> = down.iter().chain(&drain).copied().collect();
+        // A drained manager still votes, so only the nodes that are down count against the quorum.
         let has_quorum = self.quorum.survives(&down);
         let managers = self.quorum.without(&down);
         let gone: BTreeSet<u32> = nodes.iter().copied().collect();
@@ -299,6 +302,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         if lost_tasks.is_empty() {
             return failure;
         }
+        // The pairs are (service, task), so sorting groups them by service for `chunk_by`.
         lost_tasks.sort_unstable();
 
         // Without a quorum, Swarm schedules nothing.
@@ -313,6 +317,9 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     }
 
     /// Adds the outcomes of one service's lost tasks to `failure`.
+    ///
+    /// `tasks` has pairs of service index and task index. `down` has the lost nodes that failed instead of
+    /// being drained, and `successors` the scheduler's replacement for each service index and slot.
     fn record_moves(
         &self,
         tasks: &[(usize, usize)],
@@ -323,27 +330,29 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
         let LossFacts { running: before, left_behind, is_pinned } = &self.facts[index];
-        let mut moved = 0;
-        let mut hit = 0;
+        let mut moved_count = 0;
+        let mut lost_count = 0;
 
         for task in tasks.iter().map(|(_, at)| &service.tasks[*at]) {
             let Some(from) = task.node else { continue };
-            let next = task.slot.and_then(|slot| successors.get(&(index, slot)));
+            let successor = task.slot.and_then(|slot| successors.get(&(index, slot)));
             let is_down = down.contains(&from);
-            let Some(mut outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, next)
+            let Some(mut outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
             else {
                 continue;
             };
+            // The scheduler found a node only because it can't see a constraint such as `node.hostname ==
+            // ${DB_NODE}`.
             if *is_pinned && matches!(outcome, Outcome::To(_)) {
                 outcome = Outcome::Pending("no suitable node".to_owned(), false);
             }
             let is_limited = matches!(
-                (&outcome, next),
+                (&outcome, successor),
                 (Outcome::Pending(..), Some(Next::Waits { is_limited: true, .. }))
             );
 
-            hit += 1;
-            moved += usize::from(matches!(outcome, Outcome::To(_)));
+            lost_count += 1;
+            moved_count += usize::from(matches!(outcome, Outcome::To(_)));
 
             let left_behind =
                 if outcome == Outcome::Gone { Vec::new() } else { left_behind.clone() };
@@ -359,10 +368,10 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         }
 
         // Sum up how many tasks run right after the loss, and how many once the others have moved.
-        if hit > 0 {
-            let at_once = before - hit;
-            let back_after = (moved > 0).then(|| self.back_after(service.spec, !down.is_empty()));
-            let after = at_once + moved;
+        if lost_count > 0 {
+            let at_once = before - lost_count;
+            let back_after = (moved_count > 0).then(|| self.back_after(service.spec, !down.is_empty()));
+            let after = at_once + moved_count;
             failure.hits.push(Hit { service: index, before: *before, at_once, after, back_after });
         }
     }

@@ -181,14 +181,14 @@ impl<'a> PendingFixes<'a> {
 
         let mut cluster = self.empty.cluster.clone();
         let mut best = None;
-        for (count, it) in nodes.iter().take(MAX_NODES).enumerate() {
-            change(&mut cluster.nodes[*it as usize].value);
-            let leaves =
+        for (last_changed, node) in nodes.iter().take(MAX_NODES).enumerate() {
+            change(&mut cluster.nodes[*node as usize].value);
+            let still_pending =
                 self.count_pending(service.name, None, &self.empty.with_nodes_of(&cluster));
-            if best.as_ref().is_none_or(|(_, least)| leaves < *least) {
-                best = Some((nodes[..=count].to_vec(), leaves));
+            if best.as_ref().is_none_or(|(_, least)| still_pending < *least) {
+                best = Some((nodes[..=last_changed].to_vec(), still_pending));
             }
-            if leaves == 0 {
+            if still_pending == 0 {
                 break;
             }
         }
@@ -265,7 +265,10 @@ impl<'a> PendingFixes<'a> {
     }
 
     /// Suggests adding copies of the largest node that is eligible but full.
+    ///
+    /// Returns the smallest number of copies that leaves the fewest tasks pending.
     fn add_nodes(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+        // A filter that `changes` depends on the node's tasks, as free memory does. An empty copy can pass it.
         let is_full =
             |reason: &&Reason| reason.refusals.iter().all(|it| FILTERS[it.filter].changes);
         let nodes = reasons.iter().filter(is_full).flat_map(|it| &it.nodes);

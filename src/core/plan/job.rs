@@ -32,11 +32,11 @@ pub(super) fn jobs(
 ) -> Vec<Job> {
     let own = services.iter().enumerate();
     let own = own.filter(|(_, it)| it.key.is_some() && it.spec.mode.is_job());
-    own.filter_map(|(index, it)| job(index, it, settled, conditions)).collect()
+    own.filter_map(|(index, it)| simulate_job(index, it, settled, conditions)).collect()
 }
 
 /// Simulates a job to find how many of its tasks complete, and when. Returns `None` if it is too large.
-fn job(
+fn simulate_job(
     index: usize,
     service: &Service,
     settled: &Settled,
@@ -62,15 +62,15 @@ fn job(
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
     let timeline = settled.create(service.spec, containers);
 
-    let position = timeline.services.iter().position(|it| it.service == service.name)? as u32;
-    let ends: Vec<u64> = timeline
+    let index_in_timeline = timeline.services.iter().position(|it| it.service == service.name)? as u32;
+    let completion_times: Vec<u64> = timeline
         .events
         .iter()
-        .filter(|event| event.service == Some(position))
+        .filter(|event| event.service == Some(index_in_timeline))
         .filter(|event| matches!(event.what, What::State(_, TaskState::Complete, ..)))
         .map(|event| event.at)
         .collect();
-    let completed = ends.len() as u64;
-    let done_at = (completed >= total).then(|| ends.last().copied().unwrap_or_default());
+    let completed = completion_times.len() as u64;
+    let done_at = (completed >= total).then(|| completion_times.last().copied().unwrap_or_default());
     Some(Job { service: index, at_once, total, completed, done_at })
 }

@@ -196,13 +196,16 @@ impl Swarm<'_> {
 
     /// Counts each move of a drain as a restart, as Swarm does, and cancels those beyond `max_attempts`. Returns
     /// the services that have such a limit. Whether moves fall into one `window` is not known.
+    ///
+    /// For example, with `max_attempts: 1`, a task moves from the first drained node to the second. When that
+    /// one is drained too, Swarm does not replace it.
     fn count_restarts(&mut self, drain: &mut Failure) -> Vec<usize> {
         let mut limited = Vec::new();
         let is_restart =
             |it: &&mut Move| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..));
         for task in drain.moves.iter_mut().filter(is_restart) {
             let policy = self.services[task.service].spec.task_template.restart_policy.as_ref();
-            let Some(most) = policy.and_then(|it| it.max_attempts).filter(|it| *it > 0) else {
+            let Some(attempt_limit) = policy.and_then(|it| it.max_attempts).filter(|it| *it > 0) else {
                 continue;
             };
             limited.push(task.service);
@@ -210,7 +213,7 @@ impl Swarm<'_> {
             let restarts = self.restarts.entry((task.service, task.slot)).or_default();
             *restarts += 1;
             let has_window = policy.and_then(|it| it.window).is_some_and(|window| window > 0);
-            if *restarts <= most || has_window {
+            if *restarts <= attempt_limit || has_window {
                 continue;
             }
 

@@ -5,6 +5,15 @@
 //! loss of nodes, and checks the results against the [`Policy`]. This module returns only data;
 //! messages are written by `output` in the main crate.
 //!
+//! `planner` has those steps. First, `search` chooses an order of the services, and `place` computes the final
+//! tasks. If tasks are replaced, `existing` compares the specs and `deploy` simulates the rollout. The result
+//! is the *settled* cluster: the swarm as it is once the deploy has ended.
+//!
+//! The other files each answer a question about that result. `pending` and `why` explain it. `load`, `capacity`
+//! and `address` measure it. `update_simulation`, `job`, `failure` and `maintenance` simulate events on it.
+//! `fix`, `order` and `update_fixes` look for remedies. The folder `diff` is separate: it lists what a deploy
+//! changes, not where the tasks go.
+//!
 //! [`plan`]: crate::plan::plan
 //! [`Policy`]: crate::plan::Policy
 
@@ -258,6 +267,7 @@ pub fn after_deploys(
 
     let preferred = stacks.trial_with_room_for(upcoming, &cluster, &options);
     let mut placed = place_as_in(&preferred.unwrap_or_default());
+    // Pending tasks may be due to an unlucky order. The search for a better one is slow, so it runs only then.
     if placed.services.iter().any(|service| service.waiting() > 0) {
         placed = match known_search {
             Some(search) => place_as_in(search.best_trial()),

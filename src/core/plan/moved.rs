@@ -22,6 +22,9 @@ pub struct MovedTask {
 }
 
 /// Returns the tasks that an update has moved, given the timestamp at which it `started`. `tasks` includes the ended ones.
+///
+/// Only moves that separate a task from its local volume count: Docker creates an empty volume on the new node,
+/// so a database starts there without its data.
 pub fn moved_tasks(
     service: &RunningService,
     started: &str,
@@ -39,18 +42,18 @@ pub fn moved_tasks(
     // The data of a slot is on the last node that accepted its task before the update.
     old.retain(|it| it.state != TaskState::Rejected);
     old.sort_by_key(|it| &it.created);
-    let homes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();
+    let data_nodes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();
 
     let mut moved = Vec::new();
     for task in new.into_iter().filter(|it| it.state == TaskState::Running) {
-        let Some(&home) = homes.get(&task.slot) else { continue };
-        let has_data = homes.values().any(|it| **it == task.node)
+        let Some(&old_node) = data_nodes.get(&task.slot) else { continue };
+        let has_data = data_nodes.values().any(|it| **it == task.node)
             || is_return(service, &service.spec, &task.node, cluster);
         if !has_data {
             moved.push(MovedTask {
                 service: service.spec.name.clone(),
                 volume: volume.to_owned(),
-                from: home.clone(),
+                from: old_node.clone(),
                 to: task.node.clone(),
             });
         }

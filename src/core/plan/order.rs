@@ -72,6 +72,10 @@ struct Reservable {
 
 /// Returns the changes to the stack with which no order leaves a task pending, starting with the
 /// least invasive.
+///
+/// For example, if small tasks are spread over all nodes first, no node has room for a large one. Deploying the
+/// large one first helps, and so can a smaller reservation. `matters` is the result of the search that found
+/// such an order.
 pub(super) fn remedies(
     wanted: &[&ServiceSpec],
     positions: &[DeployPosition],
@@ -91,10 +95,10 @@ pub(super) fn remedies(
     }
 
     let mut remedies = Vec::new();
-    let mut offer = |fix: Option<Fix>| {
+    let mut add_remedy = |fix: Option<Fix>| {
         remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
     };
-    offer(fixes.keep_off(affected, &schedule));
+    add_remedy(fixes.keep_off(affected, &schedule));
 
     let cpus =
         Reservable { step: CPU_STEP, get: |it| it.nano_cpus, set: |it, to| it.nano_cpus = to };
@@ -104,11 +108,11 @@ pub(super) fn remedies(
         set: |it, to| it.memory_bytes = to,
     };
     let service = affected;
-    offer(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf { service, now, most }));
-    offer(fixes.reserve(affected, &memory).map(|(now, most)| Fix::MemoryOf { service, now, most }));
+    add_remedy(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf { service, now, most }));
+    add_remedy(fixes.reserve(affected, &memory).map(|(now, most)| Fix::MemoryOf { service, now, most }));
 
     if fixes.is_safe_first(affected) {
-        offer(Some(Fix::DeployFirst { service: affected }));
+        add_remedy(Some(Fix::DeployFirst { service: affected }));
     }
     remedies
 }

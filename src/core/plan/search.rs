@@ -66,10 +66,12 @@ pub(super) fn search(
     facts: &SpecFacts,
 ) -> PlacementSearch {
     let space = SearchSpace::new(wanted, positions, cluster, options);
+    // Without existing tasks, there is nothing to replace or remove.
     if cluster.tasks.as_ref().is_none_or(Vec::is_empty) {
         return space.search();
     }
     if space.has_room_for_any_update() {
+        // The order doesn't matter, so the result needs no trials.
         return PlacementSearch::default();
     }
 

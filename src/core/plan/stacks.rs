@@ -51,6 +51,8 @@ impl<'a> DeployedStacks<'a> {
 impl Plan<'_> {
     /// Keeps the results of the deployed services that have these full names. The others still take their
     /// room. A failure that leaves no room for one of them concerns every service that reserves some.
+    ///
+    /// Stacks that share a swarm are planned together, but a report may be about only one of them.
     #[doc(hidden)]
     pub fn keep(&mut self, names: &FxHashSet<&str>) {
         let is_hidden = |it: &Service| it.key.is_some() && !names.contains(it.name);
@@ -59,13 +61,14 @@ impl Plan<'_> {
             return;
         }
 
+        // The other results refer to services by index, so hidden ones stay in the list.
         for service in self.services.iter_mut().filter(|it| is_hidden(it)) {
             clear_results(service);
         }
 
-        let competes = self.services.iter().any(|it| it.key.is_some() && reserves(it.spec));
+        let shown_services_reserve = self.services.iter().any(|it| it.key.is_some() && reserves(it.spec));
         for failure in self.failures.iter_mut().chain(&mut self.what_if) {
-            drop_hidden_moves(failure, &hidden, competes);
+            drop_hidden_moves(failure, &hidden, shown_services_reserve);
         }
 
         self.pending.retain(|it| !hidden[it.service]);

@@ -17,7 +17,7 @@ use crate::value::keyword::{MountType, UpdateOrder};
 /// digests, are aligned with `new` so that they do not count as changes.
 pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
-    without_defaults(&mut spec, new);
+    remove_inspect_defaults(&mut spec, new);
 
     let task = &mut spec.task_template;
     let wanted = &new.task_template;
@@ -26,26 +26,26 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     "container".clone_into(&mut task.runtime);
 
     let image = &mut task.container_spec.image;
-    let next = &wanted.container_spec.image;
-    if is_same_image(image, next) {
-        image.clone_from(next);
+    let new_image = &wanted.container_spec.image;
+    if is_same_image(image, new_image) {
+        image.clone_from(new_image);
     }
 
     // Normalize each section, so that two spellings of one setting compare equal.
-    container(&mut task.container_spec);
+    normalize_container(&mut task.container_spec);
     if let Some(policy) = &mut task.restart_policy {
         default_if_empty(&mut policy.condition, "any");
         policy.max_attempts = policy.max_attempts.filter(|it| *it != 0);
     }
     task.resources.get_or_insert_default();
-    platforms(task.placement.get_or_insert_default(), wanted.placement.as_ref());
-    networks(&mut task.networks, &wanted.networks);
+    copy_platforms(task.placement.get_or_insert_default(), wanted.placement.as_ref());
+    name_networks(&mut task.networks, &wanted.networks);
 
-    mode(&mut spec.mode);
+    fill_mode_defaults(&mut spec.mode);
     spec.update_config.iter_mut().for_each(update);
     spec.rollback_config.iter_mut().for_each(update);
     let endpoint_spec = spec.endpoint_spec.get_or_insert_default();
-    endpoint(endpoint_spec);
+    fill_endpoint_defaults(endpoint_spec);
     tied_ports(&mut endpoint_spec.ports, new.endpoint_spec.as_ref());
     spec
 }
@@ -77,7 +77,10 @@ fn default_if_empty(text: &mut String, default: &str) {
 
 /// Removes the defaults that `docker service inspect` inserts. It inserts all of them together, so
 /// a spec that lacks any of these fields is left unchanged.
-fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
+///
+/// Otherwise, the inserted `stop_grace_period` of 10 seconds would differ from a stack file that sets none, and
+/// the deploy would seem to replace every task. A default stays if `new` sets the field.
+fn remove_inspect_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
     let task = &mut spec.task_template;
     let wanted = &new.task_template;
     let container = &mut task.container_spec;
@@ -91,7 +94,7 @@ fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
         return;
     }
 
-    let usual = RestartPolicy {
+    let default_policy = RestartPolicy {
         condition: "any".to_owned(),
         delay: Some(RESTART_DELAY),
         max_attempts: Some(0),
@@ -103,9 +106,9 @@ fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
         &STOP_GRACE_PERIOD,
     );
     clear_default(&mut container.dns_config, next.dns_config.as_ref(), &DnsConfig::default());
-    clear_default(&mut task.restart_policy, wanted.restart_policy.as_ref(), &usual);
-    if let (Some(own), Some(next)) = (&mut task.restart_policy, &wanted.restart_policy) {
-        clear_default(&mut own.delay, next.delay.as_ref(), &RESTART_DELAY);
+    clear_default(&mut task.restart_policy, wanted.restart_policy.as_ref(), &default_policy);
+    if let (Some(old_policy), Some(next)) = (&mut task.restart_policy, &wanted.restart_policy) {
+        clear_default(&mut old_policy.delay, next.delay.as_ref(), &RESTART_DELAY);
     }
 }
 
@@ -120,7 +123,7 @@ fn clear_default<T: PartialEq>(own: &mut Option<T>, new: Option<&T>, default: &T
     }
 }
 
-fn container(own: &mut ContainerSpec) {
+fn normalize_container(own: &mut ContainerSpec) {
     own.isolation = known_or_default(&own.isolation, &["hyperv", "process"], "default");
     own.secrets.iter_mut().for_each(|it| it.id.clear());
     own.configs.iter_mut().for_each(|it| it.id.clear());
@@ -145,13 +148,13 @@ fn mount(mount: &mut Mount) {
 }
 
 /// Copies the new platforms. They are derived from the image, and changing them replaces no task.
-fn platforms(placement: &mut Placement, wanted: Option<&Placement>) {
+fn copy_platforms(placement: &mut Placement, wanted: Option<&Placement>) {
     placement.platforms = wanted.map(|it| it.platforms.clone()).unwrap_or_default();
 }
 
 /// Replaces network IDs with the names from the new spec. The Engine stores only IDs, so
 /// attachments are matched by position if their number is the same.
-fn networks(own: &mut [NetworkAttachment], wanted: &[NetworkAttachment]) {
+fn name_networks(own: &mut [NetworkAttachment], wanted: &[NetworkAttachment]) {
     let is_id = |it: &str| {
         it.len() == 25 && it.bytes().all(|it| it.is_ascii_digit() || it.is_ascii_lowercase())
     };
@@ -163,7 +166,7 @@ fn networks(own: &mut [NetworkAttachment], wanted: &[NetworkAttachment]) {
     }
 }
 
-fn mode(mode: &mut Mode) {
+fn fill_mode_defaults(mode: &mut Mode) {
     match mode {
         Mode::Replicated(it) => _ = it.replicas.get_or_insert(1),
         Mode::ReplicatedJob(JobMode { max_concurrent, total_completions }) => {
@@ -179,7 +182,7 @@ fn update(it: &mut UpdateConfig) {
     default_if_empty(&mut it.failure_action, "pause");
 }
 
-fn endpoint(endpoint: &mut EndpointSpec) {
+fn fill_endpoint_defaults(endpoint: &mut EndpointSpec) {
     default_if_empty(&mut endpoint.mode, "vip");
     for port in &mut endpoint.ports {
         port.protocol = port.transport().to_owned();
@@ -195,7 +198,7 @@ const PORTS_IN_KNOWN_ORDER: usize = 12;
 fn tied_ports(own: &mut Vec<PortConfig>, wanted: Option<&EndpointSpec>) {
     let Some(wanted) = wanted.filter(|it| it.ports.len() > PORTS_IN_KNOWN_ORDER) else { return };
     let mut wanted = wanted.clone();
-    endpoint(&mut wanted);
+    fill_endpoint_defaults(&mut wanted);
 
     let without_order = |ports: &[PortConfig]| {
         let mut ports = ports.to_vec();

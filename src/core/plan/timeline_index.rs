@@ -52,7 +52,7 @@ impl<'t> TimelineIndex<'t> {
     pub(super) fn steps(&self, service: &str, running: u64) -> Vec<Step> {
         let Some(history) = self.services.get(service) else { return Vec::new() };
         let mut steps = Vec::new();
-        let mut up: FxHashSet<u32> = history.initially_running.iter().copied().collect();
+        let mut running_tasks: FxHashSet<u32> = history.initially_running.iter().copied().collect();
         let mut running = running;
 
         for event in &history.events {
@@ -66,14 +66,15 @@ impl<'t> TimelineIndex<'t> {
                 What::State(TaskState::Running, ..) => Happens::Stopped,
                 // A deleted task no longer counts as running, even if its container is still
                 // stopping.
-                What::Deleted if up.contains(&id) => Happens::Stopped,
+                What::Deleted if running_tasks.contains(&id) => Happens::Stopped,
                 _ => continue,
             };
 
+            // The set keeps the count right: a task that fails before it has run must not lower it.
             match what {
-                Happens::Runs => running += u64::from(up.insert(id)),
+                Happens::Runs => running += u64::from(running_tasks.insert(id)),
                 Happens::Stopped | Happens::Fails => {
-                    running = running.saturating_sub(u64::from(up.remove(&id)));
+                    running = running.saturating_sub(u64::from(running_tasks.remove(&id)));
                 }
                 Happens::Stops | Happens::Made => {}
             }

@@ -72,7 +72,13 @@ impl<'a> UndoTarget<'a> {
         }
     }
 
+    /// Chooses the version to return to: the last one that served, or else the previous spec.
+    ///
+    /// The two differ after two failed releases in a row. Swarm keeps only one previous spec, so `docker
+    /// service rollback` would restore the first failure. The working version is then rebuilt from the template
+    /// of its tasks.
     fn choose(service: &'a RunningService, cluster: &Cluster) -> Option<Self> {
+        // Returning to a spec with the same tasks would repair nothing.
         let previous = service.previous.as_ref().filter(|it| !has_same_tasks(it, &service.spec));
         let to_previous = |spec: &ServiceSpec, has_served| Self {
             service,
@@ -81,31 +87,33 @@ impl<'a> UndoTarget<'a> {
             has_served,
         };
 
-        let Some(good) = replaced_version(service) else {
+        let Some(working_version) = replaced_version(service) else {
             let versions = service.versions();
             let serves = versions.state(&previous?.task_template) == VersionState::Serves;
             return Some(to_previous(previous?, serves));
         };
 
         // A task survives new constraints that its node meets, so it can have older ones than its spec had.
-        let mut spec = ServiceSpec { task_template: good.clone(), ..service.spec.clone() };
-        let homes = service.versions().nodes_of(good);
+        let mut spec = ServiceSpec { task_template: working_version.clone(), ..service.spec.clone() };
+        let working_nodes = service.versions().nodes_of(working_version);
         let is_placed_alike = |other: &ServiceSpec| {
             constraints(other) == constraints(&spec)
-                || homes.is_subset(&allowed_nodes(other, cluster))
+                || working_nodes.is_subset(&allowed_nodes(other, cluster))
         };
 
+        // Prefer the previous spec if it is that version, because a rollback can restore it.
         if let Some(previous) = previous
-            && is_same_version(&previous.task_template, good)
+            && is_same_version(&previous.task_template, working_version)
             && is_placed_alike(previous)
         {
             return Some(to_previous(previous, true));
         }
+        // The current constraints suit that version too, so they need not be undone.
         if is_placed_alike(&service.spec) {
             spec.task_template.placement.clone_from(&service.spec.task_template.placement);
             // The platforms belong to the image.
             if let Some(placement) = &mut spec.task_template.placement {
-                placement.platforms = platforms(good).to_vec();
+                placement.platforms = platforms(working_version).to_vec();
             }
         }
         Some(Self { service, spec, is_previous: false, has_served: true })

@@ -23,6 +23,9 @@ pub(super) struct UpdateRemedies {
 }
 
 /// Returns the changes that let the update of a service finish, starting with the least invasive.
+///
+/// For example, a `start-first` update waits forever if no node has room for the extra task. Stopping the old
+/// task first, reserving less or adding a node can each resolve that.
 pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) -> UpdateRemedies {
     let empty = EmptyCluster::for_services(deploy.cluster, deploy.wanted, deploy.options);
     let fixes = UpdateFixes { service, deploy, empty };
@@ -38,9 +41,9 @@ pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) 
 
     let mut less_is_no_help = false;
     if is_stuck_on(DeadEndKind::StartFirstNoRoom) {
-        let less = fixes.smaller_reservation(&stuck.reasons);
-        less_is_no_help = less.is_none();
-        found.extend(less);
+        let smaller_reservation = fixes.smaller_reservation(&stuck.reasons);
+        less_is_no_help = smaller_reservation.is_none();
+        found.extend(smaller_reservation);
     }
     if is_stuck_on(DeadEndKind::StartFirstMaxReplicas) {
         found.extend(fixes.higher_max_replicas());
@@ -176,13 +179,14 @@ impl UpdateFixes<'_, '_> {
     ) -> Option<u64> {
         let name = self.service.name;
         let empty = cluster.map_or_else(|| self.empty.clone(), |it| self.empty.with_nodes_of(it));
-        let changed =
+        let changed_spec_for =
             |spec: &ServiceSpec| changed_specs.iter().copied().find(|it| it.name == spec.name);
         let wanted: Vec<&ServiceSpec> =
-            self.deploy.wanted.iter().map(|it| changed(it).unwrap_or(it)).collect();
+            self.deploy.wanted.iter().map(|it| changed_spec_for(it).unwrap_or(it)).collect();
         let DeployInput { options, conditions, .. } = *self.deploy;
 
         let placed = place::place_on(Some(&empty), &wanted, empty.cluster, options, conditions);
+        // A change is no remedy if tasks of the service stay pending with it.
         if placed.waiting(name) > 0 {
             return None;
         }

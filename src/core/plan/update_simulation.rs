@@ -137,6 +137,9 @@ impl UpdateSimulator<'_> {
     }
 
     /// Simulates the deploy with a new version of `service` that crashes.
+    ///
+    /// This shows what a bad release would do under the service's `update_config`. The result is
+    /// `Crash::default()` if nothing is simulated.
     fn crash_in_deploy(
         &self,
         service: &Service,
@@ -155,23 +158,26 @@ impl UpdateSimulator<'_> {
         if existing.effect != Effect::Replace {
             // The deploy only resumes an unfinished update, so the service's current image crashes.
             let image = &service.spec.task_template.container_spec.image;
-            let is_other = |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
-            let old: Vec<&ServiceSpec> = outdated.filter(is_other).collect();
-            if old.is_empty() {
+            let has_other_image = |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
+            let old_specs: Vec<&ServiceSpec> = outdated.filter(has_other_image).collect();
+            if old_specs.is_empty() {
                 return Crash::default();
             }
             let containers = crashing(deploy.containers(), service.name, image);
-            return crash(&old, service, |choice| deploy.simulate(None, &containers, choice));
+            return crash(&old_specs, service, |choice| deploy.simulate(None, &containers, choice));
         }
 
+        // Replaying the whole deploy for each service would be too slow, so update only this one.
         if tasks * self.placed.services.len() > CRASH_BUDGET {
             return self.crash_alone(service);
         }
 
+        // Crashes are assigned by image. The new version needs its own, even if the deploy changes only a
+        // variable, or tasks of the old version would crash too.
         let spec = with_next_image(service.spec);
         let containers = crashing(deploy.containers(), service.name, NEXT_IMAGE);
-        let old: Vec<&ServiceSpec> = outdated.chain([&existing.spec]).collect();
-        crash(&old, service, |choice| deploy.simulate(Some(&spec), &containers, choice))
+        let old_specs: Vec<&ServiceSpec> = outdated.chain([&existing.spec]).collect();
+        crash(&old_specs, service, |choice| deploy.simulate(Some(&spec), &containers, choice))
     }
 
     /// Simulates a future update whose version crashes, while all other services stay unchanged.

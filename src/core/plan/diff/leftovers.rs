@@ -12,6 +12,8 @@ use crate::value::keyword::MountType;
 
 /// Returns the stack's existing services, networks, secrets and configs that the file no longer
 /// defines or uses and that the deploy does not remove.
+///
+/// `--prune` removes only services, so the other objects stay with or without it.
 pub(super) fn objects(context: &DiffContext) -> Vec<Left> {
     let request = &context.request;
     let mut left = Vec::new();
@@ -21,6 +23,7 @@ pub(super) fn objects(context: &DiffContext) -> Vec<Left> {
         }
     }
 
+    // An object whose file is unreadable is missing from the specs, although the stack still defines it.
     let unread = objects::unreadable(request);
     // The file can still use an object from an earlier deploy by declaring it external.
     let used: FxHashSet<_> = request.specs.services.values().flat_map(used).collect();

@@ -2,6 +2,11 @@
 //! order, with the effect of each changed field.
 //!
 //! This module returns only data. Messages are written by `output` and `rules` in the main crate.
+//!
+//! Start with `steps`, which calls `objects` for networks, secrets and configs, and `update` for services. For
+//! a service that already runs, `normal` makes the two specs comparable, `compare` finds their differences,
+//! `unknown` sets the uncertain ones apart, and `services` gives each its name and effect. `tasks` then counts
+//! the tasks that are replaced.
 
 mod compare;
 mod leftovers;

@@ -59,10 +59,12 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
 
         let refusal = request.first_certain(validate::network(spec), &spec.name, &spec.labels);
         changes.push(match (request.running.networks.get(name), refusal) {
+            // Docker looks only for networks with the stack's label, and never updates them.
             (Some(existing), _) if is_of(&existing.spec.labels, request.name) => {
                 let fields = network_fields(existing, spec, span);
                 Change { fields, ..change(Outcome::None) }.with_worst_outcome()
             }
+            // Without that label, as after `docker network create`, Docker tries to create it again.
             (Some(_), _) => failed(format!("network with name {name} already exists")),
             (None, Some(refusal)) => failed(refusal.to_string()),
             (None, None) if request.running.unseen.networks => {
@@ -139,7 +141,7 @@ fn change(
             .map(|entry| entry.file.as_ref().map_or(entry.name.place, |file| file.place).span),
         ..Change::of(object, sent.name, Outcome::Create)
     };
-    let refused = |verb: &str, reason: &str| {
+    let daemon_error = |verb: &str, reason: &str| {
         let name = sent.name;
         let word = object.word();
         let text = format!("failed to {verb} {word} {name}: Error response from daemon: {reason}");
@@ -154,16 +156,17 @@ fn change(
             let twin = same_content_remark(request, kind, sent, written);
             return Change { remarks: twin.into_iter().collect(), ..base };
         };
-        let message = refused("create", &refusal.to_string());
+        let message = daemon_error("create", &refusal.to_string());
         return Change { outcome: Outcome::Fails, ..base }.with_message(message);
     };
 
     // The object exists, and Swarm refuses to update its content.
     let mut change =
         Change { fields: object_fields(old, sent, base.span), ..base }.with_worst_outcome();
+    // `Unknown` gets the message too: it is what Docker prints if the content turns out to differ.
     if change.outcome >= Outcome::Unknown {
         let reason = "rpc error: code = InvalidArgument desc = only updates to Labels are allowed";
-        change = change.with_message(refused("update", reason));
+        change = change.with_message(daemon_error("update", reason));
         change.remarks.extend(users_remark(request, &change));
     }
 

@@ -60,27 +60,32 @@ fn transitive_waits<'a>(
 
 /// Returns the manager's error if a running service keeps a port that `new` needs. If the deploy
 /// itself releases the port, adds a remark to `change` instead.
+///
+/// For example, port 80 moves from `web` to `proxy`. Docker deploys services in random order, so that fails
+/// only if `proxy` comes first. `pair` is `None` if the service is being created.
 pub(super) fn taken(
     context: &DiffContext,
     new: &ServiceSpec,
     pair: Option<&ServicePair>,
     change: &mut Change,
 ) -> Option<String> {
+    // The manager checks the ports of an existing service only if they change.
     if pair.is_some_and(|it| !it.changes_ports()) {
         return None;
     }
 
     let request = &context.request;
     let verb = if pair.is_some() { "update" } else { "create" };
-    let mut taken = None;
-    let mut seen = BTreeSet::new();
+    let mut first_error = None;
+    let mut conflicting_services = BTreeSet::new();
     let ports = new.endpoint_spec.iter().flat_map(|it| &it.ports);
     for port in ports.filter(|it| it.published_port != 0) {
-        let users = context.ports.get(&(port.published_port, port.transport()));
-        for other in users.into_iter().flatten().filter(|it| it.name != new.name) {
+        let publishers = context.ports.get(&(port.published_port, port.transport()));
+        for other in publishers.into_iter().flatten().filter(|it| it.name != new.name) {
             let name = other.name.as_str();
             let Some(held) = conflicting_port(other, port) else { continue };
-            let is_first_conflict = seen.insert(name);
+            let is_first_conflict = conflicting_services.insert(name);
+            // `--prune` removes services before any is created or updated, so their ports are free in time.
             let is_pruned = request.prune && context.removed_services.contains(&name);
             if !is_first_conflict || is_pruned {
                 continue;
@@ -95,12 +100,12 @@ pub(super) fn taken(
                 let message = format!("failed to {verb} service {}: {prefix}: {error}", new.name);
                 note_released_port(change, port, name, message);
             } else {
-                taken.get_or_insert(error);
+                first_error.get_or_insert(error);
             }
         }
     }
 
-    taken
+    first_error
 }
 
 /// Notes that `change` fails with `message`, unless Docker updates the port's `holder` first.

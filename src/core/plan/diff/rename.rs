@@ -15,6 +15,9 @@ const MAX_SERVICES: usize = 60;
 const MAX_DIFFERENCES: usize = 2;
 
 /// Returns a map from the new name of each renamed service to its old name.
+///
+/// Docker has no renames, so this is a guess: a service that leaves the file is paired with a new one that has
+/// a similar spec. Each service is in at most one pair.
 pub(super) fn renamed<'a>(
     request: &Request<'a>,
     removed_services: &[&'a str],
@@ -22,6 +25,7 @@ pub(super) fn renamed<'a>(
     let Request { specs, running, .. } = request;
     let new: Vec<&ServiceSpec> =
         specs.services.values().filter(|it| !running.services.contains_key(&it.name)).collect();
+    // Every removed service is compared with every new one, which takes quadratic time.
     if removed_services.len() > MAX_SERVICES || new.len() > MAX_SERVICES {
         return FxHashMap::default();
     }
@@ -39,9 +43,9 @@ pub(super) fn renamed<'a>(
     // The most similar pairs are matched first.
     pairs.sort_unstable();
     let mut renamed = FxHashMap::default();
-    let mut taken = FxHashSet::default();
+    let mut matched_old_names = FxHashSet::default();
     for (_, old, new) in pairs {
-        if !renamed.contains_key(new) && taken.insert(old) {
+        if !renamed.contains_key(new) && matched_old_names.insert(old) {
             renamed.insert(new, old);
         }
     }

@@ -46,6 +46,10 @@ impl Change {
 }
 
 /// Returns the note for a change that starts a version which has failed, or may have.
+///
+/// For example, `app:2` crashed and was rolled back, but the stack file still names it. The next deploy looks
+/// like an ordinary update, and repeats the failure. A version that is untried gets a note only if it would
+/// stop the last working tasks after a failed release.
 pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
         return None;
@@ -53,10 +57,11 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
 
     let versions = pair.old.versions();
     if let Some(task) = versions.failures().into_iter().find(|it| repeats(pair, versions, it)) {
-        let kind = kind(pair, change, versions, task);
+        let kind = retry_kind(pair, change, versions, task);
         return Some(ServiceNote::Retry(Retry { error: task.error.clone(), kind }));
     }
 
+    // No failed task has this version. A rollback can still show that it was given up.
     let is_new_spec = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
     if !is_new_spec || is_deployed(pair, &pair.old.spec.task_template) {
         return None;
@@ -103,7 +108,11 @@ fn waits_for_health(pair: &ServicePair) -> bool {
     pair.new.starts_first() && has_health_check(pair.new)
 }
 
-fn kind(
+/// Decides what is at stake in deploying the version of `failure` again.
+///
+/// The dangerous case is an unfinished update: the service's spec is still the failed version, while tasks of
+/// the old one serve. Another deploy resumes the update, and stops more of them.
+fn retry_kind(
     pair: &ServicePair,
     change: &Change,
     versions: ServiceVersions,

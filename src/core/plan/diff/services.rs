@@ -251,6 +251,9 @@ pub(super) fn json(value: &impl serde::Serialize) -> Value {
 }
 
 /// Names a field by its keys in a stack file: `environment LOG_LEVEL`, `volumes /data read_only`.
+///
+/// `row` is the field's entry in the table of effects. Each `[]` in a path stands for an item of a list or map,
+/// and `difference.keys` has the keys of those items in order, such as the `/data` of a mount.
 pub(super) fn name(row: &Row, difference: &Difference) -> String {
     let path = difference.field.as_str();
     let mut words = vec![row.name.to_owned()];
@@ -294,14 +297,14 @@ fn key_of_level(parent: &str, level: &str) -> String {
     match (parent, level) {
         ("DriverConfig", "Name") => "driver".to_owned(),
         ("DriverConfig", "Options") => "driver_opts".to_owned(),
-        _ => snake(level),
+        _ => stack_file_key(level),
     }
 }
 
 /// Converts a field name of the Engine API to its key in a stack file. Returns an empty string for
 /// a nesting level that stack files do not have.
-fn snake(name: &str) -> String {
-    let known = [
+fn stack_file_key(name: &str) -> String {
+    let irregular_keys = [
         ("VolumeOptions", ""),
         ("DriverConfig", ""),
         ("BindOptions", ""),
@@ -321,7 +324,7 @@ fn snake(name: &str) -> String {
         ("IPAM", "ipam"),
         ("EnableIPv6", "enable_ipv6"),
     ];
-    if let Some((_, word)) = known.iter().find(|(field, _)| *field == name) {
+    if let Some((_, word)) = irregular_keys.iter().find(|(field, _)| *field == name) {
         return (*word).to_owned();
     }
 

@@ -126,18 +126,21 @@ pub(super) fn started_and_stopped(pair: &ServicePair) -> Option<(u64, u64)> {
 }
 
 /// Returns how many tasks the update replaces, or `None` if that is unknown.
+///
+/// Each task is compared separately, because an unfinished update leaves tasks of several versions, and a new
+/// constraint replaces only the tasks whose nodes don't meet it.
 pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
-    let on_service = effect(pair, None, &after);
-    let Some(tasks) = current_tasks(pair) else { return replaced_by_replicas(pair, on_service) };
+    let effect_on_service = effect(pair, None, &after);
+    let Some(tasks) = current_tasks(pair) else { return replaced_by_replicas(pair, effect_on_service) };
 
     let constraints = pair.constraints();
-    if on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
+    if effect_on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
         return None;
     }
 
     // Cache the effects: comparing specs is slow, and many tasks share a template.
-    let mut effects: Vec<(Option<&TaskSpec>, Effect)> = vec![(None, on_service)];
+    let mut effects: Vec<(Option<&TaskSpec>, Effect)> = vec![(None, effect_on_service)];
     let mut effect_on = |template| {
         if let Some((_, known)) = effects.iter().find(|(other, _)| *other == template) {
             return *known;

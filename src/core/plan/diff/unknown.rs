@@ -25,6 +25,8 @@ pub(super) struct SpecDifferences {
 
 /// Compares the normalized specs of a pair. A difference is open if it depends on an unknown value,
 /// such as that of a variable, and otherwise certain.
+///
+/// For example, the change from `app:1.4` to `app:${TAG}` is open, because `TAG` may be `1.4`.
 pub(super) fn differences(
     pair: &ServicePair,
     before: &ServiceSpec,
@@ -38,13 +40,14 @@ pub(super) fn differences(
     let old_unknown = pair.earlier.unknown.clone().unwrap_or_default();
     let new_unknown = pair.facts.unknown.clone().unwrap_or_default();
     let names = old_unknown.names.and(&new_unknown.names);
-    let as_written = old_unknown.complete(before);
+    // Put back the unknown values that the specs omit, such as `replicas: ${COUNT}`.
+    let old_as_written = old_unknown.complete(before);
     let after = new_unknown.complete(after);
 
     // Unknown values of the old version may have been what the new one says.
-    let mut before = as_written.clone();
+    let mut before = old_as_written.clone();
     fill(&mut before, &after, &names);
-    let mut assumed = compare(&as_written, &before, &effect::keyed);
+    let mut assumed = compare(&old_as_written, &before, &effect::keyed);
 
     // Unknown values of the new version were already assumed to be those that run.
     if let Some((spec, unknown)) = pair.facts.written.as_deref() {
@@ -54,8 +57,8 @@ pub(super) fn differences(
     let mut open = with_unknown_values(assumed, &names);
 
     let remaining = compare(&before, &after, &effect::keyed).into_iter();
-    let (more, certain): (Vec<_>, _) = remaining.partition(|it| is_open(it, &names));
-    open.extend(more);
+    let (also_open, certain): (Vec<_>, _) = remaining.partition(|it| is_open(it, &names));
+    open.extend(also_open);
 
     let names_in = |it| names.names_in(&text(it)).map(str::to_owned).collect::<Vec<_>>();
     SpecDifferences { certain, names: open.iter().flat_map(names_in).collect(), open }

@@ -26,7 +26,7 @@ pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
 
     let services = context.request.specs.services.iter();
     let mut changes: Vec<Change> =
-        services.map(|(key, spec)| change(context, key, spec, &clashes)).collect();
+        services.map(|(key, spec)| service_change(context, key, spec, &clashes)).collect();
     ports::refuse_swaps(&mut changes);
     changes.sort_by(|a, b| a.name.cmp(&b.name));
     changes
@@ -34,7 +34,7 @@ pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
 
 /// Returns what the deploy does with the service `key` of the stack file: it creates or updates it,
 /// or fails. `clashes` has the conflicts between the stack's own services.
-fn change(
+fn service_change(
     context: &DiffContext,
     key: &str,
     new: &ServiceSpec,
@@ -43,7 +43,7 @@ fn change(
     let request = &context.request;
     // An older Engine ignores the fields that its API does not have.
     let mut new = new.clone();
-    let passed_over = newer::pass_over(&mut new, request.running.api);
+    let ignored_fields = newer::pass_over(&mut new, request.running.api);
     let new = &new;
 
     let written = context.written.get(key).copied();
@@ -66,12 +66,12 @@ fn change(
         ..Change::of(Object::Service, &new.name, Outcome::Create)
     };
     if let Some(pair) = &pair {
-        change = updated(pair, change);
+        change = with_update_effects(pair, change);
     }
 
     note_no_node(request, new, pair.as_ref(), &mut change);
     change.remarks.extend(
-        passed_over.iter().map(|it| Remark::PassedOver { field: it.name, docker: it.docker }),
+        ignored_fields.iter().map(|it| Remark::PassedOver { field: it.name, docker: it.docker }),
     );
     if let Some(&old) = context.renamed.get(new.name.as_str()) {
         change.remarks.push(Remark::RenamedFrom { old: old.to_owned(), runs_on: !request.prune });
@@ -132,6 +132,7 @@ fn first_error(
         Sentence::from(format!("{prefix}: Error response from daemon: {reason}"))
     };
 
+    // An error about a default, as in `${PORT:-99999}`, is not certain: the deploy may set the variable.
     if !context.facts.of(new).has_refused_default {
         if let Some(error) = context.unconverted.get(key) {
             return Some(error.to_owned());
@@ -158,6 +159,7 @@ fn first_error(
         return Some(daemon_error(mode.to_owned()));
     }
 
+    // The running service of this name is not the stack's own, so Docker tries to create another.
     let is_name_taken = pair.is_none() && request.running.services.contains_key(name);
     is_name_taken.then(|| {
         daemon_error(format!(
@@ -167,8 +169,11 @@ fn first_error(
     })
 }
 
-/// Adds what the update of a running service changes.
-fn updated(pair: &ServicePair, mut change: Change) -> Change {
+/// Completes `change` for a service that already runs: its changed fields, its outcome and its notes.
+///
+/// The outcome starts as the worst one among the fields, and is then corrected by the existing tasks. The note
+/// about a retry depends on the final outcome, so it comes last.
+fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
     let ServicePair { new, facts, .. } = *pair;
     change.tasks = tasks::count(pair);
     (change.fields, change.depends_on) = pair.fields();
@@ -193,7 +198,7 @@ fn updated(pair: &ServicePair, mut change: Change) -> Change {
             change.remarks.extend(not_running(pair));
         }
     } else {
-        change = with_tasks(pair, change);
+        change = corrected_by_tasks(pair, change);
     }
 
     note_lost_rollback(pair, &mut change);
@@ -232,17 +237,20 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 
 /// Corrects the outcome of changed constraints for a global service: they start and stop tasks, but
 /// restart none.
+///
+/// For example, adding `node.role == worker` stops the tasks on the managers, and leaves the others running.
 fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
+    // Unknown counts (`None`) don't rule out that tasks start or stop.
     let may_scale = counts != Some((0, 0));
     if !may_scale {
         return;
     }
 
-    let mut has_changed = false;
+    let mut has_certain_change = false;
     for field in change.fields.iter_mut().filter(|it| it.path.contains("Placement.Constraints")) {
         let has_unknown_value = field.outcome == Outcome::Unknown && field.note.is_none();
-        has_changed |= !has_unknown_value;
+        has_certain_change |= !has_unknown_value;
 
         // Without a note, the value is unknown or another field restarts the tasks.
         if field.note.is_some() {
@@ -251,7 +259,7 @@ fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
         }
     }
 
-    if has_changed {
+    if has_certain_change {
         change.service_notes.push(match counts {
             Some((started, stopped)) => ServiceNote::GlobalTasks { started, stopped },
             None => ServiceNote::GlobalTasksUnknown,
@@ -304,14 +312,14 @@ fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String
 
 /// Corrects the outcome by the existing tasks. After an unfinished update, even an unchanged file
 /// replaces the tasks of the old version. If no task stays, none is replaced.
-fn with_tasks(pair: &ServicePair, mut change: Change) -> Change {
+fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
     if pair.changes_mode() {
         return change;
     }
 
     let old = pair.old;
     let is_paused = old.update.ends_with("paused");
-    let is_known = old.knows_versions();
+    let knows_task_versions = old.knows_versions();
     // Such a field also gives a new task to a slot that Swarm has given up on.
     let has_restarting_field = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
 
@@ -329,13 +337,13 @@ fn with_tasks(pair: &ServicePair, mut change: Change) -> Change {
             change.remarks.push(Remark::Resumes { tasks });
         }
         // Such tasks may exist, but their versions are not known.
-        _ if !is_known && change.outcome < Outcome::Unknown => {
+        _ if !knows_task_versions && change.outcome < Outcome::Unknown => {
             change.outcome = Outcome::Unknown;
             change.remarks.push(Remark::MayResume);
         }
         _ if is_paused && change.outcome >= Outcome::Unknown => {
             change.remarks.push(Remark::WasPaused);
-            if is_known {
+            if knows_task_versions {
                 note_staying_tasks(pair, &mut change);
             }
         }
