@@ -45,6 +45,7 @@ pub(super) fn tasks<'a>(
     is_job: impl Fn(&str) -> bool,
 ) -> BTreeMap<String, Vec<ExistingTask<'a>>> {
     let entries = || cluster.tasks.iter().flatten();
+    // Collect the explicit slots first, so that an entry without one can't take the slot of a later entry.
     let mut taken: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     for entry in entries() {
         let slots = taken.entry(&entry.service.value).or_default();
@@ -53,11 +54,11 @@ pub(super) fn tasks<'a>(
 
     let mut tasks: BTreeMap<String, Vec<ExistingTask>> = BTreeMap::new();
     let mut next_slots: BTreeMap<&str, u64> = BTreeMap::new();
-    let mut room = MAX_TASKS;
+    let mut task_budget = MAX_TASKS;
     for entry in entries() {
         let Some(node) = entry.node_index else { continue };
-        let count = entry.count.min(room);
-        room -= count;
+        let count = entry.count.min(task_budget);
+        task_budget -= count;
 
         let name = entry.service.value.as_str();
         // The slots of a job start at 0, and those of other services at 1.
@@ -65,9 +66,9 @@ pub(super) fn tasks<'a>(
         let taken = taken.get(name);
         let is_taken = |slot| taken.is_some_and(|slots| slots.contains(&slot));
 
-        let old = tasks.entry(name.to_owned()).or_default();
+        let service_tasks = tasks.entry(name.to_owned()).or_default();
         for _ in 0..count {
-            old.push(ExistingTask {
+            service_tasks.push(ExistingTask {
                 node: node as u32,
                 slot: entry.slot.unwrap_or_else(|| take_free_slot(next_slot, is_taken)),
                 state: entry.state,
@@ -134,6 +135,7 @@ pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Exis
         if node.availability.value != Availability::Active {
             continue;
         }
+        // Refill the node from empty. Tasks that fit stay, and use up the room for the later ones.
         let mut free = NodeState::new(node);
         for (service, task) in tasks {
             let (demand, service_tasks) = &mut services[service];

@@ -63,6 +63,9 @@ pub(super) fn has(pools: &[Pool], want: &GenericDemand) -> bool {
 
 /// Reserves as much of each request as is available. Returns the named resources that were
 /// assigned.
+///
+/// A node offers each kind either as a count, such as `gpu: 2`, or by name, such as `gpu: [a, b]`. A pool that
+/// is used up is removed from `pools`.
 pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Vec<Named<'a>> {
     let mut taken = Vec::new();
     for want in wants {

@@ -103,22 +103,26 @@ pub(crate) fn place<'a>(
 ) -> GroupResult<'a> {
     #[cfg(test)]
     GROUPS.set(GROUPS.get() + 1);
+    // Fast path: the cache knows that every node refuses. Random numbers are still consumed, so that the
+    // shortcut doesn't change how later ties are broken.
     if let Some(refused) = state.rejection_counts(demand, live) {
         skip_random_numbers(state, demand, live, count, choice);
         return GroupResult { refused, ..GroupResult::default() };
     }
 
+    // Swarm avoids a node only after the service has failed there repeatedly.
     let failures = failures.iter().map(|(&node, &count)| (node, count));
-    let many: Vec<(u32, u32)> = failures.filter(|&(_, count)| count >= MANY_FAILURES).collect();
+    let failing_nodes: Vec<(u32, u32)> = failures.filter(|&(_, count)| count >= MANY_FAILURES).collect();
+    // Fast path: a single task needs only the best node, not a ranking of all.
     if count == 1
         && !counts_ties
-        && let Some(node) = state.best_node(demand, live, choice, &many)
+        && let Some(node) = state.best_node(demand, live, choice, &failing_nodes)
     {
         let placed = vec![state.put(node, demand, Some(live))];
         return GroupResult { placed, ..GroupResult::default() };
     }
 
-    let group = TaskGroup::new(state, demand, live, &many, count, choice);
+    let group = TaskGroup::new(state, demand, live, &failing_nodes, count, choice);
     let sampling = group.sampling(counts_ties);
     group.run(sampling, counts_ties)
 }

@@ -102,12 +102,17 @@ fn arrange_ties(nodes: &mut [u32], group: &mut TaskGroup) {
 
 impl PreferenceLeaf {
     /// Places up to `wanted` tasks and returns how many were placed.
+    ///
+    /// A leaf holds the nodes that agree in all placement preferences, such as one zone for `spread:
+    /// node.labels.zone`. It can be visited several times for one group, and its nodes may have filled up since
+    /// the last visit.
     pub(super) fn place(&mut self, wanted: u64, group: &mut TaskGroup) -> u64 {
         // On the first visit, the caller has just filtered the nodes.
         if self.visited {
             self.nodes.retain(|&node| group.admits(node));
         }
 
+        // A rank includes the node's position, so this order decides between equally good nodes.
         if group.choice.is_enumerated() {
             arrange_ties(&mut self.nodes, group);
         } else {

@@ -50,10 +50,10 @@ impl<'a> State<'a> {
     pub(crate) fn excluded(&self, demand: &Demand) -> Vec<(u32, usize)> {
         // Nodes of one kind differ only for constraints that select individual nodes.
         let facts = |node: u32| self.nodes[node as usize].node.facts();
-        let by_name: Vec<_> =
+        let identity_constraints: Vec<_> =
             demand.constraints.iter().filter(|it| is_identity_constraint(it)).collect();
         let are_alike =
-            |a, b| by_name.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)));
+            |a, b| identity_constraints.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)));
 
         let mut groups: Vec<(u32, usize)> = Vec::new();
         // The index of the most recent group of each kind. It is out of range until there is one.

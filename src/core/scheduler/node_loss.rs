@@ -53,7 +53,7 @@ impl<'a> Standing<'a> {
         Self::in_order(services, cluster, options, Choice::ByName)
     }
 
-    /// Like `new`, but `choice` decides the order of the services.
+    /// Prepares to simulate losses of nodes in `cluster`. `choice` decides the order of the services.
     pub(crate) fn in_order(
         services: &[&'a ServiceSpec],
         cluster: &'a Cluster,
@@ -61,6 +61,7 @@ impl<'a> Standing<'a> {
         choice: Choice,
     ) -> Self {
         let mut run = SchedulerRun::new(services, EmptyCluster::new(cluster), options, choice);
+        // Index the live tasks by node, so that a loss need not scan all tasks.
         let mut tasks = vec![Vec::new(); cluster.nodes.len()];
         for (service, entry) in run.services.iter().enumerate() {
             for (task, old) in entry.old.iter().enumerate().filter(|(_, old)| old.live) {
@@ -72,6 +73,7 @@ impl<'a> Standing<'a> {
         run.counts_ties = false;
         run.state.lost = vec![false; cluster.nodes.len()];
         Self {
+            // These copies are the state to which `lose` returns after each loss.
             nodes: run.state.nodes.clone(),
             volumes: run.state.volumes.clone(),
             live: run.services.iter().map(|it| it.live.clone()).collect(),
@@ -83,8 +85,11 @@ impl<'a> Standing<'a> {
 
     /// Returns the replacements for the tasks on the `lost` nodes, keyed by service index and slot.
     /// Tasks that are not replaced are omitted.
+    ///
+    /// The nodes and tasks are restored afterwards, so one instance can simulate many independent losses.
     pub fn lose(&mut self, lost: &[u32]) -> BTreeMap<(usize, u64), Next> {
         let lost_tasks = self.mark_lost(lost);
+        // An unsettled service has work left even without a loss, and can compete for the same room.
         let affected: BTreeSet<_> = lost_tasks.keys().chain(&self.unsettled).collect();
 
         // Create the pending tasks. A settled service needs only the slots that it has lost.
@@ -100,14 +105,15 @@ impl<'a> Standing<'a> {
         }
 
         self.run.place_all();
+        // Reset the limit on new tasks for the next loss.
         self.run.room = MAX_TASKS;
 
-        let mut next = BTreeMap::new();
+        let mut replacements = BTreeMap::new();
         for &service in lost_tasks.keys() {
-            self.collect_replacements(service, &mut next);
+            self.collect_replacements(service, &mut replacements);
         }
         self.restore(lost, &lost_tasks);
-        next
+        replacements
     }
 
     /// Marks the nodes as lost. Returns the indexes of their tasks for each service index.

@@ -23,7 +23,8 @@ pub(super) struct TaskChanges {
     pub(super) beyond: u64,
 }
 
-/// Compares the existing tasks with the spec. Creates at most `room` tasks for new slots.
+/// Returns the tasks to create and remove so that a service matches its spec, as Swarm's orchestrator for its
+/// mode would. `old` has the existing tasks. Creates at most `room` tasks for new slots.
 pub(super) fn work(
     spec: &ServiceSpec,
     demand: &Demand,
@@ -38,14 +39,14 @@ pub(super) fn work(
             job(old, at_once, mode.total_completions.unwrap_or(at_once), room)
         }
         Mode::Global(_) => TaskChanges {
-            nodes: nodes(spec, demand, old, cluster, |node| {
+            nodes: nodes_lacking_task(spec, demand, old, cluster, |node| {
                 node.availability.value == Availability::Active
                     && node.state.value != NodeStatus::Down
             }),
             ..TaskChanges::default()
         },
         Mode::GlobalJob(_) => TaskChanges {
-            nodes: nodes(spec, demand, old, cluster, crate::cluster::Node::is_ready),
+            nodes: nodes_lacking_task(spec, demand, old, cluster, crate::cluster::Node::is_ready),
             ..TaskChanges::default()
         },
     }
@@ -139,30 +140,34 @@ fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges
 }
 
 /// Returns the nodes that should run a task of a global service or job but do not.
-fn nodes(
+///
+/// Of the scheduler's filters, only the constraints apply here. A node without enough memory still gets a task,
+/// which stays pending.
+fn nodes_lacking_task(
     spec: &ServiceSpec,
     demand: &Demand,
     old: &[ExistingTask],
     cluster: &Cluster,
     is_candidate: impl Fn(&crate::cluster::Node) -> bool,
 ) -> Vec<u32> {
+    // A task that has ended and is not restarted, as with `condition: none`, still covers its node.
     let is_done = |it: &ExistingTask| !it.occupies() && !is_restarted(spec, it.state);
-    let has = |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
-    let has: FxHashSet<u32> = old.iter().filter(has).map(|it| it.node).collect();
+    let covers_node = |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
+    let covered: FxHashSet<u32> = old.iter().filter(covers_node).map(|it| it.node).collect();
 
     // A task that was already pending for a paused node stays pending.
     let is_pending = |it: &&ExistingTask| it.state <= TaskState::Pending && it.is_wanted();
     let waiting: FxHashSet<u32> = old.iter().filter(is_pending).map(|it| it.node).collect();
-    let keeps = |index: &u32, node: &crate::cluster::Node| {
+    let keeps_pending_task = |index: &u32, node: &crate::cluster::Node| {
         node.availability.value == Availability::Pause && waiting.contains(index)
     };
 
-    let wants = |index: &u32| {
+    let needs_task = |index: &u32| {
         let node = &cluster.nodes[*index as usize];
         let facts = node.facts();
-        !has.contains(index)
-            && (is_candidate(node) || keeps(index, node))
+        !covered.contains(index)
+            && (is_candidate(node) || keeps_pending_task(index, node))
             && demand.constraints.iter().all(|it| it.matches(&facts))
     };
-    (0..cluster.nodes.len() as u32).filter(wants).collect()
+    (0..cluster.nodes.len() as u32).filter(needs_task).collect()
 }

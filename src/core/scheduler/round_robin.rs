@@ -40,6 +40,9 @@ impl<'s, 'a> RoundRobin<'s, 'a> {
     }
 
     /// Places the queued tasks in `state`, and returns how many stay pending.
+    ///
+    /// Each round gives one task to every node that still has room, starting with the least loaded. A node that
+    /// takes none drops out, so `round` is also the number of these tasks on each remaining node.
     pub(super) fn place(&self, state: &mut State<'a>, ties: &mut Choice) -> usize {
         let mut nodes = state.in_order(ties);
         nodes.retain(|&node| self.first_failure[node as usize] == ADMITTED);

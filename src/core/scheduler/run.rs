@@ -254,13 +254,14 @@ impl<'a> SchedulerRun<'a> {
 
     /// Runs one pass over all groups. Returns whether any task was placed.
     fn place_groups(&mut self) -> bool {
+        // `self.waiting` has positions in the order by name, which `by_name` turns into service indexes.
         let waiting = self.waiting.iter().copied().collect();
         let order = self.choice.arrange_some(self.services.len(), waiting);
         let mut order: Vec<usize> = order.into_iter().map(|it| self.by_name[it]).collect();
         // Swarm places individual tasks after the groups.
         order.sort_by_key(|&it| self.services[it].one_by_one);
 
-        let mut moved = false;
+        let mut has_placed_any = false;
         for index in order {
             while !self.services[index].slots.is_empty() {
                 let placed = self.services[index].place_group(
@@ -268,7 +269,8 @@ impl<'a> SchedulerRun<'a> {
                     &mut self.choice,
                     self.counts_ties,
                 );
-                moved |= placed;
+                has_placed_any |= placed;
+                // A group gets one attempt per pass. Individual tasks continue until one finds no node.
                 if !(placed && self.services[index].one_by_one) {
                     break;
                 }
@@ -277,7 +279,7 @@ impl<'a> SchedulerRun<'a> {
                 self.waiting.remove(&self.ranks[index]);
             }
         }
-        moved
+        has_placed_any
     }
 
     /// Returns the number of pending tasks of the service with this index.

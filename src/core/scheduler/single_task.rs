@@ -35,9 +35,10 @@ impl<'a> State<'a> {
         }
 
         let filter_results = &*self.filter_results(demand);
-        let shape = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
+        // The tree of the placement preferences, such as one branch per zone.
+        let preference_tree = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
         // If the cache knows that only a few nodes have room, no others need a visit.
-        let admitted_nodes = if shape.is_none() {
+        let admitted_nodes = if preference_tree.is_none() {
             self.admitted_nodes(demand, self.nodes.len() / DENSE)
         } else {
             None
@@ -61,8 +62,8 @@ impl<'a> State<'a> {
             best_node: None,
             best_key: (u64::MAX, u32::MAX),
         };
-        if let Some(shape) = shape {
-            return search.best_in_tree(&shape, live, choice.clone(), is_sparse);
+        if let Some(preference_tree) = preference_tree {
+            return search.best_in_tree(&preference_tree, live, choice.clone(), is_sparse);
         }
 
         if let Some(admitted_nodes) = admitted_nodes {

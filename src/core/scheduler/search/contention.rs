@@ -78,12 +78,15 @@ pub(super) fn has_room<'s, 'a: 's>(
         return false;
     }
 
+    // The cheap proof: each node could hold the tasks of all services at once.
     let reservations = competitors.iter().map(|it| CpusAndMemory::reserved_by(it.demand, it.tasks));
     let total = CpusAndMemory::sum(reservations);
     if state.nodes.iter().all(|node| total.fits_in(CpusAndMemory::free_on(node))) {
         return true;
     }
 
+    // Otherwise, each service must either find a node whatever the others take, or be ineligible for every node
+    // that can fill up. Services with the same requirements need only one proof.
     let crowded = LazyCell::new(|| nodes_that_can_fill_up(&mut state.clone(), &competitors));
     let mut state = state.clone();
     let mut seen = FxHashSet::default();

@@ -84,6 +84,9 @@ struct ExhaustiveSearch<'s, 'a> {
 
 impl<'a> ExhaustiveSearch<'_, 'a> {
     /// Tries every way to finish a partial trial. Returns `None` if the steps run out.
+    ///
+    /// This is a depth-first search. Each level chooses the next service and one way to break its ties, and
+    /// each complete trial is added to `outcomes`.
     fn continue_from(
         &mut self,
         state: &State<'a>,
@@ -102,6 +105,7 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
             while let Some(ties) = next_ties {
                 self.steps_left = self.steps_left.checked_sub(1)?;
                 let mut state = state.clone();
+                // Placing advances the choice. The trial keeps the unused one, so that it can be replayed.
                 let mut used_ties = ties.clone();
                 let service = self.space.place(index, &mut state, &mut used_ties);
 

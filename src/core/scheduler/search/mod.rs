@@ -107,6 +107,9 @@ impl<'a> SearchSpace<'a> {
     }
 
     /// Searches the placements of a deploy that only adds tasks.
+    ///
+    /// The aim is to find both a best placement and a worse one, which shows that the deploy depends on luck.
+    /// Proofs come first, then different orders of the services, and only then different ties between nodes.
     pub(crate) fn search(&self) -> PlacementSearch {
         if contention::has_room(&self.state, self.active_services(), TaskScope::Missing) {
             return PlacementSearch::default();
@@ -115,26 +118,28 @@ impl<'a> SearchSpace<'a> {
             return PlacementSearch::without_room();
         }
 
-        let affordable = SAMPLE_BUDGET / self.trial_cost();
+        let affordable_trials = SAMPLE_BUDGET / self.trial_cost();
         let fast_paths: Vec<_> =
             self.services.iter().map(|service| RoundRobin::new(service, &self.state)).collect();
-        let run = |trial: SchedulingTrial| TrialResult {
+        let run_trial = |trial: SchedulingTrial| TrialResult {
             pending: self.pending_after(&trial, &fast_paths),
             trial,
         };
         let mut search = PlacementSearch::new(self.positions);
-        search.extend(self.trials_by_name(affordable.clamp(MIN_ORDERS, MAX_ORDERS)).map(run));
+        search.extend(self.trials_by_name(affordable_trials.clamp(MIN_ORDERS, MAX_ORDERS)).map(run_trial));
 
         let has_both_outcomes = self.is_optimal(&search) && self.has_enough_failures(&search);
         if !has_both_outcomes {
+            // Try every possibility if there are few enough, or else a sample.
             match self.all_outcomes() {
                 Some(outcomes) => search.complete_with(outcomes),
                 None => {
-                    search.extend(self.random_trials(affordable.min(MAX_RANDOM_TRIALS)).map(run));
+                    search.extend(self.random_trials(affordable_trials.min(MAX_RANDOM_TRIALS)).map(run_trial));
                 }
             }
         }
 
+        // No trial can be better, so it doesn't matter how many were left out.
         if self.is_optimal(&search) {
             search.coverage = None;
         }
@@ -148,6 +153,7 @@ impl<'a> SearchSpace<'a> {
         updated: &[usize],
         simulate: &dyn Fn(&SchedulingTrial) -> PendingCounts,
     ) -> PlacementSearch {
+        // Removed tasks and smaller reservations free room, so a lack of capacity is a proof only without them.
         let keeps_requirements = !self.removes_tasks()
             && updated.iter().all(|&it| self.services[it].keeps_requirements());
         let only_replaces = keeps_requirements && self.active.is_empty();
@@ -172,22 +178,23 @@ impl<'a> SearchSpace<'a> {
         // A rollout also loads the tasks of the services that stay unchanged.
         let running: usize = self.state.nodes.iter().map(|node| node.tasks as usize).sum();
         let cost = (self.trial_cost() + running) * ROLLOUT_COST_FACTOR;
-        let count = (SAMPLE_BUDGET / cost).min(MAX_ROLLOUTS);
+        let affordable_rollouts = (SAMPLE_BUDGET / cost).min(MAX_ROLLOUTS);
 
         let mut search = PlacementSearch::new(self.positions);
-        let trials: Vec<SchedulingTrial> = if count >= MIN_ORDERS {
-            self.trials_by_name(count).chain(self.random_trials(count)).collect()
+        let trials: Vec<SchedulingTrial> = if affordable_rollouts >= MIN_ORDERS {
+            self.trials_by_name(affordable_rollouts).chain(self.random_trials(affordable_rollouts)).collect()
         } else {
             // On a large swarm, add only the order that is most likely to end differently.
             let pending = default_pending.clone();
             search.extend([TrialResult { trial: SchedulingTrial::default(), pending }]);
             let should_fit = !default_pending.is_empty();
             std::iter::once(self.extreme_trial(should_fit))
-                .chain(self.random_trials(count))
+                .chain(self.random_trials(affordable_rollouts))
                 .collect()
         };
         for trial in trials {
             search.extend([TrialResult { pending: simulate(&trial), trial }]);
+            // One success and one failure already show that the order matters.
             if search.best_pending().is_empty() && search.has_worse_trial() {
                 break;
             }
