@@ -30,12 +30,16 @@ fn is_with_agent(task: &RolloutTask) -> bool {
 
 impl RolloutRun<'_> {
     /// Starts the next step for a task, after the task or its node has changed.
+    ///
+    /// The agent prepares, starts or stops the container. It sets a timer for the assumed duration, after which
+    /// `finish_agent_step` records the result.
     pub(super) fn drive_task(&mut self, task: u32) {
         let record = &self.world.tasks[task as usize];
         if !is_with_agent(record) || record.agent.is_stopping {
             return;
         }
 
+        // States are ordered by a task's life, so those after `Complete` include `Shutdown` and `Remove`.
         let should_stop = record.desired > TaskState::Complete;
         let should_start = record.state == TaskState::Ready && record.desired >= TaskState::Running;
         let should_prepare = record.state == TaskState::Assigned;
@@ -55,6 +59,7 @@ impl RolloutRun<'_> {
         } else if should_start {
             self.world.set(task, TaskState::Starting, "");
             let fault = self.world.tasks[task as usize].agent.fault;
+            // A container that hangs gets no timer, and so stays in `Starting`.
             if !matches!(fault, Some((FaultKind::Hang, _))) {
                 self.wait(task, behaviour.start);
             }
@@ -83,6 +88,9 @@ impl RolloutRun<'_> {
     }
 
     /// Completes the agent's current step for a task when its timer fires.
+    ///
+    /// `turn` identifies the timer. It is stale if the agent has set another since, as when a task is told to
+    /// stop while it starts. The task's assumed fault decides whether the step succeeds.
     pub(super) fn finish_agent_step(&mut self, task: u32, turn: u64) {
         let record = &self.world.tasks[task as usize];
         let is_timer_stale = record.agent.turn != turn;
@@ -96,14 +104,14 @@ impl RolloutRun<'_> {
         }
 
         let record = &self.world.tasks[task as usize];
-        let failed = "task: non-zero exit (1)";
+        let exit_error = "task: non-zero exit (1)";
         let (state, error) = match (record.state, record.agent.fault) {
             _ if record.agent.is_stopping => (TaskState::Shutdown, ""),
             (TaskState::Preparing, Some((FaultKind::Reject, _))) => {
                 (TaskState::Rejected, "No such image")
             }
             (TaskState::Preparing, _) => (TaskState::Ready, ""),
-            (TaskState::Starting, Some((FaultKind::Start, _))) => (TaskState::Failed, failed),
+            (TaskState::Starting, Some((FaultKind::Start, _))) => (TaskState::Failed, exit_error),
             (TaskState::Starting, fault) => {
                 // A container that will exit needs one more timer.
                 if let Some((FaultKind::Crash | FaultKind::Complete, after)) = fault {
@@ -112,7 +120,7 @@ impl RolloutRun<'_> {
                 (TaskState::Running, "")
             }
             (TaskState::Running, Some((FaultKind::Complete, _))) => (TaskState::Complete, ""),
-            (TaskState::Running, Some(_)) => (TaskState::Failed, failed),
+            (TaskState::Running, Some(_)) => (TaskState::Failed, exit_error),
             _ => return,
         };
         self.world.set(task, state, error);

@@ -15,18 +15,18 @@ impl<'a> RolloutRun<'a> {
     pub(super) fn apply_step(&mut self, step: usize) {
         let scenario = self.scenario;
         let action = &scenario.steps[step].action;
-        let named = match action {
+        let target_service = match action {
             Action::Create(spec) => self.world.service(&spec.name),
             Action::Update(name, _) | Action::Rollback(name) | Action::Remove(name) => {
                 self.world.service(name)
             }
             Action::Node(_) | Action::RemoveNode(_) => None,
         };
-        self.world.record(named, None, What::Step(action.word()));
+        self.world.record(target_service, None, What::Step(action.word()));
 
         let refused = match action {
             Action::Create(spec) => self.create(spec),
-            Action::Update(name, spec) => self.change(name, spec),
+            Action::Update(name, spec) => self.update_service(name, spec),
             Action::Rollback(name) => self.roll_back_manually(name),
             Action::Remove(name) => self.remove(name),
             Action::Node(node) => {
@@ -41,8 +41,8 @@ impl<'a> RolloutRun<'a> {
             }
         };
 
-        if let Some(words) = refused {
-            self.world.record(named, None, What::Refused(words));
+        if let Some(message) = refused {
+            self.world.record(target_service, None, What::Refused(message));
         }
     }
 
@@ -55,7 +55,7 @@ impl<'a> RolloutRun<'a> {
     }
 
     /// Gives a service a new spec, like `docker service update`. Returns the manager's error, if any.
-    fn change(&mut self, name: &str, spec: &'a ServiceSpec) -> Option<String> {
+    fn update_service(&mut self, name: &str, spec: &'a ServiceSpec) -> Option<String> {
         let Some(service) = self.world.service(name) else { return Some(not_found(name)) };
         if let Some(refused) = self.refusal(spec, Some(service)) {
             return Some(refused);

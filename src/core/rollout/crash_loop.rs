@@ -21,6 +21,8 @@ impl CrashLoop {
 
     /// Whether the update state, the surviving old tasks and the minimum number of running tasks
     /// can no longer change. Call this once per simulated instant.
+    ///
+    /// A version that crashes can be restarted forever, so this lets the simulation stop early.
     pub(super) fn has_begun(&mut self, run: &RolloutRun) -> bool {
         let service = &run.world.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
@@ -36,7 +38,7 @@ impl CrashLoop {
         }
 
         // Count the old tasks. Each must be running and stay so, or the outcome can still change.
-        let mut staying = 0;
+        let mut surviving_old_tasks = 0;
         for task in service.places.values().flatten().map(|&it| &run.world.tasks[it as usize]) {
             if task.version == service.version || task.is_over() {
                 continue;
@@ -44,8 +46,9 @@ impl CrashLoop {
             if (task.state, task.desired) != (TaskState::Running, TaskState::Running) {
                 return false;
             }
-            staying += 1;
+            surviving_old_tasks += 1;
         }
-        service.course.min_running <= staying
+        // The old tasks keep running, so later crashes can't take the count below their number.
+        service.course.min_running <= surviving_old_tasks
     }
 }

@@ -34,11 +34,13 @@ impl RolloutRun<'_> {
             let place = Place::Node(node);
             match (standing, tasks.as_slice()) {
                 (Standing::Lost | Standing::Excluded, tasks) => self.shut_down(tasks),
+                // A paused node keeps its tasks, but gets no new or updated ones.
                 (Standing::Paused, _) => {}
                 (Standing::Eligible, []) => {
                     self.world.create(service, place, TaskState::Running);
                 }
                 (Standing::Eligible, tasks) => {
+                    // The updater decides whether these tasks are out of date.
                     slots.push(UpdateSlot { place, tasks: self.snapshot(tasks) });
                 }
             }

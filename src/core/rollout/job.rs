@@ -19,6 +19,7 @@ impl RolloutRun<'_> {
         let (current, mut earlier): (Vec<u32>, Vec<u32>) =
             record.places.values().flatten().partition(|&it| task(it).version == version);
 
+        // The states after `Complete` are the other ways to end, such as `Failed` and `Rejected`.
         let has_failed = |id: &u32| task(id).is_wanted() && task(id).state > TaskState::Complete;
         let failed: Vec<u32> = current.iter().copied().filter(has_failed).collect();
 
@@ -36,6 +37,7 @@ impl RolloutRun<'_> {
         };
 
         for place in places {
+            // `Complete` is the desired state: a job's task is meant to run to its end.
             self.world.create(service, place, TaskState::Complete);
         }
         for task in failed {

@@ -8,6 +8,9 @@
 //! A task's [`Place`] is its slot, or its node if the service is global. All times are in
 //! milliseconds.
 //!
+//! Start with `scenario`, the input, and `RolloutRun` in `run`, which lists the file of each component.
+//! `settled` runs many simulations from one initial state, and `dead_end` interprets their results.
+//!
 //! [`Timeline`]: crate::rollout::Timeline
 //! [`Place`]: crate::rollout::Place
 

@@ -36,6 +36,8 @@ struct Queued {
 
 impl<'a> PendingQueues<'a> {
     /// Appends a service to its queue. `waiting` of its `replicas` are pending.
+    ///
+    /// Services with the same requirements share a queue, so that `served` computes their room only once.
     pub(super) fn add(
         &mut self,
         service: usize,
@@ -43,15 +45,16 @@ impl<'a> PendingQueues<'a> {
         waiting: usize,
         replicas: u64,
     ) {
-        let new = self.all.len();
+        let new_queue = self.all.len();
         // A service with a limit per node can leave capacity to later ones, so it gets its own
         // queue.
         let is_limited = (1..replicas).contains(&demand.max_replicas);
-        let at =
-            if is_limited { new } else { *self.places.entry(demand.fingerprint()).or_insert(new) };
+        let queue_index =
+            if is_limited { new_queue } else { *self.places.entry(demand.fingerprint()).or_insert(new_queue) };
 
+        // Equal fingerprints don't prove that the requirements are equal.
         if let Some(queue) =
-            self.all.get_mut(at).filter(|it| it.demand.has_same_requirements(&demand))
+            self.all.get_mut(queue_index).filter(|it| it.demand.has_same_requirements(&demand))
         {
             queue.services.push(Queued { service, waiting });
             queue.tasks += waiting;
@@ -69,18 +72,21 @@ impl<'a> PendingQueues<'a> {
     /// Takes services from each queue until they have more pending tasks than can fit. It starts at
     /// the end that `choice` schedules first, or at both ends for a random order. Services for
     /// which earlier ones leave nothing are omitted.
+    ///
+    /// When `own` is updated, a pending task of another service can take the room that an old task frees. Only
+    /// such services need to be part of the simulation.
     pub(super) fn served(&self, own: usize, settled: &Settled<'a>, choice: &Choice) -> Vec<usize> {
         if self.all.is_empty() {
             return Vec::new();
         }
 
         let Settled { services, state, .. } = settled;
-        let gone = services[own].tasks.iter().map(|(_, held)| held).collect();
-        let vacated = VacatedNodes::of(state, &services[own].demand, gone);
+        let released = services[own].tasks.iter().map(|(_, held)| held).collect();
+        let vacated = VacatedNodes::of(state, &services[own].demand, released);
         let mut claims = CapacityClaims::new(&vacated);
         let turn_of = |service: usize| turn(choice, service, services.len());
 
-        let mut heads = Vec::new();
+        let mut contenders = Vec::new();
         for Queue { demand, services: queue, tasks } in in_turn(choice, &self.all) {
             // Skip a queue if earlier services take all the room, or none of its tasks fits.
             let first = queue[turn(choice, 0, queue.len())].service;
@@ -95,7 +101,7 @@ impl<'a> PendingQueues<'a> {
             let others = in_turn(choice, queue).copied().filter(|it| it.service != own);
             if let Choice::Random(_) = choice {
                 let both_ends = head(others.clone(), room).chain(head(others.rev(), room));
-                heads.extend(both_ends.map(|it| it.service));
+                contenders.extend(both_ends.map(|it| it.service));
                 continue;
             }
 
@@ -106,13 +112,13 @@ impl<'a> PendingQueues<'a> {
                     break;
                 }
                 claims.add(turn, &pending.demand, &pending.live, waiting);
-                heads.push(service);
+                contenders.push(service);
             }
         }
 
         // A later queue can hold services that are scheduled earlier, so check the claims again.
-        heads.retain(|&service| !claims.exclude(turn_of(service), &services[service].demand));
-        heads
+        contenders.retain(|&service| !claims.exclude(turn_of(service), &services[service].demand));
+        contenders
     }
 }
 

@@ -100,11 +100,27 @@ fn left(tasks: &[RolloutTask], service: &RolloutService) -> Vec<Left> {
     .collect()
 }
 
+/// One simulation of a [`Scenario`]: the managers' state, and the components that react to it.
+///
+/// SwarmKit's components run concurrently, and communicate through changes to a shared store. Here, `world` is
+/// that store, and each component is a group of methods in its own file: the control API (`control`), the
+/// orchestrators (`replicated`, `global` and `job`), the `updater`, the restart supervisor (`restart`), the
+/// scheduler (`scheduling`), the constraint enforcer (`enforce`), the task `reaper`, and each node's `agent`.
+///
+/// For example, a deploy changes the image of `web`. The orchestrator passes its slots to an updater, which
+/// creates a new task and stops an old one. The scheduler assigns the new task to a node, whose agent starts
+/// it. Once it runs, the updater continues with the next slot.
+///
+/// The loop in `play_until` delivers changes until no component has work left, and then jumps to the next
+/// timer. It ends when no timer is due by the scenario's `until`, or is cut off after too many tasks or events.
+/// No container runs: durations and crashes are assumptions of the scenario. One run follows only one of the
+/// orders that Swarm can take, which `choice` selects.
 pub(super) struct RolloutRun<'a> {
     pub(super) scenario: &'a Scenario<'a>,
     pub(super) world: RolloutState<'a>,
     pub(super) waiting: SchedulerQueue,
     pub(super) restarts: RestartSupervisor,
+    /// The updates in progress, by service index.
     pub(super) updaters: BTreeMap<u32, Box<Updater<'a>>>,
     /// The services whose updaters may have work to do.
     pub(super) due: BTreeSet<u32>,
@@ -115,10 +131,13 @@ pub(super) struct RolloutRun<'a> {
     pub(super) fault_counts: FxHashMap<Rc<str>, u64>,
     /// The tasks to replace, if their restart policy allows it.
     pub(super) ended: BTreeSet<u32>,
+    /// The services that their orchestrator must reconcile.
     pub(super) changed: BTreeSet<u32>,
     /// Breaks the ties that Swarm breaks randomly.
     pub(super) choice: Choice,
+    /// The indexes of the scenario's steps, in chronological order.
     order: Vec<usize>,
+    /// Whether the simulation has hit its limit on tasks or events.
     pub(super) is_cut: bool,
 }
 

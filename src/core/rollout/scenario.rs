@@ -74,20 +74,21 @@ impl<'a> Scenario<'a> {
         networks: &'a NetworkDrivers,
         containers: Containers,
     ) -> Self {
-        let known: FxHashMap<&str, bool> =
+        let is_job_by_name: FxHashMap<&str, bool> =
             running.iter().map(|it| (it.name.as_str(), it.mode.is_job())).collect();
-        let is_job = |name: &str| known.get(name) == Some(&true);
+        let is_job = |name: &str| is_job_by_name.get(name) == Some(&true);
         let (mut tasks, others): (Vec<_>, Vec<_>) =
-            listed_as(cluster, is_job).into_iter().partition(|it| known.contains_key(it.service));
+            listed_as(cluster, is_job).into_iter().partition(|it| is_job_by_name.contains_key(it.service));
         mark_ended_tasks(&mut tasks, cluster);
 
+        // Tasks of services without a known spec are not simulated, but add to the load of their nodes.
         let others = others.iter().filter(|it| is_live(it)).map(|it| it.node).collect();
         let until = longest_horizon(wanted, &tasks, &containers);
 
         let step = |spec: &&'a ServiceSpec| {
-            let is_there = known.contains_key(spec.name.as_str());
+            let is_running = is_job_by_name.contains_key(spec.name.as_str());
             let action =
-                if is_there { Action::Update(&spec.name, spec) } else { Action::Create(spec) };
+                if is_running { Action::Update(&spec.name, spec) } else { Action::Create(spec) };
             Step { at: 0, action }
         };
         let steps = wanted.iter().map(step).collect();
@@ -206,25 +207,29 @@ pub fn listed(cluster: &Cluster) -> Vec<Start<'_>> {
 }
 
 /// Like [`listed`], but numbers the slots of jobs from 0.
+///
+/// An entry with `count: 3` becomes three tasks. Those without a slot get the lowest free one, and those
+/// without a node are skipped.
 fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>> {
     let entries = || cluster.tasks.iter().flatten();
+    // Collect the explicit slots first, so that an entry without one can't take the slot of a later entry.
     let mut taken: FxHashMap<&str, FxHashSet<u64>> = FxHashMap::default();
     for entry in entries() {
         taken.entry(&entry.service.value).or_default().extend(entry.slot);
     }
 
-    let mut next: BTreeMap<&str, u64> = BTreeMap::new();
+    let mut next_slots: BTreeMap<&str, u64> = BTreeMap::new();
     let mut tasks = Vec::new();
     for entry in entries() {
         let Some(node) = entry.node_index else { continue };
         let service = entry.service.value.as_str();
         let is_taken = |slot| taken.get(service).is_some_and(|slots| slots.contains(&slot));
-        let room = (MOST_TASKS - tasks.len()) as u64;
+        let task_budget = (MOST_TASKS - tasks.len()) as u64;
 
-        for _ in 0..entry.count.min(room) {
+        for _ in 0..entry.count.min(task_budget) {
             let slot = entry.slot.unwrap_or_else(|| {
                 let first_slot = u64::from(!is_job(service));
-                take_free_slot(next.entry(service).or_insert(first_slot), is_taken)
+                take_free_slot(next_slots.entry(service).or_insert(first_slot), is_taken)
             });
 
             let node = node as u32;

@@ -142,7 +142,8 @@ impl RolloutRun<'_> {
         let counts_ties = false;
         let GroupResult { placed, refused, .. } =
             place(state, demand, &mut owner.live, &failures, count, choice, counts_ties);
-        let is_old = owner.version > version;
+        let is_outdated = owner.version > version;
+        // In the simulation of a single update, the services without an update only compete for room.
         let is_bystander = world.settled.is_some() && owner.status.is_none();
 
         for held in placed {
@@ -150,18 +151,18 @@ impl RolloutRun<'_> {
             assign(world, task, held);
         }
 
-        if is_old {
+        if is_outdated {
             // The service has a newer spec, so Swarm does not retry these tasks.
             shut_down_unwanted(world, std::mem::take(tasks));
         } else if !tasks.is_empty() && *reported != Some(refused) {
             *reported = Some(refused);
-            let words = || String::from(no_suitable_node(&refused)).into();
-            let message = self.waiting.messages.entry(refused).or_insert_with(words);
+            let build_message = || String::from(no_suitable_node(&refused)).into();
+            let message = self.waiting.messages.entry(refused).or_insert_with(build_message);
 
             // The messages of other services are never read, and one change is enough to wake the
             // scheduler.
-            let first = if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
-            for &task in tasks.range(first..) {
+            let first_explained = if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
+            for &task in tasks.range(first_explained..) {
                 world.explain(task, message);
             }
         }

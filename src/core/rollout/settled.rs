@@ -124,6 +124,7 @@ impl<'a> Settled<'a> {
         }
 
         // Shuffling the slots would draw one random number less than there are slots.
+        // Simulations that leave this service out must skip its random numbers, to break later ties alike.
         let draws = slots.unwrap_or_default().saturating_sub(1);
         self.skipped_draws.push(self.skipped_draws[index] + draws);
         self.places.entry(scheduled.name).or_insert(index);
@@ -179,30 +180,33 @@ impl<'a> Settled<'a> {
     }
 
     /// Simulates one action on a service. Returns an empty timeline if the service does not exist.
+    ///
+    /// `run_loop` runs the event loop, so the caller decides when to stop.
     fn play(
         &self,
         spec: &ServiceSpec,
         action: Action,
         containers: Containers,
         choice: Choice,
-        go: impl FnOnce(&mut RolloutRun),
+        run_loop: impl FnOnce(&mut RolloutRun),
     ) -> Timeline {
-        let Some(&own) = self.places.get(spec.name.as_str()) else { return Timeline::default() };
+        let Some(&service_index) = self.places.get(spec.name.as_str()) else { return Timeline::default() };
+        // The scenario lists no services or tasks, because `from_settled` takes them from `self`.
         let scenario = Scenario {
             cluster: self.cluster,
             services: Vec::new(),
             tasks: Vec::new(),
             others: Vec::new(),
             networks: self.networks,
-            until: horizon(spec, self.services[own].tasks.len() as u64, &containers),
+            until: horizon(spec, self.services[service_index].tasks.len() as u64, &containers),
             containers,
             steps: vec![Step { at: 0, action }],
         };
 
         let mut run =
-            RolloutRun::new(&scenario, RolloutState::from_settled(&scenario, self, own, &choice));
+            RolloutRun::new(&scenario, RolloutState::from_settled(&scenario, self, service_index, &choice));
         run.choice = choice;
-        go(&mut run);
+        run_loop(&mut run);
         run.finish()
     }
 

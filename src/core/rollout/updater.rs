@@ -112,6 +112,7 @@ impl RolloutRun<'_> {
             return;
         }
 
+        // A different spec cancels the update in progress.
         self.updaters.remove(&service);
         // A slot needs no work if it has a single task that is up to date.
         slots.retain(|slot| match slot.tasks[..] {
@@ -126,6 +127,7 @@ impl RolloutRun<'_> {
             }
             return;
         }
+        // A paused update stays paused until the service is updated again, which clears its status.
         if matches!(state, UpdateState::Paused | UpdateState::RollbackPaused) {
             return;
         }
@@ -277,8 +279,8 @@ impl<'a> Updater<'a> {
         turn: u64,
     ) -> Self {
         let config = if is_rollback { &spec.rollback_config } else { &spec.update_config };
-        let usual = UpdateConfig { parallelism: 1, ..UpdateConfig::default() };
-        let config = config.as_ref().unwrap_or(&usual);
+        let default_config = UpdateConfig { parallelism: 1, ..UpdateConfig::default() };
+        let config = config.as_ref().unwrap_or(&default_config);
 
         let delay = millis(config.delay);
         let monitor = if config.monitor == 0 { DEFAULT_MONITOR } else { millis(config.monitor) };
@@ -300,6 +302,8 @@ impl<'a> Updater<'a> {
                 "rollback" => FailureAction::Rollback,
                 _ => FailureAction::Pause,
             },
+            // As in SwarmKit, a task is monitored for longer than the delay, so that its failure counts until
+            // the next slot is updated.
             monitor: if delay >= monitor { delay.saturating_add(MONITOR_MARGIN) } else { monitor },
             ratio: config.max_failure_ratio,
             turn,
@@ -381,34 +385,39 @@ pub(super) enum WorkerState {
 impl RolloutRun<'_> {
     /// Assigns a slot to a worker, which leaves one up-to-date task in it. That is a new task, unless
     /// the slot already has one.
+    ///
+    /// A worker is one of the updater's `parallelism` concurrent jobs, not a worker node. With `stop-first`,
+    /// the old tasks stop here. With `start-first`, `work` stops them once the new task runs.
     pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: UpdateSlot) {
-        let kept = self.current_task(updater, &slot);
-        let is_old = |task: &TaskSnapshot| kept.is_none_or(|it| it.id != task.id);
-        let stops_first = kept.is_some() || !updater.is_start_first;
+        let up_to_date = self.current_task(updater, &slot);
+        let is_old = |task: &TaskSnapshot| up_to_date.is_none_or(|it| it.id != task.id);
+        let stops_first = up_to_date.is_some() || !updater.is_start_first;
         // The tasks that must stop before the up-to-date one starts.
         let blockers: Vec<_> =
             slot.tasks.iter().copied().filter(|it| stops_first && is_old(it)).collect();
 
         let is_removed = self.world.services[updater.service as usize].is_removed;
-        let cannot_get_task = kept.is_none() && is_removed;
+        let cannot_get_task = up_to_date.is_none() && is_removed;
         if cannot_get_task || self.are_stopped_by_others(&blockers) {
             return self.pause_worker(updater, worker);
         }
 
         // The task whose start the worker must wait for.
-        let awaited = match kept {
+        let awaited = match up_to_date {
             Some(task) if task.desired == TaskState::Running => None,
             Some(task) => Some((task.id, WorkerState::Adopt { task: task.id })),
             None => {
+                // With the desired state `Ready`, the task is placed and prepared, but not yet started.
                 let task = self.world.create(updater.service, slot.place, TaskState::Ready);
                 updater.created_tasks.insert(task, None);
                 Some((task, WorkerState::Start { task, slot }))
             }
         };
 
-        let last = self.stop_all(&blockers);
+        let last_stopped = self.stop_all(&blockers);
         let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
-        self.delay(last, task, 0, stops_first);
+        // The restart supervisor starts the task, after the old one has stopped if `stops_first` is set.
+        self.delay(last_stopped, task, 0, stops_first);
         updater.expect(worker, task, state);
     }
 

@@ -66,6 +66,10 @@ pub(super) struct NodeHandle<'a> {
 }
 
 impl<'a> RolloutState<'a> {
+    /// Creates the state at the start of `scenario`, with its services and their initial tasks.
+    ///
+    /// `older` has the tasks that an unfinished update has left on an earlier spec. `clusters` has the nodes at
+    /// the start, and after each step that changes one.
     pub(super) fn new(
         scenario: &'a Scenario,
         older: &[Older<'a>],
@@ -78,13 +82,14 @@ impl<'a> RolloutState<'a> {
             world.add_service(spec);
         }
 
+        // Reversed, so that the first of several services with the same name wins.
         let services = scenario.services.iter().enumerate().rev();
-        let places: FxHashMap<&str, u32> =
+        let service_indexes: FxHashMap<&str, u32> =
             services.map(|(at, it)| (it.name.as_str(), at as u32)).collect();
         let older: FxHashMap<usize, &ServiceSpec> =
             older.iter().map(|it| (it.task, it.spec)).collect();
         for (task, start) in scenario.tasks.iter().enumerate() {
-            if let Some(&service) = places.get(start.service) {
+            if let Some(&service) = service_indexes.get(start.service) {
                 world.add_initial_task(service, start, older.get(&task).copied());
             }
         }
@@ -113,6 +118,7 @@ impl<'a> RolloutState<'a> {
         for selected in simulated {
             let source = &settled.services[selected.service];
             if is_new && selected.service == own {
+                // The settled state already holds its reservations, which would otherwise count twice.
                 world.release_tasks_of(source);
                 continue;
             }
@@ -152,6 +158,8 @@ impl<'a> RolloutState<'a> {
         service
     }
 
+    /// Creates a world with the nodes of the first cluster, but no services or tasks. `others` has the node of
+    /// each task whose service is not simulated.
     fn empty(
         clusters: &'a [Cluster],
         networks: &'a NetworkDrivers,
@@ -448,19 +456,19 @@ impl RolloutState<'_> {
         let before = record.state;
         let service = record.service as usize;
         let node = record.node;
-        let held_place = record.occupies();
+        let occupied_node_before = record.occupies();
         record.state = state;
-        let holds_place = record.occupies();
+        let occupies_node = record.occupies();
 
         let was_running = before == TaskState::Running;
         let is_running = state == TaskState::Running;
         if was_running != is_running {
             self.services[service].count_running(self.clock.now, is_running);
         }
-        if held_place != holds_place {
-            self.services[service].count_alive(holds_place);
+        if occupied_node_before != occupies_node {
+            self.services[service].count_alive(occupies_node);
         }
-        if held_place && !holds_place {
+        if occupied_node_before && !occupies_node {
             self.vacate(task);
         }
 
