@@ -96,53 +96,54 @@ pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
     let mut report =
         |drift: Drift, span: Span| found.push(Problem::new(Kind::Drift(Box::new(drift)), span));
 
-    nodes(file, live, top, &mut report);
-    objects(
+    compare_nodes(file, live, top, &mut report);
+    compare_objects(
         "secret",
         listed(file.secrets.as_deref()),
         listed(live.secrets.as_deref()),
         top,
         &mut report,
     );
-    objects(
+    compare_objects(
         "config",
         listed(file.configs.as_deref()),
         listed(live.configs.as_deref()),
         top,
         &mut report,
     );
-    objects("network", swarm_networks(file), swarm_networks(live), top, &mut report);
-    objects("service", services(file), services(live), top, &mut report);
+    compare_objects("network", swarm_networks(file), swarm_networks(live), top, &mut report);
+    compare_objects("service", services(file), services(live), top, &mut report);
     found
 }
 
 /// Reports the nodes that are gone, different or new. `top` is the start of the inventory.
-fn nodes(file: &Cluster, live: &Cluster, top: Span, report: &mut impl FnMut(Drift, Span)) {
+fn compare_nodes(file: &Cluster, live: &Cluster, top: Span, report: &mut impl FnMut(Drift, Span)) {
     let ids: BTreeMap<&str, &Node> =
         live.nodes.iter().map(|it| (it.value.id.value.as_str(), &it.value)).collect();
     let hosts: FxHashMap<&str, &Node> =
         live.nodes.iter().map(|it| (it.value.hostname.value.as_str(), &it.value)).collect();
 
-    let mut known = FxHashSet::default();
+    let mut matched_ids = FxHashSet::default();
     for entry in &file.nodes {
         // If the inventory gives no matching ID, match by hostname.
-        let own = &entry.value;
-        let same =
-            ids.get(own.id.value.as_str()).or_else(|| hosts.get(own.hostname.value.as_str()));
-        let Some(same) = same else {
+        let listed_node = &entry.value;
+        let live_node =
+            ids.get(listed_node.id.value.as_str()).or_else(|| hosts.get(listed_node.hostname.value.as_str()));
+        let Some(live_node) = live_node else {
             let node = entry.name.value.clone();
             report(Drift::NodeGone { node }, entry.name.place.span);
             continue;
         };
 
-        known.insert(same.id.value.as_str());
-        properties(entry, same, report);
-        generic_resources(entry, same, report);
-        labels(entry, same, report);
+        matched_ids.insert(live_node.id.value.as_str());
+        compare_properties(entry, live_node, report);
+        generic_resources(entry, live_node, report);
+        compare_labels(entry, live_node, report);
     }
 
+    // A new node has no entry to point at, so it is reported at the last one.
     let last = file.nodes.last().map_or(top, |it| it.name.place.span);
-    for added in live.nodes.iter().filter(|it| !known.contains(it.value.id.value.as_str())) {
+    for added in live.nodes.iter().filter(|it| !matched_ids.contains(it.value.id.value.as_str())) {
         report(Drift::NodeNew { node: added.name.value.clone() }, last);
     }
 }
@@ -163,7 +164,7 @@ fn services(cluster: &Cluster) -> Objects<'_> {
     Some(cluster.services.as_deref()?.iter().map(|it| &it.name).collect())
 }
 
-fn objects(
+fn compare_objects(
     what: &'static str,
     file: Objects,
     live: Objects,
@@ -199,7 +200,7 @@ const OPTIONAL_PROPERTIES: [Property; 9] = [
     Property::Plugins,
 ];
 
-fn properties(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
+fn compare_properties(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
     for what in OPTIONAL_PROPERTIES {
         if let Some(file) = what.value(entry)
             && let Some(live) = what.value(live)
@@ -241,7 +242,7 @@ fn generic(them: &[Generic]) -> String {
 }
 
 /// Reports each node label and engine label that differs between an inventory's entry and the live node.
-fn labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
+fn compare_labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
     let file = &entry.value;
     for (engine, ours, theirs) in
         [(false, &file.labels, &live.labels), (true, &file.engine_labels, &live.engine_labels)]

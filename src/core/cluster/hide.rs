@@ -41,7 +41,7 @@ pub fn hide(value: &mut Value) {
         content(entries);
     }
     let known = secret_variables(value);
-    walk(value, "", "", MAX_DEPTH, &known);
+    hide_in_value(value, "", "", MAX_DEPTH, &known);
 }
 
 /// Returns the distinctive secrets in the environment of a spec, which its other fields can repeat.
@@ -128,14 +128,14 @@ fn in_error(error: &str, secrets: &[String]) -> Vec<Range<usize>> {
 /// Returns the secrets in a service or in the spec of a task.
 fn secrets_of(value: &Value) -> Vec<String> {
     let mut found = Vec::new();
-    collect(value, "", "", MAX_DEPTH, &mut found);
+    collect_secrets(value, "", "", MAX_DEPTH, &mut found);
     found.retain(|it| it.len() >= MIN_SECRET);
     found
 }
 
 /// Adds the secrets in the value of `key`, which is a field of `parent`, to `found`. Descends at most
 /// `depth` levels.
-fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec<String>) {
+fn collect_secrets(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec<String>) {
     let Some(depth) = depth.checked_sub(1) else { return };
     let mut add = |text: &str, ranges: Vec<Range<usize>>| {
         found.extend(ranges.into_iter().filter_map(|it| text.get(it)).map(str::to_owned));
@@ -154,16 +154,19 @@ fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec
                 add(item.as_str().unwrap_or_default(), ranges);
             }
         }
-        Value::Array(items) => items.iter().for_each(|it| collect(it, key, parent, depth, found)),
+        Value::Array(items) => items.iter().for_each(|it| collect_secrets(it, key, parent, depth, found)),
         Value::Object(entries) => {
-            entries.iter().for_each(|(name, it)| collect(it, name, key, depth, found));
+            entries.iter().for_each(|(name, it)| collect_secrets(it, name, key, depth, found));
         }
     }
 }
 
 /// Hides the secrets in the value of `key`, which is a field of `parent`. `known` are the secret
 /// variables of the enclosing spec.
-fn walk(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
+///
+/// `value` is part of an Engine response. The key decides how a text is read: `Env` has `NAME=VALUE` items, and
+/// the words of a command are examined together, because a secret can follow `--password`.
+fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
     let Some(depth) = depth.checked_sub(1) else {
         // Drop a value beyond the depth limit, because it could contain a secret.
         *value = Value::Null;
@@ -181,13 +184,13 @@ fn walk(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[Strin
             items.iter_mut().filter_map(as_text).for_each(variable);
         }
         Value::Array(items) if COMMANDS.contains(&key) => words(items, known),
-        Value::Array(items) => items.iter_mut().for_each(|it| walk(it, key, parent, depth, known)),
+        Value::Array(items) => items.iter_mut().for_each(|it| hide_in_value(it, key, parent, depth, known)),
         Value::Object(entries) => {
             if is_spec {
                 content(entries);
             }
             for (name, it) in entries {
-                walk(it, name, key, depth, known);
+                hide_in_value(it, name, key, depth, known);
             }
         }
     }
@@ -285,7 +288,7 @@ fn replace_with(
 ) {
     ranges.sort_unstable_by_key(|it| (it.start, it.end));
     let mut out = String::new();
-    let mut done = 0;
+    let mut copied_until = 0;
     let mut ranges = ranges.into_iter().peekable();
 
     while let Some(mut range) = ranges.next() {
@@ -295,14 +298,14 @@ fn replace_with(
         }
 
         let Some(part) = text.get(range.clone()).filter(|it| !it.is_empty()) else { continue };
-        out.push_str(&text[done..range.start]);
+        out.push_str(&text[copied_until..range.start]);
         let is_hash = digits(part).is_some();
         out.push_str(&if is_hash { part.to_owned() } else { replacement(part.as_bytes()) });
-        done = range.end;
+        copied_until = range.end;
     }
 
-    if done > 0 {
-        out.push_str(&text[done..]);
+    if copied_until > 0 {
+        out.push_str(&text[copied_until..]);
         *text = out;
     }
 }

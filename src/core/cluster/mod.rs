@@ -1,5 +1,10 @@
 //! The existing state of a swarm: nodes, networks, secrets, configs, services and tasks. It is read
 //! from an inventory or from Docker's JSON output.
+//!
+//! Start with `Cluster`, whose parts are in `node` and `object`. `inventory` reads it from a file, with
+//! `inspect` for Docker's JSON. `export` writes it back, and `drift` compares a file with the live swarm.
+//! `snapshot` holds the Engine's responses, from which `hide` removes secrets. `running` has the more detailed
+//! state that a diff needs.
 
 pub mod drift;
 pub mod export;
@@ -31,6 +36,14 @@ use crate::value::release::Release;
 /// The state of a swarm before a deploy.
 ///
 /// A list is `None` if it is unknown, and empty if the swarm is known to have no such objects.
+///
+/// It comes from an inventory such as `nodes.yml`, from a snapshot, or from the Engine. The planner also builds
+/// one for the state after a deploy. An inventory with only `nodes` leaves `secrets` as `None`, so an external
+/// secret is assumed to exist. With `secrets: []`, it is known to be missing.
+///
+/// `services` and `tasks` tell the scheduler what occupies the nodes, and can be as brief as `{image: nginx,
+/// replicas: 2}`. `running` is for comparing versions: it can also have each service's previous spec and the
+/// versions of its tasks. A handwritten inventory doesn't supply it.
 #[derive(Clone, Debug, Default)]
 pub struct Cluster {
     pub settings: Settings,

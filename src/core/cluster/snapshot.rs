@@ -102,7 +102,7 @@ impl Snapshot {
                 own["ContainerSpec"]["Mounts"] != current["ContainerSpec"]["Mounts"]
             })
         };
-        let troubled = self.services_with_task(|it| {
+        let needing_history = self.services_with_task(|it| {
             !text(it, "/Status/Err").is_empty()
                 || it["Status"]["State"] == "complete"
                 || has_other_mounts(it)
@@ -112,7 +112,7 @@ impl Snapshot {
         for task in self.tasks.iter_mut().flatten() {
             let service = text(task, "/ServiceID");
             let has_ended = end_states.contains(&text(task, "/Status/State").as_str());
-            let is_mere_history = has_ended && !troubled.contains(&service);
+            let is_mere_history = has_ended && !needing_history.contains(&service);
 
             let Value::Object(fields) = task else { continue };
             let is_current = fields
@@ -124,6 +124,7 @@ impl Snapshot {
             }
         }
 
+        // This tells readers that an active task without a spec is up to date, and not of an unknown version.
         self.task_specs = self.services.is_some() && self.tasks.is_some();
     }
 

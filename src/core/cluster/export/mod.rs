@@ -1,5 +1,7 @@
 //! Writes a cluster as a `nodes.yml` that reads back as the same cluster, with comments for users
 //! who edit it.
+//!
+//! Start with `inventory`. It calls `node` and `object` for the sections, and `scalar` formats the values.
 
 mod node;
 mod object;

@@ -63,22 +63,22 @@ fn owners(cluster: &Cluster) -> BTreeMap<&str, usize> {
 /// Returns the lines for one node, omitting default values.
 fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     let mut lines = Vec::new();
-    let mut text = |key: &str, value: &str, usual: &str| {
-        if value != usual {
+    let mut add_unless_default = |key: &str, value: &str, default_value: &str| {
+        if value != default_value {
             lines.push(format!("{key}: {}", scalar(value)));
         }
     };
 
     let platform = node.platform.clone().unwrap_or_default();
-    text("id", &node.id.value, name);
-    text("hostname", &node.hostname.value, name);
+    add_unless_default("id", &node.id.value, name);
+    add_unless_default("hostname", &node.hostname.value, name);
     let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
-    text("role", role, "");
-    text("availability", node.availability.value.as_str(), Availability::Active.as_str());
-    text("state", node.state.value.as_str(), NodeStatus::Ready.as_str());
-    text("address", address, "");
-    text("os", &platform.os, "linux");
-    text("arch", &platform.arch, "x86_64");
+    add_unless_default("role", role, "");
+    add_unless_default("availability", node.availability.value.as_str(), Availability::Active.as_str());
+    add_unless_default("state", node.state.value.as_str(), NodeStatus::Ready.as_str());
+    add_unless_default("address", address, "");
+    add_unless_default("os", &platform.os, "linux");
+    add_unless_default("arch", &platform.arch, "x86_64");
 
     lines.extend(node.nano_cpus.as_ref().map(|it| cpus(it.value)));
     lines.extend(node.memory_bytes.as_ref().map(|it| memory_line(it.value)));

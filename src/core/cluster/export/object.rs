@@ -85,6 +85,7 @@ fn service(service: &Service) -> String {
     if mode != ServiceMode::Replicated {
         fields.push(format!("mode: {}", mode.as_str()));
     }
+    // The inventory's reader takes signed 64-bit integers, so a larger count would not read back.
     fields.extend(count.map(|it| format!("replicas: {}", it.min(i64::MAX as u64))));
 
     let placement = task.placement.clone().unwrap_or_default();

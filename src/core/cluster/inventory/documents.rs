@@ -38,35 +38,38 @@ pub(super) struct InventoryDocuments {
 
 impl InventoryDocuments {
     /// Parses and merges the YAML documents or JSON values that follow one another in `text`.
+    ///
+    /// Such a file results from appending the output of several `docker node inspect` commands, or from `---`.
     pub(super) fn read(source: SourceId, text: &str) -> Self {
-        let mut all = Self::default();
+        let mut merged = Self::default();
         let mut start = 0;
         loop {
             let rest = &text[start..];
             let json_length = json_length(rest);
             let document = yaml::parse_json(source, &rest[..json_length.unwrap_or(rest.len())]);
-            let second = document.second_document.map(Span::start);
+            let next_document = document.second_document.map(Span::start);
 
             // The parser's spans count from the start of this document, not of the file.
             for error in &document.errors {
                 let problem = Problem::new(Kind::Syntax, shifted(error.span, start));
-                all.errors.push(problem.with_message(error.message()));
+                merged.errors.push(problem.with_message(error.message()));
             }
             for duplicate in document.duplicates {
                 let first = shifted(duplicate.first, start);
                 let again = shifted(duplicate.again, start);
-                all.duplicates.push((duplicate.key, first, again));
+                merged.duplicates.push((duplicate.key, first, again));
             }
 
             let mut root = document.root;
             if start > 0 {
                 shift(&mut root, start);
             }
-            all.add(root);
+            merged.add(root);
 
-            match json_length.or(second) {
+            // Continue after the JSON value, or else at the next YAML document.
+            match json_length.or(next_document) {
                 Some(length) if length > 0 && length < rest.len() => start += length,
-                _ => return all,
+                _ => return merged,
             }
         }
     }
@@ -99,32 +102,34 @@ impl InventoryDocuments {
 
     /// Adds the entries of `more` to `map`, and records duplicate keys. `parent` is the top-level key
     /// that holds both, or `None` if they are the roots of documents.
+    ///
+    /// For example, two documents can each have `nodes`, but a node that is in both is a duplicate.
     fn merge_maps(&mut self, parent: Option<&str>, map: &mut Map, more: Map) {
-        let id = |key: &Key| (parent.unwrap_or_default().to_owned(), key.text.clone());
+        let qualified_key = |key: &Key| (parent.unwrap_or_default().to_owned(), key.text.clone());
 
         // Index the keys of `map` the first time that something is merged into it.
-        if map.entries.first().is_some_and(|it| !self.keys.contains_key(&id(&it.key))) {
-            self.keys.extend(map.entries.iter().map(|it| (id(&it.key), it.key.span)));
+        if map.entries.first().is_some_and(|it| !self.keys.contains_key(&qualified_key(&it.key))) {
+            self.keys.extend(map.entries.iter().map(|it| (qualified_key(&it.key), it.key.span)));
         }
 
         for entry in more.entries {
             let name = entry.key.text.as_str();
             let span = entry.key.span;
-            let first = *self.keys.entry(id(&entry.key)).or_insert(span);
-            let is_new_key = first == span;
+            let first_span = *self.keys.entry(qualified_key(&entry.key)).or_insert(span);
+            let is_new_key = first_span == span;
             if is_new_key {
                 map.entries.push(entry);
                 continue;
             }
 
-            let Some(known) = map.entries.iter_mut().find(|it| it.key.span == first) else {
+            let Some(earlier_entry) = map.entries.iter_mut().find(|it| it.key.span == first_span) else {
                 continue;
             };
             // At the top level, a collection can be continued, and any other key repeated unchanged.
             if parent.is_none() && COLLECTIONS.contains(&name) {
-                self.merge(Some(name), &mut known.node, entry.node);
-            } else if parent.is_some() || known.node != entry.node {
-                self.duplicates.push((name.to_owned(), first, span));
+                self.merge(Some(name), &mut earlier_entry.node, entry.node);
+            } else if parent.is_some() || earlier_entry.node != entry.node {
+                self.duplicates.push((name.to_owned(), first_span, span));
             }
         }
     }

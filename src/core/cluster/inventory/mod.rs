@@ -1,5 +1,8 @@
 //! Reads an inventory: a `nodes.yml` that was written by hand or by `nodes export`. Also accepts a
 //! snapshot or the output of `docker node inspect`.
+//!
+//! Start with `read`. `documents` parses the file into one tree, and `node`, `object`, `service` and `task`
+//! read its sections through `reader`. `keys` lists the valid keys, for both the reader and the `schema`.
 
 mod documents;
 mod firewall;
@@ -80,6 +83,7 @@ fn any_format(
         return Cluster { nodes, ..Cluster::default() };
     }
 
+    // `docker node inspect` prints a JSON array.
     if matches!(tree.value, Value::List(_)) {
         let (cluster, problems) = inspect::nodes(tree);
         reader.problems.extend(problems);
@@ -88,6 +92,7 @@ fn any_format(
 
     if snapshot::is_snapshot(tree) {
         let (mut cluster, problems) = snapshot::cluster(tree);
+        // Without its list of services, a snapshot has no state to compare a deploy with.
         let read = Snapshot::read(reader.text).ok().filter(|it| it.services.is_some());
         cluster.running = read.map(|it| Box::new(Running::of_snapshot(&it)));
         reader.problems.extend(problems);

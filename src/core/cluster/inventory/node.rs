@@ -24,7 +24,7 @@ pub(super) fn all(
     defaults: &Defaults,
 ) -> Vec<Named<Node>> {
     let mut found: Vec<_> = if let Some(items) = nodes.and_then(yaml::Node::as_list) {
-        items.iter().filter_map(|it| listed(reader, it, defaults)).collect()
+        items.iter().filter_map(|it| read_list_item(reader, it, defaults)).collect()
     } else {
         let entries = reader.entries(key, nodes).iter();
         entries.flat_map(|it| of_entry(reader, it, defaults)).collect()
@@ -69,9 +69,9 @@ fn keyed(reader: &mut InventoryReader, entry: &Entry, defaults: &Defaults) -> Na
     let name = Spanned::new(entry.key.text.clone(), Place::at(entry.key.span));
     if entry.node.as_text().is_none() {
         let record = reader.record(&name.value, &entry.node, &NODE);
-        return one(reader, name, record, defaults);
+        return read_node(reader, name, record, defaults);
     }
-    let mut node = one(reader, name, InventoryRecord::default(), defaults);
+    let mut node = read_node(reader, name, InventoryRecord::default(), defaults);
     node.value.role = role(reader, &entry.node).unwrap_or_default();
     node
 }
@@ -83,11 +83,13 @@ pub(super) fn has_role(node: &yaml::Node) -> bool {
 }
 
 /// Reads a list item, which is a name, a mapping with a `name` key, or a mapping from one name.
-fn listed(
+fn read_list_item(
     reader: &mut InventoryReader,
     node: &yaml::Node,
     defaults: &Defaults,
 ) -> Option<Named<Node>> {
+    // `- web1: {role: manager}` names a node. `- labels: {zone: a}` has the same shape, but its key is one of a
+    // node's settings.
     if let Some([only]) = node.as_map().map(|it| &it.entries[..])
         && (only.node.as_map().is_some() || has_role(&only.node))
         && !NODE.iter().any(|it| spelling::is_key(&only.key.text, it.name))
@@ -107,7 +109,7 @@ fn listed(
         return None;
     };
     let name = reader.text_of("name", name)?;
-    Some(one(reader, name, record, defaults))
+    Some(read_node(reader, name, record, defaults))
 }
 
 pub(super) fn named<T>(entry: &Entry, value: T) -> Named<T> {
@@ -116,7 +118,7 @@ pub(super) fn named<T>(entry: &Entry, value: T) -> Named<T> {
 }
 
 /// Reads one node. Its ID and hostname default to its name.
-fn one(
+fn read_node(
     reader: &mut InventoryReader,
     name: Spanned<String>,
     record: InventoryRecord,

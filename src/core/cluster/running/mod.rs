@@ -1,5 +1,9 @@
 //! The state that a deploy is compared with. It comes from a live swarm, a snapshot or an earlier
 //! version of the stack file.
+//!
+//! Start with `Running`, and with `task` for its tasks. `activity` and `expectation` classify single tasks.
+//! `versions` and `shortfall` draw conclusions about a service from them. `crashes` and `database_outage` mark
+//! tasks in a snapshot, using the timestamps that `times` compares.
 
 pub(crate) mod activity;
 pub(crate) mod crashes;
@@ -34,6 +38,13 @@ use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, Tas
 use crate::value::sha256::sha256;
 
 /// The services, networks, secrets and configs that exist before a deploy, by full name.
+///
+/// This is the old side of a diff. [`Self::of_snapshot`] reads it from a real swarm. If no swarm is read, as in
+/// `swarm-plan diff main`, [`Self::of_specs`] derives it from the earlier stack files, as if they had been
+/// deployed to an empty swarm. It then has no tasks, previous specs or other stacks.
+///
+/// Unlike `Cluster`, it has no nodes. The main crate's `OldState` wraps it, and adds the files that it came
+/// from.
 #[derive(Clone, Debug, Default)]
 pub struct Running {
     /// The name to show in reports, such as a file name, a revision or a snapshot's source.
@@ -336,7 +347,7 @@ fn spec(value: Option<&Value>, names: &Names) -> Option<ServiceSpec> {
 
 /// Reads the services by name, each with its tasks if those are known.
 fn services_with_tasks(snapshot: &Snapshot, names: &Names) -> BTreeMap<String, RunningService> {
-    let mut tasks = tasks(snapshot, names);
+    let mut tasks = tasks_by_service(snapshot, names);
 
     let mut services = BTreeMap::new();
     for mut service in snapshot.services.iter().flatten().filter_map(|it| service(it, names)) {
@@ -357,10 +368,12 @@ fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
 }
 
 /// Groups the tasks by the id of their service, the oldest first. Skips the ended tasks of earlier runs of a job.
-fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
+///
+/// Returns `None` if the snapshot has no list of tasks.
+fn tasks_by_service(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
     let down_nodes = activity::down_nodes(snapshot.nodes.as_deref().unwrap_or_default());
     let iteration = |value: &Value, path: &str| value.pointer(path).and_then(Value::as_u64);
-    let iterations: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
+    let current_job_runs: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
         .filter_map(|it| Some((text(it, "ID"), iteration(it, "/JobStatus/JobIteration/Index")?)))
         .collect();
     let redeployed_at: FxHashMap<String, &str> = (snapshot.services.iter().flatten())
@@ -377,15 +390,16 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
         let service = text(value, "ServiceID");
         let mut task = task::read(value, &down_nodes, |spec| template(spec, names));
 
-        let is_older = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
+        let was_created_before = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
         // The scheduler keeps trying a task that is bound to its node.
         let waits_for_any_node = task.lacks_node() && task.node.is_empty();
-        if waits_for_any_node && redeployed_at.get(&service).is_some_and(is_older) {
+        // Any other is tried only once more after a new deploy, so its error may be stale.
+        if waits_for_any_node && redeployed_at.get(&service).is_some_and(was_created_before) {
             activity::FORGOTTEN.clone_into(&mut task.error);
         }
 
         let run = iteration(value, "/JobIteration/Index").unwrap_or_default();
-        let is_of_earlier_run = iterations.get(&service).is_some_and(|it| run < *it);
+        let is_of_earlier_run = current_job_runs.get(&service).is_some_and(|it| run < *it);
         if task.is_wanted() || !is_of_earlier_run {
             tasks.entry(service).or_default().push(task);
         }

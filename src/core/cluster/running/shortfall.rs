@@ -42,7 +42,11 @@ impl RunningService {
         self.shortfall_among(cluster, cluster.and_then(|it| it.running.as_deref()))
     }
 
-    /// Like [`Self::shortfall`]. The services of `swarm` show whether this one has callers.
+    /// Returns why the service has fewer working tasks than it should, or `None` if it has enough or that is
+    /// unknown.
+    ///
+    /// Unlike [`Self::shortfall`], it takes the other services of the `swarm`. They show whether this one has
+    /// callers, and so whether a task that exited with 0 should have kept running.
     #[doc(hidden)]
     pub fn shortfall_among(
         &self,
@@ -50,30 +54,30 @@ impl RunningService {
         swarm: Option<&Running>,
     ) -> Option<Shortfall> {
         let versions = self.versions();
-        let mut positions = versions.by_slot(&self.tasks.as_ref()?.all);
+        let mut tasks_by_slot = versions.by_slot(&self.tasks.as_ref()?.all);
 
         let desired = match &self.spec.mode {
             // Swarm has not created the first task yet.
-            Mode::Replicated(_) | Mode::GlobalJob(_) if positions.is_empty() => return None,
+            Mode::Replicated(_) | Mode::GlobalJob(_) if tasks_by_slot.is_empty() => return None,
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
             Mode::ReplicatedJob(mode) => {
                 mode.total_completions.or(mode.max_concurrent).unwrap_or(1)
             }
             Mode::Global(_) | Mode::GlobalJob(_) => {
                 // One task is desired on each node where it has completed or still belongs.
-                positions.retain(|(_, node), tasks| {
+                tasks_by_slot.retain(|(_, node), tasks| {
                     versions.state_of_tasks(tasks) == VersionState::Completed
                         || self.belongs_on(node, tasks, cluster)
                 });
 
-                if positions.is_empty() {
+                if tasks_by_slot.is_empty() {
                     return Some(self.without_any_task(cluster));
                 }
-                positions.len() as u64
+                tasks_by_slot.len() as u64
             }
         };
 
-        self.shortfall_of_slots(positions.into_values().collect(), desired, swarm)
+        self.shortfall_of_slots(tasks_by_slot.into_values().collect(), desired, swarm)
     }
 
     /// Returns why fewer than `desired` of the `slots` are filled, if so. Each lists its tasks.
@@ -99,13 +103,16 @@ impl RunningService {
 
         let (filled, missing): (Vec<_>, Vec<_>) = slots.into_iter().partition(is_filled);
         let running = filled.len() as u64;
-        let relevant: Vec<_> = missing.iter().map(|tasks| self.since_last_served(tasks)).collect();
-        let error = most_common_error(relevant.iter().flat_map(|tasks| explaining(tasks)));
+        // Errors from before a slot last served don't explain why it is empty now.
+        let recent_tasks: Vec<_> = missing.iter().map(|tasks| self.since_last_served(tasks)).collect();
+        let error = most_common_error(recent_tasks.iter().flat_map(|tasks| explaining(tasks)));
+        // A server that keeps exiting with 0 leaves no error message.
         let error = error.or_else(|| {
-            let keeps_exiting = relevant.iter().any(|it| has_state(it, VersionState::Failed))
+            let keeps_exiting = recent_tasks.iter().any(|it| has_state(it, VersionState::Failed))
                 && Lifetime::of_spec(&self.spec, []) == Lifetime::Server;
             keeps_exiting.then_some(EXITED)
         });
+        // A job without errors may just not have finished yet.
         let is_healthy_job = self.spec.mode.is_job() && error.is_none();
         if running >= desired || is_healthy_job {
             return None;
@@ -114,6 +121,7 @@ impl RunningService {
         let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
         let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
+        // After `max_attempts`, Swarm leaves a failed slot without a task that is meant to run.
         let mut failed = missing.iter().filter(|it| has_state(it, VersionState::Failed));
         let is_given_up =
             self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));

@@ -161,6 +161,8 @@ pub(super) fn read(
     let reported = read_state("/Status/State");
     let desired = read_state("/DesiredState");
 
+    // The reported state can mislead: a task on a node that is down keeps its last one, such as `running`. The
+    // marks are not Docker's. We add them to a snapshot, for what only the times of its tasks show.
     let (state, error) =
         match TaskActivity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
             TaskActivity::Stranded => (TaskState::Orphaned, NODE_DOWN),
