@@ -148,6 +148,9 @@ pub fn ending_word(service: &Named<Service>, is_called: impl FnOnce() -> bool) -
 }
 
 /// Returns the index of the word that names a migration in the container's last command, as in `npm run migrate`.
+///
+/// A migration is meant to exit, so its end is not a failure. The index is into `words`, where a whole `sh -c`
+/// script is one word.
 fn migration_word(words: &[&str]) -> Option<usize> {
     const SERVING: [&str; 12] = [
         "consume",
@@ -179,6 +182,7 @@ fn migration_word(words: &[&str]) -> Option<usize> {
         .map(|at| (program_name(&command[at].text), command[at].item))
         .collect();
 
+    // A command such as `npm run migrate-and-start` keeps running after the migration.
     let serves = |name: &str| name.split(NAME_SEPARATORS).any(|it| SERVING.contains(&it));
     if operands.iter().any(|(name, _)| serves(name)) {
         return None;

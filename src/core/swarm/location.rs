@@ -21,11 +21,14 @@ pub(super) fn place(
     spec: &ServiceSpec,
     field: &Field,
 ) -> Place {
-    written(stack, service, spec, field).unwrap_or(service.name.place)
+    place_of_field(stack, service, spec, field).unwrap_or(service.name.place)
 }
 
 /// Returns the place of the value from which `field` of `spec` was converted, if the file has one.
-fn written(
+///
+/// The manager names fields as the Engine API does, such as `EndpointSpec.Ports`. `field.index` counts in the
+/// spec's list, whose order can differ from the file's, so an item is looked up by its content.
+fn place_of_field(
     stack: &Stack,
     service: &Named<Service>,
     spec: &ServiceSpec,

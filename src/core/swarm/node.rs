@@ -55,6 +55,9 @@ impl fmt::Display for Rejection {
 }
 
 /// The first reason why every Linux node rejects the tasks of a service.
+///
+/// The manager doesn't check these values. With `working_dir: app`, for example, the deploy succeeds, but no
+/// container can be created.
 pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
     let container = &spec.task_template.container_spec;
     if !signal::is_known(&container.stop_signal) {
@@ -71,6 +74,7 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
         return Some(Rejection::WorkingDirectory(dir.clone()));
     }
 
+    // The spec has `extra_hosts` in the form of `/etc/hosts`: the address, a space and the name.
     let mut hosts = container.hosts.iter().filter_map(|it| it.rsplit_once(' '));
     if let Some((address, _)) = hosts.find(|(address, _)| !is_address(address)) {
         return Some(Rejection::Address(address.to_owned()));
@@ -81,6 +85,7 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
 
     let limits = spec.task_template.resources.as_ref().and_then(|it| it.limits.as_ref());
     let memory = limits.map_or(0, |it| it.memory_bytes);
+    // A limit of 0 means that there is none.
     (1..LEAST_MEMORY).contains(&memory).then_some(Rejection::Memory)
 }
 

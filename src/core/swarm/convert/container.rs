@@ -128,6 +128,9 @@ impl SpecConverter<'_> {
     }
 
     /// Returns the full name and the target of each secret or config, sorted by name.
+    ///
+    /// `references` is a service's list, and `declarations` the stack's top-level section. A reference that is
+    /// not declared there, or that repeats a target, is reported and left out.
     fn references(
         &mut self,
         references: &[FileReference],
@@ -168,6 +171,8 @@ impl SpecConverter<'_> {
 
     /// Checks that a secret or config exists after the stack's own are created, and reports it if
     /// not.
+    ///
+    /// In case of doubt it counts as existing, as with an unknown variable in its name or in `external`.
     fn exists(&mut self, object: Object, name: &str, place: crate::source::Place) -> bool {
         if self.stack.unknown_values.names.are_in(name) {
             return true;
@@ -202,6 +207,7 @@ impl SpecConverter<'_> {
 
         let known =
             in_swarm.into_iter().flatten().filter(|it| !it.contains('*')).cloned().collect();
+        // Point at the top-level declaration if there is one, and else at the service's reference.
         let declared = in_stack.iter().find(|it| has_name(it));
         let place = declared.map_or(place, |it| it.name.place);
         let fact = Fact::ExternalMissing { object, name: name.to_owned(), known, scope: None };

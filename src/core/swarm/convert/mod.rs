@@ -1,5 +1,8 @@
 //! Converts a stack to the specs that `docker stack deploy` sends, and reports conversion errors in
 //! Docker's order.
+//!
+//! Start with `convert`. `network` and `objects` convert the top-level sections, and `service` assembles each
+//! service from `container`, `mount` and `task`.
 
 mod container;
 mod mount;

@@ -64,6 +64,7 @@ impl SpecConverter<'_> {
             Some(file) if file.place != declared.value.place => file.place,
             _ => declared.name.place,
         };
+        // The file can't be looked up here, as for `file: ${CERT}`, but the deploy may well find it.
         if self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span) {
             return Some(if self.read_data { Data::unknown() } else { Data::default() });
         }
@@ -86,6 +87,7 @@ impl SpecConverter<'_> {
             }
             Err(error) => {
                 let reason = Unreadable::from(&error);
+                // If the obstacle is one of our own limits, Docker may still read the file.
                 let is_refused = !reason.is_ours();
                 let is_ignored = !self.stack.unknown.is_strict && self.disk.is_ignored(path(&file));
                 let fact = Fact::FileUnreadable { object, path: file, reason, is_ignored };

@@ -3,6 +3,8 @@
 //! Free text, such as an image or a label, keeps its `${NAME}` in the spec. A value that the manager or
 //! the planner interprets cannot do that: it is left out of the spec, and kept next to it as an [`UnknownSpecPart`].
 //! Planning with such a spec is optimistic, so what fails there fails for every value.
+//!
+//! `withdraw` takes such values out of the specs, and `pattern` matches specs that have unknown values.
 
 mod pattern;
 mod withdraw;

@@ -74,6 +74,9 @@ impl<'a> Withdrawal<'a> {
     }
 
     /// Moves the unknown numbers, flags and keywords from `spec` to the parts, by way of their JSON pointers.
+    ///
+    /// For a value such as `memory: ${MEMORY}`, the loader has put in a stand-in. If that stayed in the spec, a
+    /// plan could fail because of a number that the user never wrote.
     fn fields(&mut self, service: &Service, spec: &mut ServiceSpec) {
         let places = places(service).into_iter();
         let unknown = places.filter_map(|(pointer, place)| Some((pointer, self.unknown(place)?)));
@@ -134,6 +137,9 @@ impl<'a> Withdrawal<'a> {
     }
 
     /// Moves the mounts, secrets, configs and ulimits with an unknown field from `container` to the parts.
+    ///
+    /// Each item is removed as a whole. Mounts, secrets and configs are identified by target, and ulimits by
+    /// name.
     fn container_lists(&mut self, service: &Service, container: &mut ContainerSpec) {
         for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
             // A capability that is all unknown may be `ALL`, to which Docker gives no prefix.
@@ -172,6 +178,8 @@ impl<'a> Withdrawal<'a> {
     }
 
     /// Moves a port with an unknown field from `sent` to the parts.
+    ///
+    /// For `${PORT}:80`, the spec has a stand-in number, which could seem to conflict with another port.
     fn port(&mut self, port: &Port, sent: &mut Vec<crate::swarm::spec::PortConfig>) {
         let target = port.target.as_ref();
         let published = port.published.as_ref();
@@ -194,7 +202,7 @@ impl<'a> Withdrawal<'a> {
         }
 
         // A short port has one text, so each unknown number is named after its variables.
-        let named = |value: Value| match value.as_str() {
+        let only_variables = |value: Value| match value.as_str() {
             Some(text) if port.short && self.names.are_in(text) => {
                 let variables = self.names.names_in(text).map(|name| ["${", name, "}"].concat());
                 variables.collect::<String>().into()
@@ -202,15 +210,17 @@ impl<'a> Withdrawal<'a> {
             _ => value,
         };
         let item = json!({
-            "Protocol": named(self.value(protocol)),
-            "TargetPort": named(self.value(target)),
-            "PublishedPort": named(self.value(published)),
+            "Protocol": only_variables(self.value(protocol)),
+            "TargetPort": only_variables(self.value(target)),
+            "PublishedPort": only_variables(self.value(published)),
             "PublishMode": self.value(mode),
         });
         self.add_item(PORTS, item);
     }
 
     /// Adds a part for a mount whose type, volume or flags are unknown. Returns whether it did.
+    ///
+    /// For example, `${DATA}:/data` could be a volume or a directory. The caller then removes it from the spec.
     fn mount(&mut self, mount: &Mount) -> bool {
         let source = text(mount.source.as_ref());
         let is_volume =

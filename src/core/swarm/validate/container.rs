@@ -14,14 +14,14 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     let mut refusals = env(&container.env);
     let mut targets = Vec::new();
     for (index, mount) in container.mounts.iter().enumerate() {
-        refusals.extend(placeholders(index, mount));
+        refusals.extend(check_mount_placeholders(index, mount));
         targets.push(expand(&mount.target).unwrap_or_default());
     }
 
     refusals.extend(hostname(&container.hostname));
     refusals.extend(image(&container.image));
     refusals.extend(mount_points(&targets));
-    refusals.extend(container.healthcheck.iter().flat_map(health));
+    refusals.extend(container.healthcheck.iter().flat_map(check_health_config));
     refusals
 }
 
@@ -37,7 +37,7 @@ fn env(entries: &[String]) -> Vec<Refusal> {
 }
 
 /// Returns the refusals for invalid placeholders in a mount's source, target, labels and driver options.
-fn placeholders(index: usize, mount: &Mount) -> Vec<Refusal> {
+fn check_mount_placeholders(index: usize, mount: &Mount) -> Vec<Refusal> {
     const LABELS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.Labels";
     const OPTIONS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.DriverConfig.Options";
 
@@ -111,7 +111,7 @@ fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
 }
 
 /// Returns the refusals for times that are set but too short, and for negative retries.
-fn health(check: &HealthConfig) -> Vec<Refusal> {
+fn check_health_config(check: &HealthConfig) -> Vec<Refusal> {
     let times = [
         ("TaskTemplate.ContainerSpec.Healthcheck.Interval", HealthTime::Interval, check.interval),
         ("TaskTemplate.ContainerSpec.Healthcheck.Timeout", HealthTime::Timeout, check.timeout),

@@ -3,6 +3,9 @@
 //! Each function returns all refusals of one spec in the order of Docker's checks, so the first is
 //! the one that Docker reports. The checks follow the managers of 2026. Up to Docker 20.10.14,
 //! configs had to be smaller than 512,000 bytes.
+//!
+//! Start with `service`, which runs the checks of one service in order. `network` and `object` check the other
+//! kinds of specs, and `stack` the conflicts between them. `refusal` defines the result.
 
 mod container;
 mod engine;

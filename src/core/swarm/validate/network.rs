@@ -79,6 +79,8 @@ impl<'a> IpamRange<'a> {
     }
 
     /// Refuses the optional address `text` if it could not be `parsed`, or is outside a valid subnet.
+    ///
+    /// `what` names the address in the message, and `path` is its field in the spec.
     fn check_address(
         &self,
         path: &'static str,
@@ -89,6 +91,7 @@ impl<'a> IpamRange<'a> {
         if text.is_empty() {
             return None;
         }
+        // With an invalid subnet there is nothing to compare with, so the `?` accepts the address.
         if let Some(address) = parsed
             && self.block?.contains(address)
         {

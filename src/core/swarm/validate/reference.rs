@@ -48,14 +48,14 @@ const CONFIG: ReferenceKind = ReferenceKind {
 
 /// Finds incomplete references, duplicate targets, and a credential spec without its config.
 pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
-    let mut refusals = each(&SECRET, container.secrets.iter().map(Reference::from));
-    refusals.extend(each(&CONFIG, container.configs.iter().map(Reference::from)));
+    let mut refusals = check_references(&SECRET, container.secrets.iter().map(Reference::from));
+    refusals.extend(check_references(&CONFIG, container.configs.iter().map(Reference::from)));
     refusals.extend(credential_spec(container));
     refusals
 }
 
 /// Refuses each reference that is incomplete, or whose target an earlier one has taken.
-fn each<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
+fn check_references<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
     // The index and the name of the first reference to each target.
     let mut taken = FxHashMap::default();
     let object = kind.object;
@@ -71,6 +71,7 @@ fn each<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>
 
         let field = Field::item(kind.file_name, index);
         match reference.file {
+            // A config for `credential_spec` goes to the runtime, and is not mounted as a file.
             None if reference.runtime => {}
             None => refusals.push(incomplete(item, ReferenceFault::NoTarget)),
             Some(file) if file.name.is_empty() => {

@@ -162,19 +162,23 @@ impl<'a> Reader<'a> {
     }
 
     /// Opens the `if`, `with` or `range` that `words` start with.
+    ///
+    /// Both branches are read, because a syntax error counts even where nothing runs. `is_chained` is set for
+    /// the `if` in `{{else if …}}`, which shares its `{{end}}` with the block before it.
     fn open_control(
         &mut self,
         words: &[TemplateWord<'a>],
         is_chained: bool,
     ) -> Result<(), TemplateStop> {
         let keyword = words[0].text;
+        // Remember the scope, because the variables that a block declares end with it.
         let outer = self.scope.branch.clone();
         let outer_names = self.scope.names.size();
         let outer_values = self.scope.values.size();
         let value = self.pipeline(&words[1..], keyword)?;
 
         // The value of `.` in the first branch and in the `else`. It is `None` unless the branch is certain to run.
-        let (first, second) = match (keyword, value.truth()) {
+        let (then_dot, else_dot) = match (keyword, value.truth()) {
             (_, Some(false)) => (None, outer.dot.clone()),
             ("if", Some(true)) => (outer.dot.clone(), None),
             ("with", Some(true)) => (Some(value), None),
@@ -186,8 +190,8 @@ impl<'a> Reader<'a> {
         };
 
         self.scope.branch =
-            TemplateBranch { dot: first, is_in_loop: outer.is_in_loop || keyword == "range" };
-        let other = Some(TemplateBranch { dot: second, ..outer });
+            TemplateBranch { dot: then_dot, is_in_loop: outer.is_in_loop || keyword == "range" };
+        let other = Some(TemplateBranch { dot: else_dot, ..outer });
         self.open.push(Block::Control(Control {
             keyword,
             outer,
@@ -219,11 +223,13 @@ impl<'a> Reader<'a> {
             None => return Err(refuse("unexpected {{else}}")),
         };
 
+        // A block has only one other branch, so a second `{{else}}` finds none.
         self.scope.branch =
             control.other.take().ok_or_else(|| refuse("expected end; found {{else}}"))?;
         if !is_chained {
             Ok(())
         } else if next.text == control.keyword {
+            // Go allows `else if` only after `if`, and `else with` only after `with`.
             self.open_control(&words[1..], true)
         } else {
             Err(TemplateStop::unexpected(next, "input"))

@@ -31,6 +31,9 @@ impl TemplateTerm<'_> {
 ///
 /// `piped` is the value of the previous command. `before` is the place where that command ended, or
 /// else the whole `pipeline`.
+///
+/// Only a function takes arguments: `len .Node.ID` is a call, but `.Node.ID 1` is an error. Places are tracked
+/// because Go's messages quote the part of the template that it evaluated last.
 pub(super) fn outcome<'w>(
     head: &TemplateTerm<'w>,
     arguments: &[TemplateTerm<'w>],
@@ -49,10 +52,11 @@ pub(super) fn outcome<'w>(
         }
         _ if is_alone => ExpressionResult { value, place },
         [only] if only.class == TemplateWordKind::Function => {
+            // Cut this command out of the pipeline, so that an error can quote the whole call.
             let end = arguments.last().and_then(|it| it.words.last()).unwrap_or(only).end();
-            let index = |offset: usize| pipeline.words.partition_point(|it| it.at < offset);
+            let word_index_at = |offset: usize| pipeline.words.partition_point(|it| it.at < offset);
             let command =
-                ActionLocation { at: only.at, words: &pipeline.words[index(only.at)..index(end)] };
+                ActionLocation { at: only.at, words: &pipeline.words[word_index_at(only.at)..word_index_at(end)] };
             call(only.text, command, arguments, piped, scope)
         }
         [.., last] if last.class == TemplateWordKind::Field => match value {
@@ -84,16 +88,18 @@ pub(super) fn call<'w>(
         let truth = argument.outcome.value.as_ref().ok().and_then(TemplateValue::truth);
         !function::is_eager(name) && truth != Some(name == "and")
     };
-    let (used, piped) = match arguments.iter().position(may_decide) {
+    let (evaluated, piped) = match arguments.iter().position(may_decide) {
         Some(last) => (&arguments[..=last], None),
         None => (arguments, piped),
     };
-    if let Some(failed) = used.iter().find(|it| it.outcome.value.is_err()) {
+    if let Some(failed) = evaluated.iter().find(|it| it.outcome.value.is_err()) {
         return failed.outcome.clone();
     }
 
-    let values: Vec<_> = used.iter().flat_map(|it| &it.outcome.value).chain(piped).collect();
+    let values: Vec<_> = evaluated.iter().flat_map(|it| &it.outcome.value).chain(piped).collect();
     let value = function::result(name, &values, scope);
-    let last_read = used.last().map_or(place, |it| it.outcome.place);
+    // A failed call is reported at the whole command. After a successful one, the place stays at the last
+    // argument that was evaluated.
+    let last_read = evaluated.last().map_or(place, |it| it.outcome.place);
     ExpressionResult { place: if value.is_ok() { last_read } else { command }, value }
 }

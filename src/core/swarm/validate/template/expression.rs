@@ -22,6 +22,9 @@ const MAX_PARENTHESES: usize = 10_000;
 ///
 /// `context` is Docker's name for the construct that has the pipeline. The variables that it declares
 /// are added to `scope`.
+///
+/// A pipeline such as `.Node.ID | printf "%s"` is collected in `draft`, term by term. A `(` suspends it and
+/// starts another, on an explicit stack, so that deep nesting can't overflow the call stack.
 pub(super) fn read<'w, 'a>(
     mut words: &'w [TemplateWord<'a>],
     context: &'a str,

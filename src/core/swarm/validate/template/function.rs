@@ -76,6 +76,7 @@ pub(super) fn result<'w>(
         }
         ("index", [TemplateValue::Text(text), index]) => {
             let at = position(text, index).map_err(|why| refuse(TemplateMisuse::Index, why))?;
+            // The length is a valid bound for `slice`, but not a valid index.
             if at == Some(text.len()) {
                 return Err(refuse(
                     TemplateMisuse::Index,
@@ -87,6 +88,7 @@ pub(super) fn result<'w>(
         ("len", [TemplateValue::Text(text)]) => {
             Ok(text.len().try_into().map_or(TemplateValue::Unknown, TemplateValue::Integer))
         }
+        // The caller has dropped the arguments after the one that decides.
         ("and" | "or", [.., last]) => Ok((*last).clone()),
         ("not", [value]) => {
             Ok(value.truth().map_or(TemplateValue::Unknown, |it| TemplateValue::Bool(!it)))

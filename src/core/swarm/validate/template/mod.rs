@@ -6,6 +6,10 @@
 //!
 //! The sample never changes, so each part of a template gets its value as soon as it is read, and no
 //! syntax tree is built. Docker reports a syntax error anywhere before a value that is missing.
+//!
+//! Start with `blocks`, which follows the *actions*, the parts between `{{` and `}}`. `expression` reads the
+//! *pipeline* in an action, which is a list of *commands* separated by `|`. `command` evaluates one of those
+//! from its *terms*, such as `.Node.ID` or `"text"`, with the help of `function`.
 
 mod blocks;
 mod command;
