@@ -219,16 +219,19 @@ fn image(template: &Value) -> String {
 
 impl AllowedDelays {
     /// Reads the delays of an item of `GET /services`, in milliseconds, and sums them.
+    ///
+    /// The sum says how long one task can take without anything being wrong. A service with a long
+    /// `start_period`, for example, gets that much more time before it counts as stalled.
     fn read(service: &Value) -> Self {
         let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);
         let millis = |path: &str| number(path).map(|nanoseconds| nanoseconds / 1_000_000);
-        let container = |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
+        let container_millis = |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
 
-        let stop_grace_period = container("StopGracePeriod").unwrap_or(STOP_GRACE_PERIOD);
-        let health_attempt = container("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)
-            + container("Healthcheck/Timeout").unwrap_or(HEALTH_INTERVAL);
+        let stop_grace_period = container_millis("StopGracePeriod").unwrap_or(STOP_GRACE_PERIOD);
+        let health_attempt = container_millis("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)
+            + container_millis("Healthcheck/Timeout").unwrap_or(HEALTH_INTERVAL);
         let retries = number("/Spec/TaskTemplate/ContainerSpec/Healthcheck/Retries");
-        let start_period = container("Healthcheck/StartPeriod").unwrap_or(0);
+        let start_period = container_millis("Healthcheck/StartPeriod").unwrap_or(0);
 
         let delays = [
             Some(stop_grace_period),

@@ -29,6 +29,9 @@ pub(super) fn name(service: &Service, task: &Task) -> String {
 }
 
 /// Returns the failed ones among the `tasks` of a service.
+///
+/// Two kinds of ended tasks say nothing against their version, and are left out: a worker that exits with 0 to
+/// be restarted, and a task that worked until something like a reboot ended it.
 pub(super) fn failed_tasks<'a>(
     service: &Service,
     tasks: &[&'a Task],
@@ -38,6 +41,7 @@ pub(super) fn failed_tasks<'a>(
         let own_slot = slot(service, task);
         let later =
             tasks.iter().filter(|it| it.created > task.created && slot(service, it) == own_slot);
+        // The time until the next task of the slot was created.
         let replaced_after = later.filter_map(|it| between(&task.created, &it.created)).min();
         replaced_after.is_some_and(|replaced_after| {
             let replaced = ReplacedTask {
@@ -87,6 +91,9 @@ pub(super) struct FailureCount {
 
 impl ServiceObservations {
     /// Records the failures that say nothing about this deploy. `tasks` are those of the service.
+    ///
+    /// Swarm keeps ended tasks, so yesterday's crash is still listed. A task from before the deploy is excused
+    /// if it has another version, or if it had failed by the first poll and its slot has been retried.
     fn record_earlier_failures(
         &mut self,
         service: &Service,
@@ -114,8 +121,8 @@ impl ServiceObservations {
 
         // If Swarm has given up on a slot, its last failure is still the reason why no task runs.
         let is_earlier = |task: &&Task| {
-            let is_over = at_start.contains(&task.id) && retried.contains(&slot(service, task));
-            context.predates_deploy(task) && (is_over || !is_current(task))
+            let is_superseded = at_start.contains(&task.id) && retried.contains(&slot(service, task));
+            context.predates_deploy(task) && (is_superseded || !is_current(task))
         };
         self.earlier_failures.extend(failed().filter(is_earlier).map(|it| it.id.clone()));
     }
@@ -136,6 +143,7 @@ impl ServiceObservations {
         let (earlier, of_deploy): (Vec<&Task>, Vec<&Task>) =
             failed.into_iter().partition(|it| self.earlier_failures.contains(&it.id));
 
+        // Failures are remembered across polls, because Swarm lists only the last few tasks of a slot.
         for task in of_deploy.iter().filter(|it| is_current(it)) {
             self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));
         }
@@ -150,8 +158,8 @@ impl ServiceObservations {
             self.cause = Some(self.cause_of(service, task));
         }
 
-        let last = earlier.into_iter().filter(|it| is_current(it)).max_by_key(|it| &it.created);
-        self.earlier_cause = last.map(|it| self.cause_of(service, it));
+        let newest_earlier = earlier.into_iter().filter(|it| is_current(it)).max_by_key(|it| &it.created);
+        self.earlier_cause = newest_earlier.map(|it| self.cause_of(service, it));
     }
 
     fn cause_of(&self, service: &Service, task: &Task) -> Cause {

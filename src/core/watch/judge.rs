@@ -56,6 +56,7 @@ pub(super) fn observe(
 ) -> Vec<(Progress, ProgressDetails)> {
     let views = views_by_id(answers, context);
 
+    // A pending task may only be waiting for the port or memory of a task that is still stopping.
     let may_free_room = track_stopping(&mut watch.stopping, views.values(), now);
     for (id, history) in &mut watch.services {
         let Some(view) = views.get(id.as_str()) else { continue };
@@ -76,6 +77,8 @@ pub(super) fn observe(
 
     let mut reports = Vec::new();
     for (id, history) in &mut watch.services {
+        // An app may crash only because its database is still starting. Failures therefore weigh more once no
+        // other service is busy; see `is_crash_loop`.
         let are_others_done = busy.iter().all(|busy_id| busy_id == id);
         track(&mut history.alone, are_others_done, now);
         reports.push(match views.get(id.as_str()) {
@@ -175,6 +178,8 @@ fn is_crash_loop(failures: FailureCount) -> bool {
 }
 
 impl<'a> ServiceView<'a> {
+    /// Sorts the `tasks` of a service by what they mean for the deploy: which have the current version, and
+    /// which slots need no further task.
     fn new(
         service: &'a Service,
         tasks: Vec<&'a Task>,
@@ -188,6 +193,7 @@ impl<'a> ServiceView<'a> {
         let expectation = context.expectation(service);
         let mut ended = completed_tasks(service, &tasks, expectation);
         let mut completed = BTreeSet::new();
+        // Exiting with 0 is a success for a migration, but leaves a server without one of its tasks.
         if expectation.lifetime == Lifetime::Server {
             let is_missing =
                 |it: &&Task| it.desired != TaskState::Remove && !context.is_lost(&it.node);
@@ -197,6 +203,7 @@ impl<'a> ServiceView<'a> {
         }
 
         let running = fresh.iter().copied().filter(|it| it.state == TaskState::Running);
+        // A worker that exits in order to be restarted still fills its slot between two runs.
         let mut recycled = recycled_tasks(service, &tasks, expectation);
         recycled.retain(|it| answers.is_up_to_date(service, it) && !context.is_lost(&it.node));
         let working = running.chain(recycled).map(|it| slot(service, it));
@@ -381,6 +388,8 @@ impl<'a> ServiceView<'a> {
         };
 
         let earlier = context.earlier(service);
+        // After a new deploy, the scheduler tries an already pending task only once more, so its message can be
+        // stale.
         let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
         let may_be_forgotten =
             earlier != PreviousSpecState::Absent && self.unschedulable().is_some_and(was_pending);
@@ -464,6 +473,8 @@ impl<'a> ServiceView<'a> {
             return State::NoNetwork;
         }
 
+        // A task can crash soon after it has started, so the service must stay settled for the monitoring
+        // period.
         if history.settled.is_some() {
             let is_over = !is_updating
                 && has_lasted(history.settled, self.monitor(), now)
@@ -480,6 +491,10 @@ impl<'a> ServiceView<'a> {
     }
 
     /// Returns the final state if the tasks of a slot cannot be expected to run.
+    ///
+    /// That is so if a server has exited for good, the image can't be pulled, a scheduled script has failed,
+    /// Swarm has stopped restarting, or the tasks keep crashing. `None` means that there is no such verdict
+    /// yet.
     fn failure(&self, history: &ServiceObservations, is_updating: bool, now: u64) -> Option<State> {
         // During an update, Swarm's `failure_action` gives the verdict.
         let swarm_decides = is_updating && self.service.reacts;
@@ -495,6 +510,8 @@ impl<'a> ServiceView<'a> {
             return (!failing.is_empty()).then_some(State::NoImage);
         }
 
+        // A script that repeats by a long `restart_policy.delay` has failed, and its next run is too far off to
+        // await.
         let mut distant_runs = self.fresh.iter().filter(|it| is_distant_run(it, self.expectation));
         let is_failing = |own: WatchedSlot| failing.iter().any(|(slot, _)| **slot == own);
         if !swarm_decides && distant_runs.any(|it| is_failing(slot(self.service, it))) {
@@ -513,6 +530,7 @@ impl<'a> ServiceView<'a> {
             }
         }
 
+        // Just after `docker stack rm`, tasks can fail until the node has released the old network.
         if may_still_get_subnet(history, now) {
             return None;
         }
@@ -555,7 +573,7 @@ impl<'a> ServiceView<'a> {
 
     /// Returns the task that explains a state.
     fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
-        let waiting = |task: &Task, error: &str| Cause {
+        let cause_from_task = |task: &Task, error: &str| Cause {
             task: name(self.service, task),
             node: task.node.clone(),
             error: error.to_owned(),
@@ -564,8 +582,9 @@ impl<'a> ServiceView<'a> {
 
         match state {
             State::Pending => Some(match (self.stranded(), self.unschedulable()) {
-                (Some(task), _) => waiting(task, NODE_DOWN),
-                (None, Some(task)) => waiting(task, &task.error),
+                (Some(task), _) => cause_from_task(task, NODE_DOWN),
+                (None, Some(task)) => cause_from_task(task, &task.error),
+                // There is no task to name, so the cause names the service.
                 (None, None) => {
                     let task = self.service.name.clone();
                     let error = NO_NODE.to_owned();
@@ -574,10 +593,11 @@ impl<'a> ServiceView<'a> {
             }),
             State::NoNetwork => {
                 let task = self.fresh.iter().find(|it| it.state == TaskState::New)?;
-                Some(waiting(task, &task.error))
+                Some(cause_from_task(task, &task.error))
             }
+            // A server that exited with 0 and is not restarted takes precedence over the recorded failures.
             _ => match self.ended_task(history) {
-                Some(task) => Some(Cause { exit_code: Some(0), ..waiting(task, &task.error) }),
+                Some(task) => Some(Cause { exit_code: Some(0), ..cause_from_task(task, &task.error) }),
                 None => history.cause.clone(),
             },
         }
