@@ -24,6 +24,9 @@ const GAP: char = '\0';
 
 impl Declared {
     /// Adds the objects that the stack `name` declares.
+    ///
+    /// They are recorded under their names in the swarm, so that nothing the next deploy needs is reported as
+    /// unused. The key `site` in the stack `shop` is `shop_site`, unless it is external or has a `name`.
     pub fn add(&mut self, name: &str, stack: &Stack, sources: &Sources, environment: &Environment) {
         let mut add = |object: Object, key: &str, external: &Flag, given_name: Option<&Text>| {
             let is_external = is_true(external);

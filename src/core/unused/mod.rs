@@ -1,5 +1,8 @@
 //! Finds the configs, secrets and networks that are not used by any service, rollback spec, active
 //! task or stack file.
+//!
+//! Start with `unused`. `files` collects the names that stack files declare, and `reverts` the objects that a
+//! failing service may need again.
 
 mod files;
 mod reverts;
