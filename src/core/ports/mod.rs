@@ -167,10 +167,12 @@ pub fn matrix_of<'a>(
     let ClientPorts { ingress, host, unforeseen } = client_ports(services, schedules, &all);
 
     let mut rows = node_ports(specs, cluster);
+    // The routing mesh listens on every node, wherever the tasks run.
     for Publishers { ports, services, .. } in ingress.into_values() {
         let to = all.iter().copied().collect();
         rows.push(Row { ports, purpose: Purpose::Ingress(services), to, closed: Vec::new() });
     }
+    // A port with `mode: host` is needed only on the nodes that may run the service.
     for Publishers { ports, services, nodes } in host.into_values() {
         let to = nodes.into_iter().collect();
         rows.push(Row { ports, purpose: Purpose::Host(services), to, closed: Vec::new() });
