@@ -151,6 +151,9 @@ pub(super) fn is_file(word: &Path) -> bool {
 
 /// Returns the stacks called `name` below the current directory. If no stack or path has that name, returns the
 /// stacks whose labels contain it as a word.
+///
+/// A label is the name that reports show, such as `shop (prod)`. The tests go from exact to loose, and the first
+/// that matches any stack decides, so `prod` selects that stack only if none is called `prod`.
 pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<StackDeploy>, Error> {
     // Only a label, which ends with its qualifier in parentheses, can contain a slash.
     let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
@@ -255,6 +258,8 @@ fn of_file(
 }
 
 /// Returns the stacks that use a file. If there are none, returns a stack of only that file.
+///
+/// For example, if a script deploys `-c base.yml -c prod.yml`, naming `prod.yml` selects the stack with both files.
 pub(super) fn using_file(
     path: &Path,
     reach: SearchDepth,

@@ -1,4 +1,10 @@
 //! The command line: parses arguments, runs a command, and sets the exit code.
+//!
+//! Start at `main`. `usage` parses the arguments that `command` defines, `safety` turns on the masking of secrets,
+//! and `dispatch` calls the module named after the subcommand.
+//!
+//! The subcommands share the other files. `project` opens repositories, `choose` finds the stacks that the
+//! arguments name, and `swarm` and `live` supply the nodes. `terminal` prints, and `write` saves files.
 
 mod args;
 mod check;

@@ -126,6 +126,7 @@ fn inventories(
         )));
     }
 
+    // If no inventory is in use, look for a file that was skipped, and say why it was.
     match projects.search_nodes(folder)? {
         _ if !all.is_empty() => Ok(all),
         Some(Err(SkippedInventory::Assumed(path))) => {
@@ -195,6 +196,7 @@ impl CheckedInventory {
         deploy.options.levels = levels;
         let mut inputs = deploy.read()?;
         let mut sources = std::mem::take(&mut inputs.sources);
+        // The deploy has no stack files, so the inventory is its first source.
         let source = SourceId::default();
 
         if let Some(swarm) = swarm

@@ -136,7 +136,7 @@ pub(super) fn run(
     let succeeds = if let Some(firewall) = args.rules {
         write_rules(firewall, swarms, running, args, global, &mut projects, terminal)?
     } else {
-        list(swarms, &running, args, global, &mut projects, terminal)?
+        write_ports_report(swarms, &running, args, global, &mut projects, terminal)?
     };
     Ok(Outcome::clean_if(succeeds))
 }
@@ -257,6 +257,9 @@ fn inventories(swarms: &[SwarmDeploys]) -> BTreeSet<&PathBuf> {
 }
 
 /// With `--live`, returns the ports that `check` objects to in the running stacks that are not chosen.
+///
+/// Those stacks are exported from the swarm and judged like files, so that an exposed port is flagged even if the
+/// repository has no file for its stack.
 fn exposed_on_swarm(
     chosen: &[SwarmDeploys],
     args: &Arguments,
@@ -284,8 +287,11 @@ fn exposed_on_swarm(
     Ok(exposed)
 }
 
-/// Judges the chosen stacks of a swarm on its nodes, and reports their conflicts.
-fn published(
+/// Judges the chosen stacks of a swarm on its nodes, and collects the ports that they publish.
+///
+/// Two kinds of findings become `errors`: a port that another service holds, and a missing external object. If the
+/// output is not a report that could include them, they are printed here.
+fn judge_published_ports(
     mut deploys: SwarmDeploys,
     args: &Arguments,
     global: &Global,
@@ -336,7 +342,7 @@ fn published(
 }
 
 /// Writes one report on the ports of all swarms, and returns whether all ports are known to be usable.
-fn list(
+fn write_ports_report(
     swarms: Vec<SwarmDeploys>,
     running: &[ExposedPort],
     args: &Arguments,
@@ -346,7 +352,7 @@ fn list(
 ) -> Result<bool, Error> {
     // Rules are for one swarm.
     let has_one_inventory = inventories(&swarms).len() <= 1;
-    let all = swarms.into_iter().map(|it| published(it, args, global, projects));
+    let all = swarms.into_iter().map(|it| judge_published_ports(it, args, global, projects));
     let all = all.collect::<Result<Vec<_>, _>>()?;
     let skipped = skipped_files(args, projects)?;
 
@@ -369,6 +375,8 @@ fn list(
 
 /// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
 /// `exposed` has the ports of other running stacks that `check` objects to.
+///
+/// Returns `false`, and writes no rules, if Docker rejects a stack or there is a problem with its ports.
 fn write_rules(
     firewall: FirewallArg,
     swarms: Vec<SwarmDeploys>,
@@ -384,8 +392,8 @@ fn write_rules(
         return Ok(false);
     }
 
-    let known: Vec<_> = all.iter().filter(|it| it.source.assumed().is_none()).collect();
-    let Some(first) = known.first() else {
+    let with_real_nodes: Vec<_> = all.iter().filter(|it| it.source.assumed().is_none()).collect();
+    let Some(first) = with_real_nodes.first() else {
         return Err(Error::usage(
             "firewall rules need your real nodes: write them with `swarm-plan nodes export -o nodes.yml`, or add `--live`",
         ));
@@ -394,7 +402,7 @@ fn write_rules(
     let specs = joint_specs(&all)?;
     let stack = if all.len() == 1 { first.only_stack() } else { None };
     let cluster = first.planned.swarm.whole().cluster();
-    let schedules: Vec<_> = known.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
+    let schedules: Vec<_> = with_real_nodes.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
     let services: Vec<_> = specs.services.values().collect();
     let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
 
@@ -434,7 +442,7 @@ fn published_on_nodes(
     for (_, is_chosen) in swarms.iter_mut().flat_map(|it| &mut it.all) {
         *is_chosen = true;
     }
-    swarms.into_iter().map(|it| published(it, args, global, projects)).collect()
+    swarms.into_iter().map(|it| judge_published_ports(it, args, global, projects)).collect()
 }
 
 /// Returns the specs of all stacks. Fails if their ports depend on unknown values.

@@ -271,24 +271,25 @@ impl<'a> OpenProjects<'a> {
         chosen: &[StackDeploy],
         nodes: Option<&PathBuf>,
     ) -> Vec<StackDeploy> {
-        let mut roots: BTreeMap<&PathBuf, FxHashSet<&DeployId>> = BTreeMap::new();
+        let mut chosen_by_root: BTreeMap<&PathBuf, FxHashSet<&DeployId>> = BTreeMap::new();
         for deploy in
             chosen.iter().filter(|it| it.source.from.is_some() && it.source.root.is_absolute())
         {
-            roots.entry(&deploy.source.root).or_default().extend(&deploy.source.id);
+            chosen_by_root.entry(&deploy.source.root).or_default().extend(&deploy.source.id);
         }
 
         // An unreadable path that only this search meets must not fail the command.
         let mut others = Vec::new();
         let unreadable = self.unreadable.clone();
-        for (root, known) in roots {
+        for (root, chosen_ids) in chosen_by_root {
             let is_whole = self.by_root.get(root.as_os_str()).is_some_and(|it| it.is_whole());
+            // Do not start a full search outside a repository, where the root can be any directory.
             if !is_whole && !is_repository(root, &self.disk) {
                 continue;
             }
 
             let Ok(project) = self.around(root, SearchDepth::Whole) else { continue };
-            let indexes = (0..project.stacks.len()).filter(|it| !known.contains(project.id(*it)));
+            let indexes = (0..project.stacks.len()).filter(|it| !chosen_ids.contains(project.id(*it)));
             let indexes = indexes.collect();
             others.extend(self.readable_deploys(root, indexes));
         }

@@ -19,7 +19,8 @@ use crate::repository::disk::shown;
 /// The options that name a stack or its settings, as positional arguments do.
 const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
 
-/// Turns the protection on, and returns standard output for the command.
+/// Turns on the masking of secrets and the protection of files outside the repository, and returns standard output
+/// for the command. The language server and the commands that print only built-in text skip this setup.
 pub(super) fn start(arguments: &Arguments) -> Terminal {
     let color = arguments.global.color;
     let mut terminal = match arguments.command {

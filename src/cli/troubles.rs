@@ -12,7 +12,11 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
 use crate::rules::advice::{SuggestedAction, Workload, try_again};
 
-/// Returns the name of each such service, and what is wrong with it.
+/// Returns the problems of running services that comparing specs cannot show, each as the service's name and a
+/// phrase.
+///
+/// A service can belong to no stack, lack tasks, have a task that may stay pending forever, or have an unfinished
+/// update. It appears once for each problem.
 pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String, String)> {
     let mut found = Vec::new();
     for (name, service) in &running.services {

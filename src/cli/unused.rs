@@ -32,7 +32,7 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let (declared, stacks) = declared(global)?;
+    let (declared, stacks) = declared_objects(global)?;
 
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
@@ -116,7 +116,9 @@ fn host_names(nodes: &[Value]) -> Vec<String> {
 }
 
 /// Returns the objects that the stack files of the repository declare, and the number of stacks.
-fn declared(global: &Global) -> Result<(Declared, usize), Error> {
+///
+/// The next deploy may need an object that no running service uses, such as a secret that was created in advance.
+fn declared_objects(global: &Global) -> Result<(Declared, usize), Error> {
     let mut projects = OpenProjects::new(global)?;
     let here = projects.here.clone();
     let project = projects.around(&here, SearchDepth::Whole)?;

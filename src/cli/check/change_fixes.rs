@@ -13,6 +13,9 @@ use crate::rules::framework::finding::FindingOrigin;
 
 /// Fixes the findings about the change in `report`, from the severity `least` on. Returns the fixes that
 /// were made in `sources`.
+///
+/// An example is renaming a config whose file was edited. Such a finding needs the base of the change, so analyzing
+/// the files again, as the ordinary fixes do, would not find it.
 pub(super) fn apply(
     report: &StackReport,
     least: Severity,

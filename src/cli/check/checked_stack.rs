@@ -34,7 +34,8 @@ pub(super) struct CheckedStack {
 }
 
 impl CheckedStack {
-    /// Takes the report of one of the `chosen` stacks.
+    /// Splits the findings of one of the `chosen` stacks into those that the report lists and those that it leaves
+    /// out. `marks` gets the metadata of each listed finding, at the same index as in `diagnostics`.
     pub(super) fn new(mut report: StackReport, chosen: &[StackDeploy]) -> Self {
         let mut diagnostics = Vec::new();
         let mut marks = Vec::new();

@@ -10,6 +10,10 @@ use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::{self, id};
 
 /// Returns the corrections that could change the listed findings, or the stacks themselves.
+///
+/// These correct our picture of the deploy, not the stack file. Discovery may have guessed the wrong files, a
+/// missing file may exist only where the deploy runs, and a line that Docker rejects may be a template, such as
+/// `replicas: <count>`.
 pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments, global: &Global) -> Corrections {
     // A hook would repeat the guesses at every commit.
     let shows_guesses = args.shows(CheckSection::All, global)
@@ -21,19 +25,19 @@ pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments, global: &Globa
 
     let mut corrections = Corrections::default();
     for stack in checked {
-        let open = stack.open_questions;
-        if shows_guesses && open.is_guessed && !is_lone_file {
+        let questions = stack.open_questions;
+        if shows_guesses && questions.is_guessed && !is_lone_file {
             corrections.guessed.push(stack.report.label.clone());
         }
         for finding in stack.marks.iter().map(|it| &it.facts).filter(|it| is_repairable_refusal(it))
         {
             if [id::MISSING_FILE, id::ENV_FILE_MISSING].contains(&finding.rule) {
-                corrections.suggests_ignoring |= open.may_have_ignored_files;
+                corrections.suggests_ignoring |= questions.may_have_ignored_files;
             } else {
                 let source = &stack.report.sources.get(finding.span.source);
                 let line = || source.text.lines().nth(source.line_of(finding.span.start()));
                 // If such a stack is deployed at all, its deploy command could not be followed.
-                corrections.suggests_rendering |= open.may_be_rendered
+                corrections.suggests_rendering |= questions.may_be_rendered
                     && (stack.evidence == DeployEvidence::Deployed
                         || line().is_some_and(looks_like_template));
             }

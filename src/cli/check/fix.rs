@@ -119,19 +119,21 @@ impl FixApplier {
     ) -> (RepositoryReport, Vec<Error>) {
         let _phase = Phase::start("fixing");
 
-        let mut before = RepositoryReport::default();
-        let mut old = BTreeMap::new();
+        // Two options need a comparison with the base before any file is edited: `--new`, to leave the old findings
+        // alone, and `--unsafe-fixes`, to fix the findings about the change itself.
+        let mut unfixed_report = RepositoryReport::default();
+        let mut old_findings_by_stack = BTreeMap::new();
         if (args.new.is_some() || args.unsafe_fixes)
             && let Some(change) = change.as_deref_mut()
         {
             let is_quiet = true;
-            before = report_of(stacks, Some(change), args, is_quiet);
-            let difference = change.compare(stacks, &mut before, least);
+            unfixed_report = report_of(stacks, Some(change), args, is_quiet);
+            let difference = change.compare(stacks, &mut unfixed_report, least);
             if args.new.is_some() {
-                old.extend(before.stacks.iter().map(|it| (it.index, old_findings(it))));
+                old_findings_by_stack.extend(unfixed_report.stacks.iter().map(|it| (it.index, old_findings(it))));
             }
             if args.unsafe_fixes {
-                change.add_consequences(stacks, &mut before, &difference.facts);
+                change.add_consequences(stacks, &mut unfixed_report, &difference.facts);
             }
         } else {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
@@ -146,8 +148,8 @@ impl FixApplier {
                 continue;
             }
 
-            let compared = before.stack(index).filter(|_| args.unsafe_fixes);
-            match self.apply(index, deploy.clone(), old.get(&index), compared, &guard, terminal) {
+            let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
+            match self.apply(index, deploy.clone(), old_findings_by_stack.get(&index), compared, &guard, terminal) {
                 Ok(stack) => report.stacks.push(stack),
                 Err(error) => errors.push(error),
             }
@@ -173,13 +175,16 @@ impl FixApplier {
         let mut paths = deploy.source.files.clone();
         let mut inputs = deploy.read()?;
         let mut files = inputs.files.clone();
+        // Fixes can also edit env files that have a misread line. `paths` and `files` stay parallel.
         for file in inputs.add_misread_files() {
             paths.push(inputs.sources.get(file).name.clone().into());
             files.push(file);
         }
 
+        // `--diff` writes nothing, so the fixes that earlier stacks made to a shared file come from the patch.
         let before = self.patch.applied_to(inputs.sources.clone(), &files);
         let mut texts = before.clone();
+        // These fixes go first, because their spans refer to the text from which `compared` was made.
         let of_change = compared.map(|it| change_fixes::apply(it, self.least, &inputs, &mut texts));
 
         let mut analyze = |sources: &mut Sources| self.analyze(&inputs, sources, old, guard);
@@ -305,6 +310,7 @@ impl FixApplier {
             return;
         }
 
+        // `hidden` has spans in the fixed text. The old text has its secrets at other offsets.
         let mut sources = before.clone();
         let stack = inputs.analyze(&mut sources).stack;
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);

@@ -31,7 +31,9 @@ pub(super) struct CiGate<'a> {
 }
 
 impl<'a> CiGate<'a> {
-    /// Compares the deploys if the arguments ask for a gate, and gives the `checked` findings the levels that follow.
+    /// Starts the report of a CI job, or returns `None` without `--gate`. If the job has a base, `compare` adds the
+    /// result of `diff`, which can change the levels of the `checked` findings. A failed comparison marks the
+    /// report as incomplete.
     pub(super) fn open(
         args: &'a Arguments,
         global: &Global,
@@ -41,6 +43,7 @@ impl<'a> CiGate<'a> {
     ) -> Option<Self> {
         let directory = args.job.gate.as_deref()?;
         let mut report = GateReport::new(fail_on);
+        // `ci-base` leaves these files in the directory earlier in the job.
         report.why_no_base = read_text(&directory.join(WHY_NO_BASE)).ok();
         report.files_url = read_text(&directory.join(FILES_URL)).ok();
 

@@ -50,13 +50,15 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         return Ok(Some(args));
     }
 
-    let run = if args.changed && is_run_by_pre_commit() { PreCommitRun::of_parent() } else { None };
-    match run.and_then(|it| it.batch(&root, &args.paths)) {
+    // pre-commit splits a long list of files among several processes. The first one checks all of the files.
+    let pre_commit_run = if args.changed && is_run_by_pre_commit() { PreCommitRun::of_parent() } else { None };
+    match pre_commit_run.and_then(|it| it.batch(&root, &args.paths)) {
         Some(BatchPosition::First(all_paths)) => args.paths = all_paths,
         Some(BatchPosition::Later) => return Ok(None),
         None => {}
     }
 
+    // Git sets this variable for the hooks of a commit.
     let is_commit = variable("GIT_INDEX_FILE").is_some();
     let mut push = if args.changed { Push::of_pre_commit() } else { None };
     if push.is_none()
@@ -82,7 +84,7 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
     let has_change = is_commit || push.as_ref().is_some_and(|it| it.old_tip.is_some());
     args.judged.push = push;
     if args.changed && !has_change {
-        adapt_to_work_tree(&mut args, &root, run);
+        adapt_to_work_tree(&mut args, &root, pre_commit_run);
     }
     Ok(Some(args))
 }

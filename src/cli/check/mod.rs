@@ -1,4 +1,8 @@
 //! `swarm-plan check [PATH…]`
+//!
+//! Start at `run`: `stack_selection` finds the stacks, `findings` judges them, and `print` writes the report.
+//! Options add steps: `fix` for `--fix` and `--diff`, `novelty` for `--new` and `--changed`, and `gate` for a CI
+//! job. Before `run`, `hook` adapts the arguments to a commit or a push, with the help of `pre_commit` and `push`.
 
 mod arguments;
 mod change_fixes;

@@ -90,6 +90,10 @@ fn has_staged_changes(args: &Arguments, root: &Path, bases: &[String]) -> bool {
 
 /// Marks the findings that the change adds, and adds those about the change itself. Drops the bystanders to which it
 /// adds nothing from the level `least` on. Returns `None` if all findings count.
+///
+/// A bystander is an unchanged stack to which the rest of the change could give a finding, for example by taking
+/// its port. The result has what the summary of `--new` says besides the new findings, such as an old error that
+/// still fails the deploy.
 pub(super) fn mark(
     change: &mut RepositoryChange,
     today: &mut StacksToCheck,
@@ -109,7 +113,7 @@ pub(super) fn mark(
     }
 
     // With `--diff`, the findings are those of files that were not written.
-    let deploys = if args.diff {
+    let consequences = if args.diff {
         BTreeMap::new()
     } else {
         change.add_consequences(today, report, &difference.facts)
@@ -132,7 +136,7 @@ pub(super) fn mark(
         return None;
     }
 
-    let failures = report.stacks.iter().filter_map(|it| old_failure(it, deploys.get(&it.index)));
+    let failures = report.stacks.iter().filter_map(|it| old_failure(it, consequences.get(&it.index)));
     Some(ChangeOmissions {
         kept: Vec::new(),
         failures: failures.collect(),

@@ -26,8 +26,11 @@ type Key = (&'static str, usize, usize);
 /// as long as checking its stack.
 const MAX_STACKS_TO_REVIEW: usize = 3;
 
-/// Takes the fix from each finding, unless the report offers it and `--fix` would make it. Corrects the safety
-/// of the fixes that stay.
+/// Removes the fixes that the report does not offer or that `--fix` would not make, and corrects the safety of the
+/// others.
+///
+/// A rule only proposes a fix, and `--fix` verifies it before writing. Without the same trial here, a report could
+/// recommend a `--fix` that changes nothing.
 pub(super) fn keep_sound(
     checked: &mut [CheckedStack],
     stacks: &StacksToCheck,
@@ -37,6 +40,7 @@ pub(super) fn keep_sound(
     let _phase = Phase::start("trying the fixes");
     let format = ReportFormat::from(args.format);
 
+    // A trial takes as long as a check, so first drop the fixes that the report would not mention.
     let is_printed = |it: &Diagnostic| it.severity >= options.least;
     let with_findings = checked.iter().filter(|it| it.diagnostics.iter().any(is_printed));
     let offers_unsafe = options.shows_all || with_findings.count() <= MAX_STACKS_TO_REVIEW;
@@ -49,7 +53,7 @@ pub(super) fn keep_sound(
     let fixable =
         checked.iter_mut().filter(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
     in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
-        let sound = sound(stack, stacks, &guard).unwrap_or_default();
+        let sound = try_offered_fixes(stack, stacks, &guard).unwrap_or_default();
         for finding in &mut stack.diagnostics {
             let safety = sound.get(&key(finding));
             finding.fix =
@@ -79,7 +83,7 @@ fn is_offered(
 }
 
 /// Returns the findings whose fix `--fix` would make, each with its safety, or `None` if the files can no longer be read.
-fn sound(
+fn try_offered_fixes(
     stack: &mut CheckedStack,
     stacks: &StacksToCheck,
     guard: &FixSafetyGuard,
@@ -88,10 +92,10 @@ fn sound(
         stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     let mut inputs =
         stacks.chosen.get(stack.report.index)?.clone().read_from(&stacks.workspace).ok()?;
-    let asked = limit_rules(&mut inputs, &offered);
+    let needed_rules = limit_rules(&mut inputs, &offered);
     let mut files = inputs.add_misread_files();
 
-    let depth = depth_for(&asked);
+    let depth = depth_for(&needed_rules);
     let mut analyze = |sources: &mut Sources| {
         let context = DeployContext { depth, ..inputs.context() };
         Analysis::of(findings_of(vec![(sources, context)]).pop().unwrap_or_default())
@@ -102,16 +106,16 @@ fn sound(
         Some(analyzed) if files.is_empty() => {
             let view = stack.summary_view();
             let all =
-                view.diagnostics.iter().chain(view.unshown).filter(|it| asked.contains(it.rule));
+                view.diagnostics.iter().chain(view.unshown).filter(|it| needed_rules.contains(it.rule));
             Analysis { diagnostics: all.cloned().collect(), ..Analysis::of(analyzed) }
         }
         _ => analyze(&mut inputs.sources.clone()),
     };
 
     // Findings about a change need its base, so a new analysis of the files lacks them.
-    let known: BTreeSet<_> = before.diagnostics.iter().map(key).collect();
+    let analyzed_keys: BTreeSet<_> = before.diagnostics.iter().map(key).collect();
     let of_change = stack.diagnostics.iter().filter(|it| compares_states(it.rule));
-    before.diagnostics.extend(of_change.filter(|it| !known.contains(&key(it))).cloned());
+    before.diagnostics.extend(of_change.filter(|it| !analyzed_keys.contains(&key(it))).cloned());
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
 
     guard.mark_unsafe(&inputs, &inputs.sources, &before.stack, &mut before.diagnostics);

@@ -105,6 +105,7 @@ impl<'a> CheckPrinter<'a> {
                     write(terminal.text())?;
                 }
                 StdoutContent::Findings => write(terminal.out())?,
+                // Standard output has the fixed stack file, so the findings go to standard error.
                 StdoutContent::FixedFile => {
                     terminal.finish()?;
                     write(&mut *terminal::errors(self.global.color))?;

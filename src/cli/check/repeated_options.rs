@@ -13,6 +13,9 @@ use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
+///
+/// The commands that a report suggests repeat them. After `check -c prod.yml`, a bare `check --fix` could edit
+/// other stacks than the one in the report.
 pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     let mut options = Vec::new();
     let mut add = |name: &str, value: &str| options.extend([name.to_owned(), value.to_owned()]);

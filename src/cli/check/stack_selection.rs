@@ -66,22 +66,24 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks
     let mut projects = OpenProjects::of(args.judged.checkout.clone(), global)?;
     let (words, options) = split_words(args, &mut projects)?;
     let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
-        search(args, &words, &options, global, &mut projects)?;
+        find_selected_stacks(args, &words, &options, global, &mut projects)?;
     let failed = !projects.unreadable.is_empty();
 
     // The stacks of a change's base get the same options, so these are validated first.
     let policies: Vec<_> = chosen.iter().flat_map(|it| it.options.levels.policy_ids()).collect();
     args.rules.apply_with(&mut [], &policies)?;
     let live = live::wanted(&args.live, global)?;
-    let apply = |deploy: &mut StackDeploy| {
+    let configure = |deploy: &mut StackDeploy| {
         // The names of the rules were validated above.
         let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
         global.apply_to(deploy);
         apply_options(deploy, args, &options);
         deploy.swarm.live.clone_from(&live);
     };
-    chosen.iter_mut().for_each(apply);
+    chosen.iter_mut().for_each(configure);
 
+    // Stacks that are not selected still matter: they can conflict with a selected one, or share a file that a fix
+    // edits.
     let mut others = projects.others(&chosen, options.nodes.as_ref());
     if args.makes_fixes() {
         others.extend(projects.nearby_sharing_files(&chosen));
@@ -92,7 +94,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks
         workspace: Workspace::of(projects.texts.clone()),
         chosen,
     };
-    let change = open_change(&mut stacks, args, global, &apply, &mut projects)?;
+    let change = open_change(&mut stacks, args, global, &configure, &mut projects)?;
 
     // A change can add the stacks of its base, or remove the last one.
     let has_removed = change.as_ref().is_some_and(|it| it.removed().next().is_some());
@@ -204,7 +206,7 @@ fn set_up_shown(
 }
 
 /// Finds the stacks that the paths and the `options` name.
-fn search(
+fn find_selected_stacks(
     args: &Arguments,
     words: &[PathBuf],
     options: &Stack,
@@ -217,6 +219,7 @@ fn search(
         selection.deploys.push(choose::of_files(options, projects)?);
     } else if args.changed {
         let here = projects.here.clone();
+        // With `--changed`, the paths are edited files, which any stack of the repository might use.
         let root = projects.around(&here, SearchDepth::Whole)?.root.clone();
         selection.add_directory(&root, None, projects)?;
     } else if words.is_empty() {

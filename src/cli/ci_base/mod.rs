@@ -1,6 +1,8 @@
 //! `swarm-plan ci-base`: chooses and fetches the commit that the action and the GitLab job compare with.
 //!
 //! It reads no file of the checkout, so it can have the variables of the job, which Git needs to fetch.
+//!
+//! `event` reads what started the job, and `JobClone::base` chooses the commit for that event.
 
 mod event;
 
@@ -63,13 +65,13 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     }
 
     match checkout.base(&event) {
-        (Some(commit), what) => {
-            terminal::complain(&format!("comparing with {commit:.8}, {what}"));
+        (Some(commit), description) => {
+            terminal::complain(&format!("comparing with {commit:.8}, {description}"));
             writeln!(terminal.out(), "{commit}")?;
         }
-        (None, what) => {
+        (None, description) => {
             let reason = checkout.failure.take().map(|it| format!(": {it}")).unwrap_or_default();
-            let message = format!("cannot find {what}{reason}");
+            let message = format!("cannot find {description}{reason}");
             terminal::complain(&message);
             if let Some(directory) = &args.gate {
                 fs::create_dir_all(directory)?;
@@ -97,6 +99,10 @@ impl JobClone {
     }
 
     /// Returns the commit that the change of an event starts from, and describes it.
+    ///
+    /// A pull request is compared with its merge base, and a push to the default branch or a protected one with the
+    /// commit before the push. Another branch is compared with the point where it left the default branch, so that
+    /// all of its commits count. If the commit cannot be found, the description says what was looked for.
     fn base(&self, event: &CiEvent) -> (Option<String>, &'static str) {
         if let Some(target) = &event.target {
             return (self.shared_with(self.merge_target(event, target)), "the base of the merge");

@@ -1,4 +1,6 @@
 //! `swarm-plan config`: the merged, interpolated stack, as `docker stack config` prints it.
+//!
+//! Start at `run`, which hands over to `only` if `--only` selects some of the services.
 
 mod only;
 
@@ -39,6 +41,7 @@ pub(super) struct Arguments {
     pub only: Vec<String>,
 }
 
+/// Prints the merged files of one stack, or Docker's error if `docker stack config` would reject them.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,

@@ -24,7 +24,9 @@ use crate::masking::mask::stream;
 use crate::output::few;
 use crate::rules;
 
-/// Prints the stack, or nothing at all, so that a deploy that reads it fails too.
+/// Prints a stack file with only the services of `--only`, to be piped to `docker stack deploy -c -`.
+///
+/// After any problem, standard output stays empty, so that the deploy at the other end of the pipe fails too.
 pub(super) fn run(
     inputs: &DeployInputs,
     args: &Arguments,
@@ -36,6 +38,7 @@ pub(super) fn run(
         &mut sources,
         DeployContext { request, contents: ContentLoading::Read, ..inputs.context() },
     );
+    // Only the client's errors count here, not those that a manager would return.
     if let Some(verdict) = whole.verdict.clone().filter(|it| it.step < Step::Manager) {
         if let Some(reason) = verdict.at.and_then(|it| unset_variables_at(it, &whole.stack)) {
             terminal::complain(&reason);
@@ -51,11 +54,12 @@ pub(super) fn run(
     let keys = args.only.iter().map(|it| key(it, &whole.stack, &inputs.name));
     let keys = keys.collect::<Result<Vec<_>, _>>()?;
     let text = stack::show_deployable(&whole.stack, &keys);
-    if let Some(reason) = unknown(&whole.stack, &keys).or_else(|| altered(&whole, &text, &keys)) {
+    if let Some(reason) = unknown(&whole.stack, &keys).or_else(|| difference_after_reload(&whole, &text, &keys)) {
         terminal::complain(&format!("the stack is not ready to deploy: {reason}"));
         return Ok(Outcome::Findings);
     }
 
+    // Masking would change what the text deploys, so it is printed in full or not at all.
     let must_hide_secrets = io::stdout().is_terminal() && !args.stack.show_secrets;
     if must_hide_secrets && may_contain_secrets(&text, inputs, &sources, &whole.stack) {
         return Err(Error::usage(
@@ -156,7 +160,10 @@ fn variables_without_value<'a>(stack: &'a Stack, keys: &[&str]) -> BTreeSet<&'a 
 }
 
 /// Reads the printed `text` as Docker does, and names what it would deploy differently.
-fn altered(whole: &PreparedDeploy, text: &str, keys: &[&str]) -> Option<String> {
+///
+/// `keys` are the selected services. Returns `None` if they get the same specs from `text` as from the `whole`
+/// stack.
+fn difference_after_reload(whole: &PreparedDeploy, text: &str, keys: &[&str]) -> Option<String> {
     let mut sources = Sources::default();
     let files = &[sources.add("<stdin>", text)];
     let environment = &Environment::new().with_release(whole.stack.release);
@@ -169,14 +176,15 @@ fn altered(whole: &PreparedDeploy, text: &str, keys: &[&str]) -> Option<String> 
         DeployContext { contents: ContentLoading::Read, depth: PreparationDepth::Specs, ..plain },
     );
 
-    let own = &part.specs;
-    let all = &whole.specs;
-    let has_same_objects = (&own.secrets, &own.configs) == (&all.secrets, &all.configs)
-        && own.networks.iter().all(|(name, it)| all.networks.get(name) == Some(it));
+    let printed_specs = &part.specs;
+    let original_specs = &whole.specs;
+    let has_same_objects = (&printed_specs.secrets, &printed_specs.configs) == (&original_specs.secrets, &original_specs.configs)
+        && printed_specs.networks.iter().all(|(name, it)| original_specs.networks.get(name) == Some(it));
     let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);
 
+    // A problem outside the services is reported for the first of them.
     let key =
-        keys.iter().find(|it| !is_sound || own.services.get(**it) != all.services.get(**it))?;
+        keys.iter().find(|it| !is_sound || printed_specs.services.get(**it) != original_specs.services.get(**it))?;
     Some(format!(
         "deploying `{key}` from a separate file would change its spec; deploy the whole stack"
     ))

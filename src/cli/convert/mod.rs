@@ -1,4 +1,7 @@
 //! `swarm-plan convert`: writes a stack file for a Compose project.
+//!
+//! `deploy_tools::compose::convert` does the conversion. This file supplies its inputs and writes its results, and
+//! `rules` supplies the check of each draft, because that layer cannot depend on the rules.
 
 mod rules;
 

@@ -70,8 +70,10 @@ impl<'a> Comparer<'a> {
         }
     }
 
-    /// Compares a stack. If it `has_caveat`, "no changes" will name its release variables. Fails if a side cannot
-    /// be read.
+    /// Compares the two sides of one stack. Fails if a side cannot be read.
+    ///
+    /// Files do not record the earlier value of a variable from outside Git, as in `image: app:${TAG}`, so it is
+    /// assumed to be the same. With `has_caveat`, a result of "no changes" names such release variables.
     pub(super) fn compare(
         &mut self,
         pair: StackPair,
@@ -112,6 +114,10 @@ impl<'a> Comparer<'a> {
             .ok()
     }
 
+    /// Reads the old side if that is necessary, and compares the new side with it.
+    ///
+    /// `impact` is what the comparison of the whole repository found for this stack, if there was one. Files that
+    /// Docker rejects are passed to `rejected`, and `inspect` does not see them.
     fn compare_sides(
         &mut self,
         old: OldSideSource,
@@ -127,7 +133,7 @@ impl<'a> Comparer<'a> {
         if may_skip_old_side
             && let OldSideSource::Revision { name, .. } = &old
             && let Some(impact) = impact.as_ref().filter(|it| !it.is_touched)
-            && let Some(compared) = self.untouched(new, name, impact, options)
+            && let Some(compared) = self.review_untouched(new, name, impact, options)
         {
             return compared;
         }
@@ -137,7 +143,9 @@ impl<'a> Comparer<'a> {
         let mut old = old_state(old, inputs, workspace, self.args, self.global)?;
         let is_sound = impact.as_ref().is_some_and(|it| !has_status_finding(it));
         old.impact = impact;
+        // A base that Docker rejects cannot be what runs, so look for the last version that it accepts.
         old.skip_rejected_versions(inputs, workspace);
+        // A stack with the same specs and no problem is only counted, so its tasks need no placement.
         if self.if_same == IfSame::Count && is_sound && old.skip_simulation(inputs) {
             options.simulation = None;
         }
@@ -152,7 +160,7 @@ impl<'a> Comparer<'a> {
 
     /// Reviews a stack that the change since the revision `old_name` does not touch, without reading its old side.
     /// Returns `None` if it needs the full comparison.
-    fn untouched(
+    fn review_untouched(
         &mut self,
         new: NewSide,
         old_name: &str,
@@ -160,7 +168,7 @@ impl<'a> Comparer<'a> {
         mut options: ComparisonOptions,
     ) -> Option<Result<ComparedStack, Error>> {
         let NewSide { inputs, workspace, .. } = new;
-        let same = || {
+        let bare_result = || {
             Some(Ok(ComparedStack::new(
                 inputs.deploy.about(),
                 inputs.deploy.label(),
@@ -172,22 +180,25 @@ impl<'a> Comparer<'a> {
         if !is_shown {
             let is_harmless = inputs.context().running().is_none() && !has_status_finding(impact);
             if self.args.changed || is_harmless {
-                return same();
+                return bare_result();
             }
             options.simulation = None;
         }
 
         let is_brief = !is_shown && !self.global.verbose && self.args.show.is_empty();
-        let how = UnchangedStackOptions {
+        let unchanged_options = UnchangedStackOptions {
             old_name,
             parsed: Some(workspace.memory.load(inputs)),
             reported: &impact.findings,
             with_calls: is_shown,
             is_brief,
         };
-        match compare::unchanged(inputs, how, options, |it| self.describe(it, new, false)) {
+        match compare::unchanged(inputs, unchanged_options, options, |it| self.describe(it, new, false)) {
             Some(compared) => Some(compared),
-            None if self.args.changed => same(),
+            // `None` means that the stack has a problem that the shortcut cannot describe.
+            None if self.args.changed => bare_result(),
+            // A brief report of rejected files needs no old side. If the files load, `?` asks for the full
+            // comparison.
             None if is_brief => {
                 let mut sources = inputs.sources.clone();
                 let prepared = prepare(&mut sources, inputs.context());
@@ -202,6 +213,9 @@ impl<'a> Comparer<'a> {
     }
 
     /// Returns the result for a stack that Docker can load.
+    ///
+    /// It also updates `has_differences`. For `--output` and `--check`, it records the stack in JSON form twice:
+    /// masked to be saved, and unmasked only to be compared.
     fn describe(
         &mut self,
         reviewed: &ReviewedComparison,

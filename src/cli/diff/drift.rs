@@ -89,6 +89,9 @@ impl SwarmOverview {
     }
 
     /// Returns the differences of a stack from its files, and records its troubles.
+    ///
+    /// The differences are the changed keys of each service. A trouble is what comparing specs cannot show, here a
+    /// server that has exited. `stack` is adjusted so that the report does not state a trouble twice.
     fn inspect(&mut self, reviewed: &ReviewedComparison, stack: &mut ComparedStack) -> DriftedKeys {
         let diff = reviewed.diff;
         let mut differences = drift::differences(diff);

@@ -93,18 +93,21 @@ impl HistoryReview<'_> {
     }
 
     /// Goes back in the history until it has the `wanted` number of commits.
+    ///
+    /// Only commits that change a stack, or whose comparison fails, get a row. If the search ends with fewer, the
+    /// result says why.
     fn last_commits(&mut self, wanted: usize) -> LastCommits {
         let bar = TransientProgressBar::new(COMPARING, wanted, self.global.quiet);
         let mut commits = Vec::new();
-        let mut unchecked = 0;
-        let mut fruitless = 0;
+        let mut unchecked_commits = 0;
+        let mut fruitless_in_a_row = 0;
 
         let shortfall = loop {
             if commits.len() == wanted {
                 break None;
             }
             let step = match self.search.next() {
-                Some(Candidate::ToCompare(step)) if fruitless == MAX_FRUITLESS => {
+                Some(Candidate::ToCompare(step)) if fruitless_in_a_row == MAX_FRUITLESS => {
                     break Some(format!(
                         "The search stopped at {:.8}, after {MAX_FRUITLESS} commits in a row that changed no service.",
                         step.commit
@@ -112,7 +115,7 @@ impl HistoryReview<'_> {
                 }
                 Some(Candidate::ToCompare(step)) => step,
                 Some(Candidate::Unchecked) => {
-                    unchecked += 1;
+                    unchecked_commits += 1;
                     continue;
                 }
                 Some(Candidate::Unlisted(tip)) => {
@@ -120,22 +123,22 @@ impl HistoryReview<'_> {
                         "Git cannot read the history from {tip:.8} back. In a partial clone, the remote must be reachable."
                     ));
                 }
-                None => break Some(end_of_history(commits.len() + unchecked, &self.root)),
+                None => break Some(end_of_history(commits.len() + unchecked_commits, &self.root)),
             };
 
             match self.compare_commit(&step) {
                 Ok(change) if !change.changes_a_stack() => {
-                    unchecked += usize::from(change.has_unchecked_edit());
-                    fruitless += 1;
+                    unchecked_commits += usize::from(change.has_unchecked_edit());
+                    fruitless_in_a_row += 1;
                 }
                 compared => {
                     commits.push(self.row(step.commit, compared));
-                    fruitless = 0;
+                    fruitless_in_a_row = 0;
                 }
             }
             bar.show(COMPARING, commits.len(), wanted);
         };
-        LastCommits::new(commits, unchecked, shortfall)
+        LastCommits::new(commits, unchecked_commits, shortfall)
     }
 
     /// Compares a commit with its parent. Fails if one of them cannot be read.
@@ -155,6 +158,9 @@ impl HistoryReview<'_> {
     }
 
     /// Compares the stacks in `projects` with a revision, and lets the search follow what they have read there.
+    ///
+    /// A stack may have used other files or another script in the past. Following them lets the search find the
+    /// older commits that edited those.
     fn compare_with(
         &mut self,
         revision: &str,

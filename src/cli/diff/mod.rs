@@ -1,4 +1,8 @@
 //! `swarm-plan diff`: shows what a deploy would change.
+//!
+//! Start at the function `run`. `words` interprets the arguments, and `sides` makes a `StackPair` for each stack,
+//! using `revision` if the old side is a commit or a directory. `run.rs` passes each pair to `compare`, and prints
+//! the report. `last`, `drift` and `saved` serve `--last`, the overview of a swarm, and `--output` and `--check`.
 
 mod arguments;
 mod compare;

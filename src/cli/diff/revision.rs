@@ -129,7 +129,7 @@ fn judge_and_pair(
     let mut difference = change.compare(&today, &mut report, least);
 
     let files = change.files().unwrap_or_else(|| Arc::new(Disk));
-    let old = |deploy: Option<StackDeploy>| OldSideSource::Revision {
+    let old_side_of = |deploy: Option<StackDeploy>| OldSideSource::Revision {
         deploy: deploy.map(Box::new),
         files: Arc::clone(&files),
         name: name.to_owned(),
@@ -142,6 +142,8 @@ fn judge_and_pair(
         let stack = reports.next_if(|it| it.index == index);
         let before = change.before(index, &new);
 
+        // Git has no earlier value for a variable that is set at deploy time. Record which are assumed to be the
+        // same.
         let mut assumed = NotChecked::default();
         if let Some((stack, before)) = stack.as_ref().zip(before.as_ref()) {
             assumed.add(GapKind::EarlierValues, stack.assumed_values(&new, before, &*files));
@@ -162,12 +164,12 @@ fn judge_and_pair(
             workspace,
             impact,
             assumed,
-            ..StackPair::new(old(before), Some(new))
+            ..StackPair::new(old_side_of(before), Some(new))
         });
     }
 
     pairs.extend(
-        change.removed().map(|(deploy, _)| StackPair::new(old(Some(deploy.clone())), None)),
+        change.removed().map(|(deploy, _)| StackPair::new(old_side_of(Some(deploy.clone())), None)),
     );
     pairs
 }
@@ -210,8 +212,10 @@ fn old_side<'a>(
 
     let name = args.git.as_deref().unwrap_or("HEAD");
     let [start, end] = history::split_range(name);
+    // The new side is the work tree (`None`), a commit (`Some(Some(_))`), or a tree that is no commit.
     let commits = match new.tree_of(root).map(Revision::commit) {
         None => bases(root, name, global)?,
+        // As in Git, `main...topic` starts at the merge base, while `main..topic` starts at `main` itself.
         Some(Some(tip)) if name.contains("...") => {
             let commit = history::commit_of(root, start)
                 .ok_or_else(|| Error::usage(history::why_unknown(root, start)))?;

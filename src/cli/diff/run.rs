@@ -42,6 +42,8 @@ pub(super) fn report(
     change.origin =
         (options.format == PlanFormat::Html).then(|| page_origin::describe("compared", new_side));
 
+    // An objection fails the command even without a finding: the changes are not those that `--check` expects, or
+    // `--exit-code` allows none.
     let objection = if args.is_saved() && !saved::check_and_save(args, saved, change.shape)? {
         Some(Objection::OtherChanges)
     } else {

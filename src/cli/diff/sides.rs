@@ -35,6 +35,9 @@ pub(super) struct Sides {
 
 /// Finds the sides. Without a stack on the command line, all stacks below the current directory
 /// are compared.
+///
+/// The old side is one of three things, tried in this order: a single file, a tree (a revision or a directory), or
+/// a swarm (a snapshot or the running one).
 pub(super) fn sides(
     args: &Arguments,
     projects: &mut OpenProjects,
@@ -164,7 +167,7 @@ fn against_swarm(
     args: &Arguments,
     global: &Global,
 ) -> Result<Sides, Error> {
-    let old = swarm(&mut deploys, args, global)?;
+    let old = read_swarm_as_old_side(&mut deploys, args, global)?;
     if let OldSideSource::Live(snapshot) = &old {
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
         lookups::enable(
@@ -211,7 +214,7 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
 }
 
 /// Reads the saved or the running swarm, whose nodes replace the inventory of each deploy.
-fn swarm(
+fn read_swarm_as_old_side(
     deploys: &mut [StackDeploy],
     args: &Arguments,
     global: &Global,
@@ -230,6 +233,7 @@ fn swarm(
     }
 
     let mut snapshot = match live::snapshot(&args.live.engine, global) {
+        // The swarm is only the default here, so the user may have meant a comparison with Git.
         Err(Error::Engine(error)) if !args.live.live => {
             return Err(Error::usage(format!(
                 "{error}\nTo compare with the last commit instead, add `--git HEAD`."

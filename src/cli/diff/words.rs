@@ -30,6 +30,9 @@ enum Word {
 /// Takes the sides out of the arguments, so that only words remain that choose stacks. Returns the repositories as the
 /// new side has them.
 ///
+/// For example, `diff main shop` becomes `diff --git main shop`. For `diff v1 v2`, the result reads the files of
+/// `v2` instead of the work tree.
+///
 /// # Errors
 ///
 /// If an argument names nothing, or if `--changed` has no revision.
@@ -61,6 +64,9 @@ pub(super) fn resolve<'a>(
 }
 
 /// Whether the words can name a side. As in `docker stack deploy`, a single word after `-c` is usually the stack's name.
+///
+/// `diff -c stack.yml prod` is ambiguous if `prod` is also a branch. The word is then a revision only if it cannot
+/// be the name, as with `HEAD~1`, or if `--changed` or `--new` needs an old side.
 fn names_sides(
     args: &Arguments,
     root: &Path,

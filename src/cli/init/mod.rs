@@ -1,5 +1,8 @@
 //! `swarm-plan init`: creates `swarm-plan.toml` and `nodes.yml` from templates. Existing files are
 //! kept.
+//!
+//! Start at `run`. `proposal` chooses the list of stacks for the settings: `stack_list` writes each candidate as
+//! TOML, and `trial` checks the repository with it.
 
 mod proposal;
 mod stack_list;

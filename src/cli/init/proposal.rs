@@ -14,13 +14,17 @@ use crate::repository::discovery::{Origin, Project};
 const MAX_TRIALS: usize = 4;
 
 /// Returns the list for the settings in the absolute `folder`.
+///
+/// Listing a stack can lose what discovery learned from its scripts, so each candidate is tried with a check. The
+/// first choice is a complete list with `discover = false`. Failing that, discovery stays on, and the entries that
+/// make the result worse stay commented out.
 pub(super) fn propose<'a>(
     project: &'a Project,
     folder: &'a Path,
     global: &Global,
 ) -> Result<StackList<'a>, Error> {
     let mut list = StackList { project, folder, is_complete: true, disabled: BTreeSet::new() };
-    let before = SettingsTrial::run("", folder, global)?;
+    let without_list = SettingsTrial::run("", folder, global)?;
 
     // The user has already confirmed the stacks in existing settings.
     let stacks = indexes_below(project, folder).into_iter().map(|it| &project.stacks[it]);
@@ -31,14 +35,14 @@ pub(super) fn propose<'a>(
     let made_worse = |list: &StackList| -> Result<BTreeSet<_>, Error> {
         let trial = SettingsTrial::run(&list.settings(), folder, global)?;
         Ok(trial
-            .worse_than(&before)
+            .worse_than(&without_list)
             .into_iter()
             .filter(|it| discovered.contains(*it))
             .cloned()
             .collect())
     };
 
-    if !before.has_targets_or_order() && made_worse(&list)?.is_empty() {
+    if !without_list.has_targets_or_order() && made_worse(&list)?.is_empty() {
         return Ok(list);
     }
 
@@ -48,6 +52,7 @@ pub(super) fn propose<'a>(
         if worse.is_empty() {
             return Ok(list);
         }
+        // These entries are already disabled, so another round would give the same result.
         if worse.is_subset(&list.disabled) {
             break;
         }

@@ -1,4 +1,7 @@
 //! `swarm-plan plan`: simulates a deploy on the live, given or assumed nodes.
+//!
+//! Start at `run`. Each swarm passes through `prepare` and then `simulate`, and `print` writes one report on all of
+//! them.
 
 mod arguments;
 mod named_nodes;

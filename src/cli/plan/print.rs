@@ -57,15 +57,16 @@ pub(super) fn report(
         let steps = plan.as_ref().filter(|_| args.maintenance);
         let steps =
             steps.map(|it| maintenance::simulate(it, facts, &args.live, format)).transpose()?;
-        let own = match &steps {
+        // With `--maintenance`, the status of the steps replaces that of the deploy.
+        let swarm_entries = match &steps {
             Some(steps) => vec![simulation_entry(&swarm.title, steps.status())],
             None => simulation.iter().flat_map(|it| it.entries.clone()).collect(),
         };
 
-        let is_shown = !is_brief || Verdict::of(&own, Policy::DEPLOY).fails();
+        let is_shown = !is_brief || Verdict::of(&swarm_entries, Policy::DEPLOY).fails();
         plans.push(section(swarm, plan.filter(|_| is_shown)));
         maintenances.push(section(swarm, steps.filter(|_| is_shown)));
-        entries.extend(own);
+        entries.extend(swarm_entries);
     }
 
     let verdict = Verdict::of_command(&entries, Policy::DEPLOY);

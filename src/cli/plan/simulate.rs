@@ -40,7 +40,8 @@ pub(super) struct SimulatedSwarm<'p> {
 }
 
 impl<'p> SimulatedSwarm<'p> {
-    /// Returns `None` if Docker rejects all stacks of the swarm.
+    /// Simulates the deploys on one swarm, decides their status, and keeps the values that `describe` lends to a
+    /// report. Returns `None` if Docker rejects all stacks of the swarm.
     ///
     /// # Errors
     ///

@@ -68,7 +68,7 @@ pub(super) fn follow(
     loop {
         let answers = manager.poll(&ids);
         let now = start.elapsed();
-        let is_late = timeout.is_some_and(|it| now >= it);
+        let has_timed_out = timeout.is_some_and(|it| now >= it);
 
         match answers {
             Ok(answers) => {
@@ -81,10 +81,12 @@ pub(super) fn follow(
                     return Ok((WatchEnd::Converged, now));
                 }
 
+                // Keep following for a while after a failure: other services can fail for the same reason, and the
+                // result of a rollback decides how to undo the deploy.
                 let has_failure = latest.iter().any(|it| it.state.is_bad());
                 failed_at = if has_failure { failed_at.or(Some(now)) } else { None };
                 let is_failure_final = failed_at
-                    .is_some_and(|since| is_late || now.saturating_sub(since) >= grace(&latest));
+                    .is_some_and(|since| has_timed_out || now.saturating_sub(since) >= grace(&latest));
                 if is_failure_final {
                     return Ok((WatchEnd::Failed(latest), now));
                 }
@@ -96,11 +98,12 @@ pub(super) fn follow(
                     return Ok((WatchEnd::TimedOut(latest), now));
                 }
             }
-            Err(error) if is_late && latest.is_empty() => return Err(error),
-            Err(error) => silence.tolerate(error, is_late, printer)?,
+            Err(error) if has_timed_out && latest.is_empty() => return Err(error),
+            // A manager can be silent for a moment, for example during a leader election.
+            Err(error) => silence.tolerate(error, has_timed_out, printer)?,
         }
 
-        if is_late {
+        if has_timed_out {
             return Ok((WatchEnd::TimedOut(latest), now));
         }
         sleep(INTERVAL);
@@ -266,24 +269,25 @@ impl<'a> ManagerSession<'a> {
             self.read_nodes()?;
         }
 
-        let values = self.session.need(List::ServicesOf(ids))?;
-        self.context.set_services(&values);
-        let services: Vec<Service> = values.iter().filter_map(Service::read).collect();
+        let raw_services = self.session.need(List::ServicesOf(ids))?;
+        self.context.set_services(&raw_services);
+        let services: Vec<Service> = raw_services.iter().filter_map(Service::read).collect();
 
         // A filter that names a removed service makes the whole request fail.
-        let existing: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
-        if existing.is_empty() {
+        let existing_ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
+        if existing_ids.is_empty() {
             return Ok(Answers::default());
         }
 
-        let mut tasks = self.session.need(List::TasksOf(&existing))?;
-        swarm_plan_core::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
-        let current = self.session.need(List::CurrentTasksOf(&existing))?;
+        let mut tasks = self.session.need(List::TasksOf(&existing_ids))?;
+        // The error of a task can quote a secret from its service's spec.
+        swarm_plan_core::cluster::hide::in_task_errors(&raw_services, &mut tasks, |_| "***".to_owned());
+        let current = self.session.need(List::CurrentTasksOf(&existing_ids))?;
 
-        self.remember_specs(&values);
+        self.remember_specs(&raw_services);
         self.context.set_tasks(&tasks);
         self.context.set_time(self.session.now());
-        self.services = values;
+        self.services = raw_services;
         self.replace_tasks(tasks);
 
         Ok(Answers {

@@ -1,4 +1,8 @@
 //! `swarm-plan watch`: follows a deploy until it converges or fails.
+//!
+//! Start at `run`. `command` runs the user's deploy command, and `scope` picks the services that it changed.
+//! `follow` polls them while `show` prints their progress. Finally, `verdict` verifies the result and collects what
+//! explains it.
 
 mod again;
 mod arguments;

@@ -78,6 +78,8 @@ impl ProgressPrinter {
 
             let text = self.view.timed_line(millis, progress, Some(details));
             let line = format!("{service:width$}  {}", abbreviated(&text, progress));
+            // A terminal has one line for each service, which is redrawn. Other output gets a new line for each
+            // change.
             if let Some((display, bars)) = &mut self.bars {
                 let bar =
                     bars.entry(service.clone()).or_insert_with(|| display.add(line_of_text()));

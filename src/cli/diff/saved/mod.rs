@@ -1,5 +1,8 @@
 //! `diff --output` and `diff --check`: saves the changes, and later verifies that a deploy would
 //! still make them.
+//!
+//! Start at `check_and_save`. `changes` compares the saved changes with the current ones, and `names` restores the
+//! saved stack names beforehand.
 
 mod changes;
 mod names;
@@ -80,15 +83,15 @@ pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
 /// Returns a message for each difference between the saved changes and the current ones.
 fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<String>, Error> {
     let text = deploy::read_text(path)?;
-    let no_changes = |why: &str| {
+    let not_a_saved_diff = |why: &str| {
         let text = format!("{} was not written by `diff --output`{why}", shown(path));
         Error::usage(text)
     };
-    let saved: Value = read_json(&text).map_err(|it| no_changes(&format!(": {it}")))?;
+    let saved: Value = read_json(&text).map_err(|it| not_a_saved_diff(&format!(": {it}")))?;
     let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
     let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
     if saved["schema"] != masked["schema"] {
-        return Err(no_changes(""));
+        return Err(not_a_saved_diff(""));
     }
 
     if let Some(name) = saved["stack"].as_str().filter(|it| masked["stack"] != *it) {
@@ -105,7 +108,7 @@ fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<Str
         differences_of_stack(&documents)
     };
     // Serde's message could quote a secret.
-    differences.map_err(|_| no_changes(""))
+    differences.map_err(|_| not_a_saved_diff(""))
 }
 
 fn differences_of_several(documents: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
