@@ -52,6 +52,9 @@ pub(super) struct CheckSnapshot {
 const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
 /// Checks a stack. Files that cannot be read are skipped.
+///
+/// The snapshot keeps the inputs and the analysis besides the report, so that features such as code actions can
+/// reuse them. It also records which paths were read, to tell when it is out of date.
 pub(super) fn check(
     job: CheckJob,
     projects: &ProjectCache,
@@ -59,6 +62,7 @@ pub(super) fn check(
     disk: &EditorFiles,
 ) -> CheckSnapshot {
     let related = RelatedStacks::around(&job, projects, base, disk);
+    // Prefer the copy that is linked to its neighbors, which the rules about several stacks need.
     let deploy = related.deploys.get(&job.key).unwrap_or(&job.deploy).clone();
     let recorded = Arc::new(RecordingFiles::new(Box::new(disk.clone()), AccessRecord::default()));
     let workspace = projects.workspace(disk, base).with_files(recorded.clone());

@@ -70,40 +70,40 @@ pub(super) struct ClientSettings {
 impl EditorClient {
     /// Reads the parameters of `initialize`. Malformed values are treated as absent.
     pub(super) fn of(params: &Value) -> Self {
-        let can = |path: &str| params.pointer(&format!("/capabilities/{path}"));
-        let yes = |path: &str| can(path).and_then(Value::as_bool).unwrap_or_default();
-        let has = |path: &str| can(path).is_some_and(Value::is_object);
+        let capability = |path: &str| params.pointer(&format!("/capabilities/{path}"));
+        let is_enabled = |path: &str| capability(path).and_then(Value::as_bool).unwrap_or_default();
+        let is_declared = |path: &str| capability(path).is_some_and(Value::is_object);
 
-        let offered = can("general/positionEncodings").and_then(Value::as_array);
-        let offered = offered.map_or(&[][..], Vec::as_slice).iter().filter_map(Value::as_str);
-        let formats = can("textDocument/hover/contentFormat").and_then(Value::as_array);
+        let encodings = capability("general/positionEncodings").and_then(Value::as_array);
+        let encodings = encodings.map_or(&[][..], Vec::as_slice).iter().filter_map(Value::as_str);
+        let formats = capability("textDocument/hover/contentFormat").and_then(Value::as_array);
         let initial = section(params.get("initializationOptions").unwrap_or(&Value::Null));
         // Asked to refresh, Neovim does not pull the diagnostics of open buffers again.
         let is_neovim = params.pointer("/clientInfo/name").is_some_and(|it| it == "Neovim");
 
         Self {
-            encoding: ColumnEncoding::of(offered),
-            related: yes("textDocument/publishDiagnostics/relatedInformation"),
-            pulls: has("textDocument/diagnostic") && !is_neovim,
-            snippets: yes("textDocument/completion/completionItem/snippetSupport"),
+            encoding: ColumnEncoding::of(encodings),
+            related: is_enabled("textDocument/publishDiagnostics/relatedInformation"),
+            pulls: is_declared("textDocument/diagnostic") && !is_neovim,
+            snippets: is_enabled("textDocument/completion/completionItem/snippetSupport"),
             markdown: formats.is_none_or(|it| it.iter().any(|it| it == "markdown")),
-            document_changes: yes("workspace/workspaceEdit/documentChanges"),
-            creates_files: can("workspace/workspaceEdit/resourceOperations")
+            document_changes: is_enabled("workspace/workspaceEdit/documentChanges"),
+            creates_files: capability("workspace/workspaceEdit/resourceOperations")
                 .and_then(Value::as_array)
                 .is_some_and(|it| it.iter().any(|it| it == "create")),
-            hierarchical_symbols: yes(
+            hierarchical_symbols: is_enabled(
                 "textDocument/documentSymbol/hierarchicalDocumentSymbolSupport",
             ),
-            registers_watchers: yes("workspace/didChangeWatchedFiles/dynamicRegistration"),
-            watches_elsewhere: yes("workspace/didChangeWatchedFiles/relativePatternSupport"),
-            sends_configuration: yes("workspace/configuration"),
-            shows_progress: yes("window/workDoneProgress"),
+            registers_watchers: is_enabled("workspace/didChangeWatchedFiles/dynamicRegistration"),
+            watches_elsewhere: is_enabled("workspace/didChangeWatchedFiles/relativePatternSupport"),
+            sends_configuration: is_enabled("workspace/configuration"),
+            shows_progress: is_enabled("window/workDoneProgress"),
             refreshes: Refreshes {
-                hints: yes("workspace/inlayHint/refreshSupport"),
-                lenses: yes("workspace/codeLens/refreshSupport"),
-                diagnostics: yes("workspace/diagnostics/refreshSupport"),
+                hints: is_enabled("workspace/inlayHint/refreshSupport"),
+                lenses: is_enabled("workspace/codeLens/refreshSupport"),
+                diagnostics: is_enabled("workspace/diagnostics/refreshSupport"),
             },
-            reads_pages: has("workspace/textDocumentContent"),
+            reads_pages: is_declared("workspace/textDocumentContent"),
             folders: workspace_folders(params),
             settings: ClientSettings::of(&initial),
             initial,

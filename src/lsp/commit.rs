@@ -159,6 +159,9 @@ fn repository(snapshot: &CheckSnapshot) -> Option<PathBuf> {
 }
 
 /// Compares a stack with the last commit, which is read first if necessary.
+///
+/// The commit is read once for all stacks of the repository. The old state of each stack is cached too, so that an
+/// edit only repeats the comparison.
 pub(super) fn compare(
     snapshot: &CheckSnapshot,
     projects: &ProjectCache,
@@ -176,6 +179,7 @@ pub(super) fn compare(
     let Ok((files, old)) = lock(commit).version(snapshot) else {
         return SinceLastCommit::Unknown;
     };
+    // The commit lacks this stack, so all of its services are new.
     let Some(deploy) = old else { return different(snapshot, Arc::new(OldState::absent("HEAD"))) };
     if deploy.has_same_inputs(&snapshot.deploy) && reads_the_same(snapshot, &*files) {
         return SinceLastCommit::Same;

@@ -62,24 +62,27 @@ impl NestingLevel {
 }
 
 /// Returns the cursor's context, or `None` if nothing can be completed there, as in a block scalar.
+///
+/// It works on the text and its indentation, because a line that is being typed is often not valid YAML. After
+/// `image: ng` in the service `web`, the path is `services.web.image`, a value is expected, and `ng` is typed.
 pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
-    let start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
-    let before = &text[start..offset];
+    let line_start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
+    let before = &text[line_start..offset];
     if let Some(comment) = comment(before) {
-        return directive(text, start + comment, offset);
+        return directive(text, line_start + comment, offset);
     }
     if let Some(place) = flow::place(text, offset) {
         return Some(place);
     }
 
-    let (segments, rest) = segments(before);
-    let typed = &before[rest..];
+    let (segments, word_column) = segments(before);
+    let typed = &before[word_column..];
     let quoted = typed.starts_with(['"', '\'']);
-    let typed_start = start + rest + usize::from(quoted);
+    let typed_start = line_start + word_column + usize::from(quoted);
 
-    let column = segments.first().map_or(rest, NestingLevel::column);
+    let column = segments.first().map_or(word_column, NestingLevel::column);
     let is_item = matches!(segments.first(), Some(NestingLevel::Dash(_)));
-    let mut path = parents(text, start, column, is_item)?;
+    let mut path = parents(text, line_start, column, is_item)?;
     let slot = match segments.last() {
         None => ExpectedElement::Key,
         Some(NestingLevel::Dash(_)) => ExpectedElement::Item,
@@ -92,7 +95,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
         slot,
         typed: typed_start..offset,
         end: word_end(text, offset, quoted),
-        column: rest,
+        column: word_column,
         flow: false,
         quoted,
     })
@@ -179,8 +182,8 @@ fn key(text: &str) -> Option<(String, usize)> {
         let end = text[1..].find(quote)? + 1;
         let rest = text[end + 1..].trim_start_matches(' ');
         let after = rest.strip_prefix(':')?;
-        let fits = after.is_empty() || after.starts_with([' ', '\r']);
-        return fits.then(|| (text[1..end].to_owned(), text.len() - after.len()));
+        let has_blank_after_colon = after.is_empty() || after.starts_with([' ', '\r']);
+        return has_blank_after_colon.then(|| (text[1..end].to_owned(), text.len() - after.len()));
     }
 
     let starts_with_indicator =

@@ -30,6 +30,9 @@ pub(super) type DiagnosticsByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
 pub(super) const SOURCE: &str = "swarm-plan";
 
 /// Returns what the report of the `stacks` that use a file lists in that file.
+///
+/// The stacks are settled in one report, as `check` does it. A finding in a shared file therefore appears once, and
+/// one that a baseline accepts does not appear.
 pub(super) fn of(
     path: &Path,
     mut stacks: Vec<&CheckSnapshot>,

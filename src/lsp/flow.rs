@@ -32,7 +32,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
         let (segments, rest) = segments(line);
         let value = value_start(line, rest);
         if line.get(value..).is_some_and(|it| it.starts_with(['[', '{']))
-            && let Some(place) = inside(text, start, start + value, offset, &segments)
+            && let Some(place) = context_in_collection(text, start, start + value, offset, &segments)
         {
             return Some(place);
         }
@@ -54,7 +54,10 @@ fn value_start(line: &str, from: usize) -> usize {
 
 /// Returns the context at `offset` in the collection whose bracket is at `open`, or `None` if it has ended by then.
 /// `line` is the offset of the bracket's line, and `segments` are the keys and dashes before the bracket.
-fn inside(
+///
+/// The path joins the block keys above and before the bracket with the levels that are still open inside it. After
+/// `deploy: { resources: { li`, it ends with `deploy.resources`, and a key is expected.
+fn context_in_collection(
     text: &str,
     line: usize,
     open: usize,

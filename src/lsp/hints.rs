@@ -33,11 +33,11 @@ pub(super) fn answer(
     let lines = &document.lines;
     let text = &document.text;
 
-    let unseen = (!preview.is_refused).then_some("new service");
+    let title_if_unknown = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only
         // once.
-        let title = preview.summaries.get(&name).map_or(unseen, Option::as_deref)?;
+        let title = preview.summaries.get(&name).map_or(title_if_unknown, Option::as_deref)?;
         Some(
             json!({ "range": lines.range(text, span), "command": lens_command(server, path, title) }),
         )

@@ -133,6 +133,9 @@ fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
 }
 
 /// Returns each host that a stack calls, with its place in a file and the services that it leads to.
+///
+/// An example is `db` in `DATABASE_URL: postgres://db:5432`. The place can also be in a configuration file of the
+/// service.
 fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
@@ -140,7 +143,7 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
     let prepared = analysis::prepare(&mut sources, inputs.context());
     let path_of = |name: &str| clean(&inputs.working_dir.join(name));
 
-    let host = |call: &ServiceCall| {
+    let to_mention = |call: &ServiceCall| {
         let span = call.span.unwrap_or(call.place.span);
         let (path, range) = match &call.file {
             Some(part) => (path_of(&part.path), part.range.clone()),
@@ -158,5 +161,5 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
             uses_name: target.is_some_and(|it| matches!(it.name, NameKind::Short | NameKind::Full)),
         }
     };
-    prepared.calls(&sources).all().iter().map(host).collect()
+    prepared.calls(&sources).all().iter().map(to_mention).collect()
 }

@@ -3,6 +3,14 @@
 //! A main loop handles the client's messages in order, while a worker thread checks stacks in the
 //! background. Open documents take precedence over the files on disk. Diagnostics are the report of
 //! `check` for that tree of files.
+//!
+//! Start at `run`, and then read `server`, which holds the state. An edit arrives in `sync`. `publish` schedules
+//! checks for the stacks that `project` finds, `worker` runs `check`, and `store` keeps each result as a
+//! `CheckSnapshot`, from which `diagnostics` builds what the editor shows.
+//!
+//! `requests` passes most requests to the module of their feature, such as `complete`, `hover` or `rename`. Those
+//! that may be answered later go to `preview_requests` and `workspace_diagnostics`. To find what is at the cursor,
+//! features use `target` on a parsed tree, or `cursor` on text that may not parse yet.
 
 mod actions;
 mod capabilities;

@@ -47,6 +47,9 @@ impl RelatedStacks {
 
     /// Whether a stack that ranks earlier reports the same conflict as `error`, and the conflict stops tasks.
     /// `checked` keeps the findings of each stack by its index, so that none is checked twice.
+    ///
+    /// The editor checks one stack at a time, so it has to check the other party here to learn what `check` would
+    /// list.
     fn is_listed_elsewhere(
         &self,
         error: &TrackedFinding,
@@ -59,19 +62,20 @@ impl RelatedStacks {
 
         for (index, key) in self.keys.iter().enumerate() {
             let deploy = &self.deploys[key];
+            // Skip the costly check of a stack that could not come first even with its best rank.
             let can_come_first = Rank { is_other_side: false, index } < rank;
             if !can_come_first || !stacks.contains(&deploy.stack_name()) {
                 continue;
             }
 
-            let others = &*checked.entry(index).or_insert_with(|| {
+            let other_findings = &*checked.entry(index).or_insert_with(|| {
                 let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
                 inputs.findings(&mut inputs.sources.clone()).report.findings
             });
             let mut counterparts =
-                others.iter().filter(|other| is_same_conflict(other, error)).filter(|other| {
+                other_findings.iter().filter(|other| is_same_conflict(other, error)).filter(|other| {
                     stops_tasks(error, stack.tracked_findings())
-                        || stops_tasks(other, others.iter())
+                        || stops_tasks(other, other_findings.iter())
                 });
             if index != stack.index && counterparts.any(|other| Rank::of(other, index) < rank) {
                 return true;
@@ -80,7 +84,10 @@ impl RelatedStacks {
         false
     }
 
-    /// Returns the stacks of the project of `job`, which is always among them.
+    /// Returns the stacks of the project of `job`, linked to their neighbors. The stack of `job` is always among
+    /// them.
+    ///
+    /// Linking involves every stack, so all checks between two edits share the result.
     pub(super) fn around(
         job: &CheckJob,
         projects: &ProjectCache,
@@ -95,17 +102,20 @@ impl RelatedStacks {
             Arc::new(Self { deploys, keys })
         };
 
+        // A job without stack files checks an inventory by itself.
         let Some(first) = job.key.files.first() else { return relate(vec![job.clone()]) };
         let (root, _) = projects.root(&projects.folder_of(first), files);
 
         let mut cache = lock(&projects.current.related);
-        let all = || projects.all(first, files);
-        let found = cache.entry((root.clone(), None)).or_insert_with(|| relate(all()));
+        let project_jobs = || projects.all(first, files);
+        let found = cache.entry((root.clone(), None)).or_insert_with(|| relate(project_jobs()));
         if found.deploys.contains_key(&job.key) {
             return Arc::clone(found);
         }
 
-        let with_own = || relate(std::iter::once(job.clone()).chain(all()).collect());
+        // Discovery lacks this stack, as with a draft. Its own entry keeps it from becoming a neighbor in other
+        // checks.
+        let with_own = || relate(std::iter::once(job.clone()).chain(project_jobs()).collect());
         Arc::clone(cache.entry((root, Some(job.key.clone()))).or_insert_with(with_own))
     }
 }

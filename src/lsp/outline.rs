@@ -234,7 +234,7 @@ fn selection(document: &OpenDocument, root: &Node, offset: usize) -> SelectionRa
     let text = &document.text;
     let mut spans = vec![Span::new(root.span().source, 0, text.len())];
     let mut node = root;
-    while let Some((around, next)) = inside(node, offset) {
+    while let Some((around, next)) = child_spans_at(node, offset) {
         spans.extend(around);
         match next {
             Some(next) => node = next,
@@ -256,7 +256,7 @@ fn selection(document: &OpenDocument, root: &Node, offset: usize) -> SelectionRa
 
 /// Finds the child of `node` that contains `offset`. Returns its spans from outermost to innermost,
 /// and the node to descend into next, if any.
-fn inside(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
+fn child_spans_at(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
     if node.place.via.is_some() {
         return None;
     }

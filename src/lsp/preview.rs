@@ -108,7 +108,8 @@ impl DeployPreview {
     }
 }
 
-/// Returns `None` if there is nothing to compare the stack with, or the comparison fails.
+/// Previews a deploy over the best available old state: the running swarm, the last commit, or a saved swarm.
+/// Returns `None` if there is none, or the comparison fails.
 fn compare_with_baseline(
     snapshot: &CheckSnapshot,
     running: Option<&RunningSwarm>,
@@ -121,6 +122,7 @@ fn compare_with_baseline(
             live.deploy.swarm.selection = Some(swarm.into());
             compare_with(snapshot, &live, services, "the running swarm")
         }
+        // There is no change to summarize, but an inventory still tells where the tasks run.
         (None, SinceLastCommit::Same) => {
             let placements = if snapshot.cluster.is_some() {
                 snapshot.placements().to_vec()
@@ -165,6 +167,7 @@ fn compare_with(
     });
 
     let mut preview = preview.ok()?;
+    // Docker rejects the files themselves, which the diagnostics report. No service gets a lens for that.
     if preview.is_refused && verdict(&snapshot.analysis.stack.problems).is_some() {
         preview.summaries.clear();
     }

@@ -156,6 +156,8 @@ impl Server {
             return self.respond(id, Ok(json!([])));
         }
 
+        // A client that supports refreshes can be told to ask again, so it need not wait as long for a current
+        // preview.
         let refreshes = self.client.refreshes;
         let can_refresh =
             if kind == PreviewKind::Lenses { refreshes.lenses } else { refreshes.hints };

@@ -172,24 +172,25 @@ impl Server {
             let version = self.documents.get(&path).map(|it| it.version);
             let diagnostics = self.diagnostics(&path);
             let is_closed_and_clean = version.is_none() && diagnostics.is_empty();
-            let now = (version, diagnostics);
+            let current = (version, diagnostics);
 
             let has_changed = match self.published.sent.get(&path) {
-                Some(known) => *known != now,
+                Some(last_sent) => *last_sent != current,
                 None if !self.client.wants("diagnostics") => continue,
                 None => !is_closed_and_clean,
             };
             if has_changed {
                 let uri = self.client.uri(&path);
-                let (version, diagnostics) = now.clone();
+                let (version, diagnostics) = current.clone();
                 let params = PublishDiagnosticsParams { uri, version, diagnostics };
                 self.notify("textDocument/publishDiagnostics", params)?;
             }
 
+            // The client now shows nothing for this file, so there is nothing to clear later.
             if is_closed_and_clean {
                 self.published.sent.remove(&path);
             } else {
-                self.published.sent.insert(path, now);
+                self.published.sent.insert(path, current);
             }
         }
         Ok(())

@@ -142,7 +142,11 @@ impl Server {
         all
     }
 
-    /// Returns the sorted diagnostics of a file. Stacks that are due add none.
+    /// Returns the sorted diagnostics of a file from the stored checks. A stack whose check is out of date adds
+    /// none.
+    ///
+    /// While the user types, diagnostics about the unfinished line are held back, and those that it hides are
+    /// restored.
     pub(super) fn diagnostics(&self, path: &Path) -> Vec<Diagnostic> {
         let document = self.documents.get(path);
         let is_blank = document.is_some_and(|it| !it.is_saved && it.text.trim().is_empty());
@@ -155,7 +159,7 @@ impl Server {
             .filter(|it| it.source(path).is_some() && !self.stale.contains(&it.job.key))
             .collect();
         let mut found = diagnostics::of(path, stacks.clone(), &self.client);
-        self.add_hidden(&mut found, path, &stacks);
+        self.restore_hidden_diagnostics(&mut found, path, &stacks);
 
         match document {
             Some(it) if it.is_edited => {
@@ -194,7 +198,10 @@ impl Server {
     }
 
     /// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the analysis.
-    fn add_hidden(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&CheckSnapshot]) {
+    ///
+    /// For example, an unfinished line can break the YAML of the whole file. Without this, the other diagnostics
+    /// would vanish and come back while the user types.
+    fn restore_hidden_diagnostics(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&CheckSnapshot]) {
         fn text<'a>(stack: &'a CheckSnapshot, path: &Path) -> Option<&'a str> {
             Some(&stack.sources.get(stack.source(path)?).text)
         }

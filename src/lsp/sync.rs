@@ -107,11 +107,13 @@ impl Server {
             text: Arc::new(opened.text),
         };
 
+        // Opening a file changes no stack if discovery has listed it and its text is that on the disk.
         let is_known = document.is_on_disk() && self.projects.has_listed(&path);
         let was_open = self.documents.insert(path.clone(), document).is_some();
         if was_open || !is_known {
             self.all_changed();
         }
+        // Forget what was sent, so that the opened document gets its diagnostics even if they are unchanged.
         self.published.sent.remove(&path);
         self.watching.must_look = true;
         // The user is not typing yet, so check immediately.

@@ -28,6 +28,9 @@ struct Reader {
 }
 
 /// Returns the cursor's context, or `None` if the cursor is in a comment.
+///
+/// It scans only the text before the cursor, so the file need not be valid TOML. The path consists of the current
+/// table, the key of the line, and the arrays and inline tables that are still open.
 pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
     let mut reader = Reader::default();
     let before = text.get(..offset)?;
@@ -41,6 +44,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
 
     let flow = !open.is_empty();
     let mut slot = if key.is_some() { ExpectedElement::Value } else { ExpectedElement::Key };
+    // A header starts at the top level, not in the table above it.
     if header.is_some() {
         section.clear();
     }
@@ -107,13 +111,14 @@ impl Reader {
         }
 
         let word = text.get(self.word..at).unwrap_or_default();
-        let is_first = word.trim().is_empty();
+        let is_at_word_start = word.trim().is_empty();
         match c {
-            '"' | '\'' if is_first => {
+            '"' | '\'' if is_at_word_start => {
                 self.quote = Some(c);
                 self.word = next;
             }
             '#' => self.comment = true,
+            // Outside a value, a bracket starts a header. For `[[stacks]]`, the first bracket is remembered.
             '[' if self.key.is_none() && self.open.is_empty() => {
                 self.header.get_or_insert(at);
                 self.word = next;
@@ -124,7 +129,7 @@ impl Reader {
             ']' | '}' => drop(self.open.pop()),
             ',' => self.end_entry(next),
             '=' => self.end_key(word, next),
-            c if c.is_whitespace() && is_first => self.word = next,
+            c if c.is_whitespace() && is_at_word_start => self.word = next,
             _ => {}
         }
     }

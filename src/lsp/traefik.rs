@@ -72,23 +72,26 @@ impl<'t> WrittenKey<'t> {
 
 impl<'t> TraefikSetting<'t> {
     /// Finds the nearest label or option of Traefik that starts at or before `offset` on its line.
+    ///
+    /// A label such as `traefik.http.routers.web.rule` counts only under `labels` or an `x-` key, and an option
+    /// such as `--entrypoints.web.address` only under `command`.
     pub(super) fn at(text: &'t str, offset: usize) -> Option<Self> {
         let (before, after) = text.split_at_checked(offset)?;
-        let line = before.rfind('\n').map_or(0, |it| it + 1);
+        let line_start = before.rfind('\n').map_or(0, |it| it + 1);
         let WrittenKey { start, path, key, is_option } =
-            (line..=offset).rev().find_map(|start| WrittenKey::at(text, start))?;
+            (line_start..=offset).rev().find_map(|start| WrittenKey::at(text, start))?;
 
-        let place = cursor::place(text, offset)?.path;
+        let yaml_path = cursor::place(text, offset)?.path;
         let can_hold_it = |step: &String| {
             if is_option { step == "command" } else { step == "labels" || step.starts_with("x-") }
         };
-        if !place.iter().any(can_hold_it) {
+        if !yaml_path.iter().any(can_hold_it) {
             return None;
         }
 
-        let is_of_name = |it: char| it.is_alphanumeric() || "-_@".contains(it);
-        let word_start = before.trim_end_matches(is_of_name).len();
-        let word_end = text.len() - after.trim_start_matches(is_of_name).len();
+        let is_name_character = |it: char| it.is_alphanumeric() || "-_@".contains(it);
+        let word_start = before.trim_end_matches(is_name_character).len();
+        let word_end = text.len() - after.trim_start_matches(is_name_character).len();
 
         // In a flow list, the cursor can be in a later item, which shows by the dots of its key.
         let range = start..start + path.len();
@@ -99,7 +102,7 @@ impl<'t> TraefikSetting<'t> {
         Some(Self {
             path,
             key,
-            option_of: if is_option { place.get(1).cloned() } else { None },
+            option_of: if is_option { yaml_path.get(1).cloned() } else { None },
             typed,
             range,
             word: word_start..word_end,
@@ -236,6 +239,7 @@ pub(super) fn hover(
     offset: usize,
 ) -> Option<(String, Span)> {
     let setting = TraefikSetting::at(text, offset).filter(|it| offset <= it.range.end)?;
+    // Another program can have an option of the same name, so the service must be Traefik in one of its stacks.
     if setting.option_of.is_some() {
         let answers = StacksAroundFile::of(server, path)
             .read(None, |stack, _| Some(setting.is_for_traefik(stack)));

@@ -80,12 +80,12 @@ impl Server {
     ) -> Option<(Arc<Document>, Vec<ParsedStackFile>)> {
         let text = self.documents.get(path)?.text.clone();
         let is_long = text.len() > LONG_FILE_BYTES;
-        let old = if is_long {
+        let outdated_tree = if is_long {
             self.tree_cache.last(path).filter(|it| it.text != text).cloned()
         } else {
             None
         };
-        let Some(old) = old else {
+        let Some(outdated_tree) = outdated_tree else {
             let trees = self.trees(path);
             let own = trees.iter().find(|it| it.path == path)?.document.clone();
             return Some((own, trees));
@@ -93,14 +93,14 @@ impl Server {
 
         let root = match isolate_entry(&text, offset) {
             Some(part) => Arc::new(yaml::parse(SourceId::default(), &part)),
-            None => old.document.clone(),
+            None => outdated_tree.document.clone(),
         };
 
         // Use the old tree for this file and current trees for the others.
         let files = self.files();
         let paths = self.stack_files(path, &files);
         let tree = |it: &PathBuf| {
-            if it == path { Some(old.clone()) } else { self.tree_cache.get(it, &files) }
+            if it == path { Some(outdated_tree.clone()) } else { self.tree_cache.get(it, &files) }
         };
         let trees = paths.iter().filter_map(tree).collect();
         Some((root, trees))

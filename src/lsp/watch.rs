@@ -76,34 +76,37 @@ impl Server {
     }
 
     /// Has the client watch the files that were read or missed since the last call. Does nothing during a check.
+    ///
+    /// A missing file counts too, because creating it, as with an `env_file`, changes the findings.
     pub(super) fn watch(&mut self) -> io::Result<()> {
         let is_busy = self.deadline().is_some() || !self.published.checking.is_empty();
         if !self.watching.is_started || is_busy || !self.is_running() {
             return Ok(());
         }
 
-        let mut new = Vec::new();
+        let mut unwatched = Vec::new();
         let covered = &mut self.watching.covered;
         self.projects.for_each_question(|question, path| {
             if question != FileAccess::Names && !covered.contains(path.as_os_str()) {
                 covered.insert(path.into());
-                new.push(clean(path));
+                unwatched.push(clean(path));
             }
         });
-        if new.is_empty() {
+        if unwatched.is_empty() {
             return Ok(());
         }
 
         let roots = self.projects.repositories();
         let mut patterns = Vec::new();
+        // A commit changes what stacks are compared with, and an ignore file changes what discovery finds.
         for root in &roots {
-            new.extend(Head::files_to_watch(root));
-            new.extend([".gitignore", ".ignore"].map(|it| root.join(it)));
+            unwatched.extend(Head::files_to_watch(root));
+            unwatched.extend([".gitignore", ".ignore"].map(|it| root.join(it)));
             if !self.is_in_workspace(root) {
                 patterns.push(Pattern::listing(Some(root.clone())));
             }
         }
-        patterns.extend(new.iter().filter_map(|it| self.pattern(it, &roots)));
+        patterns.extend(unwatched.iter().filter_map(|it| self.pattern(it, &roots)));
         self.register(patterns)
     }
 

@@ -89,6 +89,7 @@ fn start_checking(events: Sender<ServerEvent>, wanted: Arc<AtomicU64>) -> Sender
         for work in receive {
             let CheckRequest { round, jobs, files, projects, environment } = work;
             for job in jobs {
+                // A newer round has replaced this one, so its remaining results would be out of date.
                 if wanted.load(Ordering::Relaxed) != round {
                     break;
                 }

@@ -117,8 +117,8 @@ impl Server {
             Ok(Value::Null)
         });
 
-        let left = request.jobs.as_deref().unwrap_or_default();
-        let done = request.count - left.len();
+        let remaining_jobs = request.jobs.as_deref().unwrap_or_default();
+        let done = request.count - remaining_jobs.len();
         let value = json!({
             "kind": "report",
             "message": format!("{done} of {}", request.count),
@@ -128,8 +128,8 @@ impl Server {
 
         // A file is done once no remaining stack uses it.
         if request.partial.is_some() {
-            let waits = |path: &PathBuf| left.iter().any(|it| it.key.files.contains(path));
-            let files: Vec<_> = key.files.into_iter().filter(|it| !waits(it)).collect();
+            let is_still_needed = |path: &PathBuf| remaining_jobs.iter().any(|it| it.key.files.contains(path));
+            let files: Vec<_> = key.files.into_iter().filter(|it| !is_still_needed(it)).collect();
             let items = self.items(request, files);
             self.progress(request.partial.as_ref(), &json!({ "items": items }))?;
         }

@@ -21,26 +21,27 @@ const MAX_FINDINGS: usize = 20;
 pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.all_findings();
-    let here: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
-    let mut diagnostics: Vec<_> = here.iter().map(|it| it.diagnostic.clone()).collect();
+    let in_range: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
+    let mut diagnostics: Vec<_> = in_range.iter().map(|it| it.diagnostic.clone()).collect();
     guard.mark_unsafe(snapshot, &snapshot.sources, &snapshot.analysis.stack, &mut diagnostics);
 
-    let mut found: Vec<EditorAction> = Vec::new();
-    for (finding, masked) in here.into_iter().zip(snapshot.without_secrets(&diagnostics)) {
+    let mut actions: Vec<EditorAction> = Vec::new();
+    for (finding, masked) in in_range.into_iter().zip(snapshot.without_secrets(&diagnostics)) {
         let Some(fix) = &finding.fix else { continue };
 
         // Masking removes a fix that would reveal a secret, so do not offer it.
         let Some(Fix { safety, .. }) = masked.fix else { continue };
-        if found.iter().any(|action| action.edits == fix.edits) {
+        if actions.iter().any(|action| action.edits == fix.edits) {
             continue;
         }
 
+        // A rule only proposes its fix. Try it on a copy of the stack before offering it.
         let mut analyze = |edits: &[Edit]| context.after(edits);
         if !fix::has_sound_fix(&snapshot.analysis, finding, &mut analyze) {
             continue;
         }
 
-        found.push(EditorAction {
+        actions.push(EditorAction {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((finding.rule, finding.span.range())),
@@ -49,7 +50,7 @@ pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorA
             external: None,
         });
     }
-    found
+    actions
 }
 
 /// Whether the editor may apply a fix with a single key: it is safe, or corrects a word or the punctuation of YAML.

@@ -30,7 +30,7 @@ pub(super) fn of(context: &ActionContext, fixes: &[EditorAction]) -> Vec<EditorA
 
     let root = &file.document.root;
     let mut found = Vec::new();
-    if let Some((path, node)) = item(root, offset) {
+    if let Some((path, node)) = service_item_at(root, offset) {
         found.extend(other_form(context, &path, node));
     }
     found.extend(to_secret(context, root, offset, fixes));
@@ -39,7 +39,7 @@ pub(super) fn of(context: &ActionContext, fixes: &[EditorAction]) -> Vec<EditorA
 
 /// Returns the path and the node at `offset`, four levels deep, as in `services.web.ports.0`.
 /// Returns `None` if it comes from an alias.
-fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
+fn service_item_at(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
     let mut node = root;
     let mut path = Vec::new();
     while path.len() < 4 {
@@ -66,13 +66,16 @@ fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
 }
 
 /// Returns an action that switches a port, mount, secret or config between its short and long syntax.
+///
+/// For example, `"8080:80"` becomes a mapping with `target` and `published`. The action is offered only if the
+/// specs stay the same.
 fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<EditorAction> {
-    let is = |key: &str| matches(path, &format!("services.*.{key}.*"));
-    let (title, new) = if is("ports") {
+    let is_item_of = |key: &str| matches(path, &format!("services.*.{key}.*"));
+    let (title, new) = if is_item_of("ports") {
         port_form(node)?
-    } else if is("volumes") {
+    } else if is_item_of("volumes") {
         mount_form(node)?
-    } else if is("secrets") || is("configs") {
+    } else if is_item_of("secrets") || is_item_of("configs") {
         reference_form(node)?
     } else {
         return None;
@@ -86,8 +89,8 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<E
         return None;
     }
 
-    let line = text[..span.start()].rfind('\n').map_or(0, |it| it + 1);
-    let replacement = new.write(text.get(line..span.start())?);
+    let line_start = text[..span.start()].rfind('\n').map_or(0, |it| it + 1);
+    let replacement = new.write(text.get(line_start..span.start())?);
 
     // The span of a block mapping includes trailing whitespace, which must be kept.
     let end = span.start() + old.trim_end().len();
@@ -220,6 +223,9 @@ fn reference_form(node: &Node) -> Option<(&'static str, Form)> {
 
 /// Returns an action that replaces an environment variable with a secret, if the image can read the
 /// value from a file.
+///
+/// For `postgres`, `POSTGRES_PASSWORD: x` becomes `POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password`, and the
+/// service gets that secret. The user has to create it. `fixes` are the actions that are already offered.
 fn to_secret(
     context: &ActionContext,
     root: &Node,
@@ -244,11 +250,11 @@ fn to_secret(
 
     let name = entry.key.text.to_lowercase();
     let top = Site::top(context.source, context.text(), root);
-    let site = top.find(service.key.span)?;
-    let variable = site.child("environment")?.child(&entry.key.text)?;
+    let service_site = top.find(service.key.span)?;
+    let variable = service_site.child("environment")?.child(&entry.key.text)?;
     let reference = image::secret_reference(image, &file_variable, &name);
-    let added = add_secret(&top, &site, &name)?;
-    let patch = variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(added)?;
+    let secret_patch = add_secret(&top, &service_site, &name)?;
+    let patch = variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
 
     let after = context.after(&patch.edits);
     changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| {

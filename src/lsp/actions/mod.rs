@@ -1,6 +1,9 @@
 //! Code actions: quick fixes, ignore comments and refactorings.
 //!
 //! Edits to a stack are analyzed before they are offered, and dropped if they have side effects.
+//!
+//! Start at `actions`. In a stack file, `fixes`, `given_variables` and `ignore` supply the quick fixes, and `forms`
+//! the refactorings. `inventory` and `settings` serve the other two kinds of file.
 
 mod fixes;
 mod forms;
@@ -51,6 +54,8 @@ pub(super) struct ActionContext<'a> {
 }
 
 /// Handles `textDocument/codeAction`.
+///
+/// Several stacks can use one file, such as a shared `base.yml`. Each proposes actions, and duplicates are dropped.
 pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Value> {
     let path = path_of(&params.text_document.uri);
     if !server.client.wants("codeActions") {
@@ -65,14 +70,14 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
     let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
 
     let mut all: Vec<Value> = Vec::new();
-    for action in stacks.iter().filter_map(|it| find(server, it, &path, &listed, params)).flatten()
+    for action in stacks.iter().filter_map(|it| actions_for_stack(server, it, &path, &listed, params)).flatten()
     {
         // Only quick fixes can differ between the stacks of a file and all be of use.
-        let is_same = |known: &Value| {
+        let is_duplicate = |known: &Value| {
             known["edit"] == action["edit"] && known["kind"] == action["kind"]
                 || known["kind"] != "quickfix" && known["title"] == action["title"]
         };
-        if !all.iter().any(is_same) {
+        if !all.iter().any(is_duplicate) {
             all.push(action);
         }
     }
@@ -93,7 +98,7 @@ fn snapshots(server: &mut Server, path: &Path) -> Vec<SharedSnapshot> {
 }
 
 /// Returns the actions of one stack. Only the findings that the report has `listed` get quick fixes.
-fn find(
+fn actions_for_stack(
     server: &Server,
     snapshot: &SharedSnapshot,
     path: &Path,

@@ -21,7 +21,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     }
 
     let typed = context.typed();
-    let (before, name, value) = if context.place.slot == ExpectedElement::Value {
+    let (name_prefix, name, value) = if context.place.slot == ExpectedElement::Value {
         ("", context.place.path.last().map_or("", String::as_str), typed)
     } else {
         let Some((name, value)) = typed.split_once('=') else { return Vec::new() };
@@ -30,21 +30,22 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
 
     let upper = name.to_ascii_uppercase();
     let found = if upper.ends_with("_FILE") || upper.starts_with("FILE__") {
-        secrets(context, &upper)
+        secret_paths(context, &upper)
     } else {
-        hosts(context, &upper, value)
+        reachable_hosts(context, &upper, value)
     };
 
-    let whole = |item: CompletionCandidate| {
-        let text = format!("{before}{}", item.label);
+    // In a list, the completion replaces the whole item, so it has to repeat `NAME=`.
+    let with_name_prefix = |item: CompletionCandidate| {
+        let text = format!("{name_prefix}{}", item.label);
         CompletionCandidate { label: text.clone(), insert: text, ..item }
     };
-    found.into_iter().map(whole).collect()
+    found.into_iter().map(with_name_prefix).collect()
 }
 
 /// Offers the paths of the service's secrets, and then of other secrets, which are also added to
 /// the service. Secrets named like the variable come first.
-fn secrets(context: &CompletionInputs, variable: &str) -> Vec<CompletionCandidate> {
+fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCandidate> {
     let service = context.service();
     let listed = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
     let mut mounted = FxHashSet::default();
@@ -60,23 +61,23 @@ fn secrets(context: &CompletionInputs, variable: &str) -> Vec<CompletionCandidat
         found.push((source.to_owned(), item));
     }
 
-    let others = trees::declared(context.trees, "secrets").into_iter();
-    for name in others.filter(|it| !mounted.contains(it)) {
+    let declared_secrets = trees::declared(context.trees, "secrets").into_iter();
+    for name in declared_secrets.filter(|it| !mounted.contains(it)) {
         let also = elsewhere(context, |top| {
             let service = top.child("services")?.child(context.place.path.get(1)?)?;
             list_secret(&service, &name)
         });
         let item = CompletionCandidate::word(&format!("/run/secrets/{name}"));
-        let what = if also.is_some() { "secret; also adds it to the service" } else { "secret" };
+        let description = if also.is_some() { "secret; also adds it to the service" } else { "secret" };
         found.push((
             name,
-            CompletionCandidate { also: also.unwrap_or_default(), ..item.detail(what) },
+            CompletionCandidate { also: also.unwrap_or_default(), ..item.detail(description) },
         ));
     }
 
     let variable = variable.to_ascii_lowercase();
-    let is_near = |name: &str| variable.contains(&name.to_ascii_lowercase().replace('-', "_"));
-    found.sort_by_key(|(name, _)| !is_near(name));
+    let is_in_variable_name = |name: &str| variable.contains(&name.to_ascii_lowercase().replace('-', "_"));
+    found.sort_by_key(|(name, _)| !is_in_variable_name(name));
     found.into_iter().map(|(_, item)| item.of_kind(CompletionItemKind::File)).collect()
 }
 
@@ -121,16 +122,19 @@ fn scheme_of(protocol: &str) -> Option<&'static str> {
 
 /// Offers the services that share a network with this one, if the variable's name suggests an
 /// address.
-fn hosts(context: &CompletionInputs, variable: &str, value: &str) -> Vec<CompletionCandidate> {
+///
+/// The name also decides the form: `DB_HOST` gets only the service's name, while `DB_URL` also gets the port of a
+/// well-known image, and its scheme if nothing is typed yet. `variable` is in upper case.
+fn reachable_hosts(context: &CompletionInputs, variable: &str, value: &str) -> Vec<CompletionCandidate> {
     let name_has = |words: &[&str]| variable.split(['_', '.']).any(|it| words.contains(&it));
     let is_url = name_has(&URLS) || value.contains("//");
-    let has_port = is_url || name_has(&ADDRESSES);
-    if !has_port && !name_has(&HOSTS) {
+    let wants_port = is_url || name_has(&ADDRESSES);
+    if !wants_port && !name_has(&HOSTS) {
         return Vec::new();
     }
 
     // Keep everything before the host, such as the scheme and the credentials.
-    let start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
+    let host_start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
     let caller = context.place.path.get(1);
     let caller_networks = context.service().map(networks).unwrap_or_default();
     let services = context.trees.iter().filter_map(|it| it.document.root.get("services")?.as_map());
@@ -150,10 +154,10 @@ fn hosts(context: &CompletionInputs, variable: &str, value: &str) -> Vec<Complet
             _ => String::new(),
         };
         let port = match product.and_then(|it| it.ports.first()) {
-            Some(port) if has_port => format!(":{port}"),
+            Some(port) if wants_port => format!(":{port}"),
             _ => String::new(),
         };
-        let text = format!("{}{scheme}{}{port}", &value[..start], service.key.text);
+        let text = format!("{}{scheme}{}{port}", &value[..host_start], service.key.text);
 
         if found.iter().all(|item| item.label != text) {
             let item = CompletionCandidate::word(&text).of_kind(CompletionItemKind::Reference);

@@ -26,22 +26,22 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         context.images.iter().map(|it| (it.clone(), "used in this repository")).collect();
 
     // If a tag has been started, the name is complete and only its versions are offered.
-    let named = image::tag(context.typed()).map(|_| image::repository(context.typed()));
+    let typed_repository = image::tag(context.typed()).map(|_| image::repository(context.typed()));
     let today = Some(clock::today());
-    let offered = if let Some(name) = named { vec![name] } else { ranked_names(context) };
+    let offered = if let Some(name) = typed_repository { vec![name] } else { ranked_names(context) };
     for name in offered {
         let versions = image::versions(name, today);
-        let count = if named.is_some() { versions.len() } else { 1 };
+        let count = if typed_repository.is_some() { versions.len() } else { 1 };
         texts.extend(versions.iter().take(count).map(|it| (format!("{name}:{it}"), "image")));
-        if versions.is_empty() && named.is_none() {
+        if versions.is_empty() && typed_repository.is_none() {
             texts.push((name.to_owned(), "image"));
         }
     }
 
     let mut seen = FxHashSet::default();
     texts.retain(|(text, _)| seen.insert(text.clone()));
-    let item = |(text, what): (String, &str)| {
-        CompletionCandidate::word(&text).of_kind(CompletionItemKind::Module).detail(what)
+    let item = |(text, description): (String, &str)| {
+        CompletionCandidate::word(&text).of_kind(CompletionItemKind::Module).detail(description)
     };
     texts.into_iter().map(item).collect()
 }

@@ -91,10 +91,10 @@ impl CompletionWriter<'_> {
         let text = &self.document.text;
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
-        let renames = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
+        let replaces_key_name = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
 
         let keeps_snippet = item.is_snippet && self.client.snippets;
-        let new = if renames {
+        let new_text = if replaces_key_name {
             // The key already has a colon, so replace only its name.
             item.label.clone()
         } else if item.is_snippet && !keeps_snippet {
@@ -102,21 +102,22 @@ impl CompletionWriter<'_> {
         } else {
             item.insert
         };
-        let new = self.adapt(new, keeps_snippet);
+        let new_text = self.adapt(new_text, keeps_snippet);
 
-        let end = if renames || self.place.slot != ExpectedElement::Value {
+        // A key or a list item replaces the whole word under the cursor. A value keeps the text after the cursor.
+        let end = if replaces_key_name || self.place.slot != ExpectedElement::Value {
             self.place.end
         } else {
             text.len().min(self.place.typed.end)
         };
         let range = self.document.lines.range(text, self.place.typed.start..end);
-        let is_snippet = keeps_snippet && !renames && new.contains('$');
-        let is_multiline = new.contains('\n');
+        let is_snippet = keeps_snippet && !replaces_key_name && new_text.contains('$');
+        let is_multiline = new_text.contains('\n');
 
         // Filter variables by the inserted text. The typed prefix includes the `$`, and Neovim 0.11
         // matches only against that.
         let is_variable = item.kind == CompletionItemKind::Variable;
-        let filter = if is_variable { new.clone() } else { item.label.clone() };
+        let filter = if is_variable { new_text.clone() } else { item.label.clone() };
 
         let also = item.also.into_iter();
         let also = also.map(|edit| {
@@ -130,10 +131,11 @@ impl CompletionWriter<'_> {
             tags: item.is_dead.then(|| vec![CompletionItemTag::Deprecated]),
             detail: item.detail,
             filter_text: Some(filter),
+            // Clients sort by this text, so the zeros keep rank 10 after rank 9.
             sort_text: Some(format!("{rank:04}")),
             insert_text_format: is_snippet.then_some(InsertTextFormat::Snippet),
             insert_text_mode: is_multiline.then_some(InsertTextMode::AdjustIndentation),
-            text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit::new(range, new))),
+            text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit::new(range, new_text))),
             additional_text_edits: (!also.is_empty()).then_some(also),
             data: (!item.data.is_null()).then_some(item.data),
             ..CompletionItem::default()

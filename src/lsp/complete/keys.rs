@@ -30,7 +30,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
             Shape::List { .. }
                 if context.place.slot == ExpectedElement::Key && !context.place.flow =>
             {
-                found.extend(items(context));
+                found.extend(new_list_items(context));
             }
             Shape::Map(_) if context.place.slot == ExpectedElement::Key => {
                 found.extend(super::names::keys(context));
@@ -65,7 +65,7 @@ fn present(context: &CompletionInputs) -> Vec<String> {
 }
 
 /// Offers the first item of a new list, including its dash.
-fn items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
+fn new_list_items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     // Complete as if the dash were already there.
     let mut path = context.place.path.clone();
     path.push("0".to_owned());

@@ -1,4 +1,8 @@
 //! Code completion for stack files, inventories and settings.
+//!
+//! Start at `completions_at`, which finds the cursor's context. In a stack file, `candidates` then asks the files
+//! of this folder that each know one subject, such as `keys` or `images`. `schema` serves inventories and settings,
+//! and `item` converts the candidates for the client.
 
 mod environment;
 mod images;
@@ -108,12 +112,12 @@ pub(super) fn matches(path: &[String], pattern: &str) -> bool {
 pub(super) fn complete(server: &mut Server, params: &CompletionParams) -> Value {
     let position = &params.text_document_position_params;
     let path = path_of(&position.text_document.uri);
-    let items = items(server, &path, position.position).unwrap_or_default();
+    let items = completions_at(server, &path, position.position).unwrap_or_default();
     json!({ "isIncomplete": false, "items": items })
 }
 
 /// Returns the completions at a position in an open stack file, inventory or settings file.
-fn items(
+fn completions_at(
     server: &mut Server,
     path: &Path,
     position: gen_lsp_types::Position,

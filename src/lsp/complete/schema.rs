@@ -95,6 +95,7 @@ pub(super) fn settings(
         return subschemas.flat_map(schema::enum_values).map(word).map(quoted).collect();
     }
 
+    // `toml::place` uses column 0 to mark a table header, such as `[rules]`.
     let is_in_header = place.column == 0;
     if is_in_header {
         return headers(root, text, place);
@@ -180,6 +181,8 @@ fn keys(
             .snippet(snippet(name, value))
     };
 
+    // A table with `propertyNames` maps rule ids to levels. The rules themselves supply its keys and their
+    // summaries.
     if schema.get("propertyNames").is_some() {
         let all = rules::BUILT_IN.iter();
         let all = all.filter(|it| !present.iter().any(|own| own == it.id));

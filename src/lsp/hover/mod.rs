@@ -1,4 +1,7 @@
 //! Hover information. It never shows the value of a secret.
+//!
+//! Start at `text_at`, which chooses among `variable`, `object` and `value` in a stack file. `schema` serves
+//! inventories and settings.
 
 mod object;
 mod schema;
@@ -49,6 +52,9 @@ pub(super) fn hover(server: &mut Server, params: &HoverParams) -> Option<Hover> 
 }
 
 /// Returns the hover text at an offset of a stack file, and the span that it is about.
+///
+/// A rule id, an anchor, a variable or a Traefik key gets only its own text, in that order of priority. Anything
+/// else combines the object that it names, the meaning of its value, and the documentation of its key.
 fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Option<(String, Span)> {
     if let Some(found) = rule(text, offset) {
         return Some(found);

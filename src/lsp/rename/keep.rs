@@ -56,6 +56,9 @@ impl<'t> Use<'t> {
 impl Rename<'_> {
     /// Adds `name:` to an external object, a volume, or an object whose full name something uses, such as a label of
     /// Traefik or another stack. Fails with advice if that is not possible.
+    ///
+    /// Docker derives an object's name from its key. Renaming the volume `data` of the stack `shop` would deploy a
+    /// new, empty volume, unless it gets `name: shop_data`.
     pub(super) fn keep_real_name(&mut self, server: &Server) -> Result<(), String> {
         let kind = self.symbol.kind;
         let old = self.symbol.name.clone();
@@ -88,6 +91,7 @@ impl Rename<'_> {
                 continue;
             }
 
+            // The name of an external object is its key, without the stack's prefix.
             let real_name = if external.is_some() {
                 RealName::Known(old.clone())
             } else {
@@ -127,6 +131,9 @@ impl Rename<'_> {
 
     /// Adds `target:` to the uses of a secret or config that have none, unless each service learns the new path from
     /// a variable and nothing else has the old one. Fails with advice if that is not possible.
+    ///
+    /// By default, the secret `db` is mounted at `/run/secrets/db`, so renaming it moves the file. A service with
+    /// `PASSWORD_FILE: /run/secrets/db` can follow, but a program with a built-in path would lose its secret.
     pub(super) fn keep_paths(&mut self, server: &Server) -> Result<(), String> {
         let kind = self.symbol.kind;
         let section = match kind.section() {
@@ -139,7 +146,7 @@ impl Rename<'_> {
         let trees = self.trees.clone();
         let path = format!("{SECRETS}{}", self.symbol.name);
         let uses = Use::all(&trees, section, &self.symbol.name);
-        let are_all_told =
+        let all_get_path_from_variable =
             kind == SymbolCategory::Secret && uses.iter().all(|it| it.is_told(&path));
 
         // The path may change only if the edits cover every mention of it.
@@ -149,7 +156,7 @@ impl Rename<'_> {
         });
         let renamed_paths = self.edits.len() - without_paths.len();
         let mentioned: usize = self.texts(server).iter().map(|it| mentions(it, &path)).sum();
-        if are_all_told && mentioned == renamed_paths {
+        if all_get_path_from_variable && mentioned == renamed_paths {
             return Ok(());
         }
 

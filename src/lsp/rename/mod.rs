@@ -1,4 +1,8 @@
 //! Renames a service, network, volume, secret, config or anchor, without changing what else the stack deploys.
+//!
+//! Start at `rename`. This file collects the edits to the name, and `keep` adds `name:` or `target:` where the new
+//! key would change the deploy. `verify` then compares the specs before and after, and gets its warnings from
+//! `effects`.
 
 mod effects;
 mod keep;
@@ -173,6 +177,9 @@ fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
 
 /// Adds the name of a service in those hosts of its stack files that certainly mean it. Returns a warning
 /// about the other hosts that have the name.
+///
+/// When `db` is renamed, the host in `postgres://db:5432` has to change with it. `names` collects the ranges to
+/// edit.
 fn add_hosts(
     server: &Server,
     service: &Symbol,
@@ -182,7 +189,7 @@ fn add_hosts(
     let stacks = StacksAroundFile::of(server, &service.path);
     let own = stacks.own_hosts();
 
-    let mut left = Vec::new();
+    let mut unedited_places = Vec::new();
     let mut locator = LocationConverter::new(server);
     for host in stacks.callers(&stacks.services_named(&service.name), own.clone()) {
         let is_in_stack_file = trees.iter().any(|it| it.path == host.path);
@@ -192,11 +199,11 @@ fn add_hosts(
             && let Some(place) = locator.locate(&host.path, &host.range)
         {
             let file = host.path.file_name().unwrap_or_default().display();
-            left.push(format!("{file}:{}", place.range.start.line + 1));
+            unedited_places.push(format!("{file}:{}", place.range.start.line + 1));
         }
     }
 
-    (!left.is_empty()).then(|| {
-        format!("Check the hosts that still have the name `{}`: {}", service.name, few(&left))
+    (!unedited_places.is_empty()).then(|| {
+        format!("Check the hosts that still have the name `{}`: {}", service.name, few(&unedited_places))
     })
 }

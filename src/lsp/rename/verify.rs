@@ -56,7 +56,7 @@ impl Rename<'_> {
         }
 
         let is_accepted = |it: &Analysis| verdict(&it.stack.problems).is_none();
-        let deploys_the_same = || is_accepted(after) && self.values(before) == self.values(after);
+        let deploys_the_same = || is_accepted(after) && self.comparable_spec_lines(before) == self.comparable_spec_lines(after);
         if is_accepted(before) && !deploys_the_same() {
             return Err(format!(
                 "more than the name would change in the stack {label}, so nothing is renamed"
@@ -78,10 +78,14 @@ impl Rename<'_> {
     }
 
     /// Returns the sorted values of the specs with their keys. Both names are blanked wherever they may differ.
-    fn values(&self, analysis: &Analysis) -> Vec<String> {
+    ///
+    /// The results before and after a rename are equal if only the name has changed. For example, renaming the
+    /// service `redis` may change a host in a variable, but must not change `image: redis`.
+    fn comparable_spec_lines(&self, analysis: &Analysis) -> Vec<String> {
         let mut all = Vec::new();
         flatten("", &serde_json::to_value(&analysis.specs).unwrap_or_default(), &mut all);
         let mut names = [self.symbol.name.as_str(), self.new];
+        // The longer name is blanked first, because it can contain the other, as `db-main` contains `db`.
         names.sort_by_key(|it| it.len());
 
         let line = |(keys, value): (String, String)| {
