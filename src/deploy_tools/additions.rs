@@ -12,6 +12,8 @@ use crate::deploy_tools::names::HASH_DIGITS;
 impl DeployMethod {
     /// Copies into `specs` the labels, networks and variables that the tool added to the running services,
     /// because the next deploy adds them again.
+    ///
+    /// The stack files lack these additions, so a comparison would otherwise show them as removed.
     pub(crate) fn keep_additions(
         &self,
         specs: &mut Specs,
@@ -21,6 +23,7 @@ impl DeployMethod {
     ) {
         let behavior = self.tool().behavior();
         let is_added = |label: &str| (behavior.adds_label)(label, stack_name);
+        // If the tool writes an env file whose content we lack, only the running service shows its variables.
         let unknown_env_file =
             if self.generated_env_file.is_none() { behavior.generated_env_file } else { None };
 

@@ -36,6 +36,9 @@ impl InlineMappings {
 }
 
 /// Loads a stack, and merges each mapping of the playbook as if it were a file.
+///
+/// A task can list both paths and inline mappings under `compose`. The playbook itself is no stack file, so only
+/// those mappings are taken from it, each at its position in that list.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let Some(inline) = &loader.method.inline else { return load_unchanged(loader, sources, input) };
     let Some(playbook) = inline.find_playbook(input.files, sources) else {
@@ -46,11 +49,12 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let mut documents = parse_files(sources, &files, input);
 
     let text = &sources.get(playbook).text;
-    let Document { root: whole, mut comments, .. } = yaml::parse(playbook, text);
+    let Document { root: playbook_root, mut comments, .. } = yaml::parse(playbook, text);
     let mut given = input.environment.given().clone();
     for mapping in &inline.mappings {
-        let Some(mut root) = descend(&whole, &mapping.path).cloned() else { continue };
+        let Some(mut root) = descend(&playbook_root, &mapping.path).cloned() else { continue };
         render(&mut root, text, &mut given);
+        // Keep the comments inside the mapping, which can be ignore comments.
         let range = root.span().range();
         let comments = comments.extract_if(.., |it| range.contains(&it.span.start())).collect();
         let document = Document { root, comments, ..Document::default() };

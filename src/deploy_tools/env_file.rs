@@ -53,7 +53,7 @@ pub(crate) fn parse(text: &str) -> EnvFile {
     let mut file = EnvFile::default();
     let mut rest = text;
     let mut line = 1;
-    let mut counted = 0;
+    let mut lines_counted_to = 0;
 
     loop {
         rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
@@ -62,11 +62,11 @@ pub(crate) fn parse(text: &str) -> EnvFile {
         }
 
         let start = text.len() - rest.len();
-        line += text[counted..start].matches(newline).count();
-        counted = start;
+        line += text[lines_counted_to..start].matches(newline).count();
+        lines_counted_to = start;
 
-        let (first, after) = parser.split_line(rest);
-        if first.starts_with('#') {
+        let (first_line, after) = parser.split_line(rest);
+        if first_line.starts_with('#') {
             rest = after;
             continue;
         }
@@ -80,7 +80,7 @@ pub(crate) fn parse(text: &str) -> EnvFile {
                 // In `A="b"/c`, the quoted part is not the value.
                 file.assignments.pop_if(|it| it.line == line);
                 file.given_up.push(SkippedEnvLine {
-                    range: start..start + first.len(),
+                    range: start..start + first_line.len(),
                     line,
                     reason,
                 });
@@ -123,6 +123,9 @@ impl EnvFile {
 }
 
 /// Replaces the variables that are known, as long as their bytes fit into `budget`.
+///
+/// A variable without a `known` value is either certainly unset, so that `${A:-x}` gives `x`, or unknown, so that
+/// it stays as written. `is_unset` tells which. The budget stops lines such as `A=$A$A` from growing exponentially.
 fn expand(
     parts: &[InterpolationPart],
     known: &dyn Fn(&str) -> Option<String>,

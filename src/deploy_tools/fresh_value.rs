@@ -42,26 +42,27 @@ impl FreshValue {
         [Self::Commit, Self::Clock].into_iter().find(|it| it.variable() == name)
     }
 
-    /// Recognizes the output of a command.
+    /// Recognizes a command that prints a new value for each release, such as `date +%s` or `git rev-parse HEAD`.
     pub(crate) fn of_command(command: &str) -> Option<Self> {
+        // Stop at a redirection, such as `2>/dev/null`.
         let mut words = command.split_whitespace().take_while(|it| !it.contains('>'));
         let program = words.next().filter(|it| matches!(*it, "date" | "git"))?;
         let arguments: Vec<_> = words.collect();
-        let has = |start: &str| arguments.iter().any(|it| it.starts_with(start));
+        let has_option = |start: &str| arguments.iter().any(|it| it.starts_with(start));
 
         if program == "date" {
             let prints_time = matches!(arguments[..], [] | ["-u"])
                 || TIME_FORMATS.iter().any(|it| command.contains(it));
-            let prints_other_date = ["-r", "-d", "--date", "--reference"].into_iter().any(has);
+            let prints_other_date = ["-r", "-d", "--date", "--reference"].into_iter().any(has_option);
             return (prints_time && !prints_other_date).then_some(Self::Clock);
         }
 
         // A branch, a tag, or the last commit that touched a path can be the same in two releases.
         let prints_commit = match &arguments[..] {
             ["rev-parse", ..] => {
-                arguments.contains(&"HEAD") && !has("--abbrev-ref") && !has("--symbolic")
+                arguments.contains(&"HEAD") && !has_option("--abbrev-ref") && !has_option("--symbolic")
             }
-            ["describe", ..] => !has("--abbrev=0") && !has("--exact-match"),
+            ["describe", ..] => !has_option("--abbrev=0") && !has_option("--exact-match"),
             ["log", options @ ..] => {
                 options.iter().all(|it| it.starts_with('-') && *it != "--" || *it == "1")
                     && (command.contains("%h") || command.contains("%H"))

@@ -2,6 +2,10 @@
 //!
 //! [`table`] has one row for each tool. `repository/discovery/script/` recognizes the tools and records a [`DeployMethod`]
 //! for each stack. No tool is ever run.
+//!
+//! Start at `DeployMethod::environment`, which makes a stack load through `ToolLoader`. That calls the loader in
+//! the tool's row, such as the one in `compose`, `ansible` or `dokploy`. `env_file` and `shell_file` parse the env
+//! files of a deploy, and `command` builds the commands that reports suggest.
 
 mod additions;
 mod ansible;
@@ -125,7 +129,20 @@ pub(crate) struct StackRemoval {
     pub(crate) waits: bool,
 }
 
-/// How one stack is deployed. Paths are relative to the root of the repository.
+/// How the files of one stack reach Docker: the tool, its flags, and what the script does around the command.
+///
+/// ```sh
+/// export REGION=eu
+/// docker network create --driver overlay proxy
+/// docker stack deploy --prune --detach=false -c stack.yml shop
+/// ```
+///
+/// Here, `variables` has `REGION=eu`, `created_objects` has the network `proxy`, `flags.prune` is `Some(true)`, and
+/// `waits_for_tasks` is true.
+///
+/// The stack's name and files are in the `DeploySource` that holds this value. A [`Tool`] stands for what a program
+/// does in every repository, while this type has what discovery found in one. Paths are relative to the root of the
+/// repository, unless a field says otherwise.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployMethod {
     /// `None` if nothing identifies the tool.
@@ -232,12 +249,14 @@ impl DeployMethod {
 
     /// Combines the flags and variables of two ways to deploy, of which neither takes precedence.
     fn merge_settings(&mut self, mut other: Self) {
+        // A flag is on if either way sets it, and off only if both are known not to.
         let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
             (Some(true), _) | (_, Some(true)) => Some(true),
             _ => a.and(b),
         };
         let own = self.flags();
         let others = other.flags();
+        // Keep the logins of the deploy that sends its credentials to the nodes.
         if own.with_registry_auth != Some(true) && others.with_registry_auth == Some(true) {
             self.logins = std::mem::take(&mut other.logins);
         }
@@ -273,6 +292,7 @@ impl DeployMethod {
             environment = environment.with_defaults(&self.variables);
         }
 
+        // A plain `docker stack deploy` needs no loader, unless there is something for `ToolLoader` to record.
         let is_plain = self.lost_variables.is_empty()
             && misread.is_empty()
             && self.refused.commands.is_empty()
@@ -313,6 +333,8 @@ impl StackLoader for ToolLoader {
         let input =
             &Input { working_dir: working_dir.as_deref().unwrap_or(input.working_dir), ..*input };
 
+        // The tool writes this env file at deploy time, so it must not count as missing. Unknown content reads as
+        // empty.
         let generated = match (&self.method.generated_env_file, behavior.generated_env_file) {
             (Some((path, content)), _) => Some((self.root.join(path), content.as_str())),
             (None, Some(name)) => Some((input.working_dir.join(name), "")),
@@ -335,8 +357,8 @@ impl StackLoader for ToolLoader {
             refused.commands.iter().map(|it| it.locate(sources)).collect();
         stack.surroundings.has_working_command = refused.has_alternative;
 
-        let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
-        stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
+        let removal_without_wait = self.method.removal.as_ref().filter(|it| !it.waits);
+        stack.tool.removed_just_before = removal_without_wait.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
         stack.tool.interpolates_twice = self.method.interpolates_twice;
         stack.tool.waits_for_tasks = self.method.waits_for_tasks;

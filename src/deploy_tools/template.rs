@@ -47,6 +47,9 @@ struct Block {
 }
 
 /// Renders a template with the YAML text of its values file.
+///
+/// Of Go's control structures, only `if` and `else` are evaluated. A block such as `range` is left out, and the
+/// result is then marked as incomplete.
 pub(crate) fn render(template: &str, values: &str) -> Rendered {
     let values = yaml::parse(SourceId::default(), values).root;
     let mut rendered = Rendered { text: String::new(), is_complete: true };
@@ -176,6 +179,7 @@ fn evaluate(expression: &str, values: &Node) -> Option<Node> {
         return None;
     }
 
+    // A condition only asks whether a collection is empty, so its items need not be copied.
     let collection = |is_empty: bool| if is_empty { Vec::new() } else { vec![Node::default()] };
     node(match path.split('.').try_fold(values, Node::get).map(|it| &it.value) {
         None => Value::Null,

@@ -3,6 +3,9 @@
 use crate::deploy_tools::compose::variables::closing_brace;
 
 /// Returns a line that Docker splits into the same words as Compose splits `line`, and whether its end is cut.
+///
+/// Neither runs a shell, but they differ: for `command: migrate && serve`, Compose runs only `migrate`, while
+/// Docker passes `&&` and `serve` as arguments.
 pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
     let mut kept = String::new();
     let mut quote = None;

@@ -6,6 +6,10 @@
 //!
 //! It covers the differences between Compose and Docker that are known to change the verdict or the specs.
 //! Piping the real output to `swarm-plan check -` gives an exact answer.
+//!
+//! Start at `load`. `pipeline` describes the user's command, and `merge`, `template`, `scalars` and `command` each
+//! model one behavior of Compose. `convert` shares them and `project`, but writes a stack file for the user to
+//! keep.
 
 mod command;
 pub(crate) mod convert;
@@ -185,6 +189,9 @@ fn declare_default_network(stack: &mut Stack) {
 }
 
 /// Names objects after the Compose project and spells out the targets of secrets, as Compose does.
+///
+/// `docker compose config` prints a `name` for each object. The volume `data` of the project `app` is therefore
+/// `app_data`, even if the stack is deployed as `shop`.
 fn name_objects(stack: &mut Stack, project: &str) {
     declare_default_network(stack);
 

@@ -39,7 +39,11 @@ impl<'a> ComposeConfigPrinter<'a> {
         Self { pipeline, input, raw_env_files, refused: Vec::new() }
     }
 
-    /// Rewrites the root of the merged files.
+    /// Rewrites the merged files into the tree that Docker reads from `docker compose config`.
+    ///
+    /// Compose prints some forms that Docker rejects, such as a top-level `name`, or `depends_on` as a mapping.
+    /// Those are recorded for `report` instead of being put in the tree, so that the rest of the stack can still be
+    /// checked.
     pub(super) fn print(&mut self, root: &mut Node) {
         // Compose refuses a version that is no string, as Docker does.
         if root.get("version").is_some_and(|it| it.as_text().is_some()) {

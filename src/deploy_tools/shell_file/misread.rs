@@ -29,6 +29,8 @@ pub(crate) struct MisreadFile {
 impl MisreadFile {
     /// Returns those of the `loaded` files that have a misread line, given the variables that Docker gets. `read` returns
     /// the name and the text for a path from the root.
+    ///
+    /// For example, a shell that sources `TITLE=My shop` tries to run `shop`, instead of assigning both words.
     pub(crate) fn among(
         loaded: &LoadedEnvFiles,
         environment: &Environment,
@@ -90,6 +92,10 @@ impl MisreadFile {
         tool.hidden.extend(secrets.chain(secret::suspects(text)).map(span));
     }
 
+    /// Returns the lines of `text` whose values do not reach Docker as written, each with the cause.
+    ///
+    /// If a shell runs the file, its syntax decides. If the deploy splits it into words or lines, as
+    /// `export $(cat .env)` does, the written value is compared with the one in `environment`.
     fn misread(
         &self,
         text: &str,
@@ -110,8 +116,8 @@ impl MisreadFile {
                     Some(Misreading::Split)
                 }
                 EnvFileSyntax::Words | EnvFileSyntax::Lines => {
-                    let real = environment.get(text[line.name.clone()].trim_end())?;
-                    difference(text[line.value.clone()].trim_start(), real.trim_end_matches('\r'))
+                    let received = environment.get(text[line.name.clone()].trim_end())?;
+                    difference(text[line.value.clone()].trim_start(), received.trim_end_matches('\r'))
                 }
                 EnvFileSyntax::Dotenv | EnvFileSyntax::Compose => None,
             };

@@ -1,6 +1,9 @@
 //! The `NAME=value` lines of a file that is written for a shell, and the ways in which a shell misreads them.
 //!
 //! This module looks at single lines. `repository/discovery/shell/` runs the files that a deploy sources.
+//!
+//! Start with this file, which splits a text into `AssignmentLine`s. `word` works out the value of one, and
+//! `misread` records the faulty ones for the rules.
 
 pub(crate) mod misread;
 mod word;

@@ -23,6 +23,20 @@ const FIXED: ConversionTopic = (
     "keep it, and change the stack file when the variable changes",
 );
 
+/// The state of one run of `swarm-plan convert`, which turns a Compose project into a stack file.
+///
+/// It reads the project, merges its files into one tree, and drops the services that Compose would not start. Then
+/// it translates the tree, writes it as text, and runs the rules on that. If their findings add to `jobs` or
+/// `kept_mounts`, it repeats these last three steps once.
+///
+/// Each difference becomes a note on the object that [`Self::enter`] selected. There are three kinds:
+///
+/// - [`Self::translated`]: the meaning is the same, as when `container_name` becomes a network alias.
+/// - [`Self::remark`]: a swarm behaves differently, as when a port goes through the routing mesh.
+/// - [`Self::decide`]: the user must review a choice, as when the port `127.0.0.1:80:80` is left out.
+///
+/// Unlike `ComposeConfigPrinter`, which predicts what `docker compose config` gives Docker, it keeps variables as
+/// references wherever it can.
 pub(super) struct ComposeConverter<'a, 'r> {
     pub(super) request: &'a mut ConversionRequest<'r>,
     pub(super) sources: &'a mut Sources,

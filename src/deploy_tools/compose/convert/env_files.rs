@@ -51,23 +51,26 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Translates `env_file`. A file that Docker would read differently is replaced by a copy in Docker's syntax.
+    ///
+    /// Compose removes quotes and expands variables in env files, and `docker stack deploy` does not. A line that
+    /// needs a variable or a line break can move to the service's `environment`.
     pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let mut kept = Vec::new();
         // The values so far, for which later lines can ask, and those that no env file can hold.
-        let mut known = ComposeVariables::new();
+        let mut earlier_values = ComposeVariables::new();
         let mut moved = Vec::<Line>::new();
 
         for item in tree::items(service.get("env_file")) {
-            let mut written = item.get("path").unwrap_or(item).clone();
-            let path = self.resolve(&self.value(Some(&written)));
+            let mut path_node = item.get("path").unwrap_or(item).clone();
+            let path = self.resolve(&self.value(Some(&path_node)));
             let is_optional =
                 item.get("required").is_some_and(|it| self.value(Some(it)) == "false");
             if is_optional && !self.exists(&path) {
-                self.decide("env_file", item.span(), written.as_text().unwrap_or_default(), ABSENT);
+                self.decide("env_file", item.span(), path_node.as_text().unwrap_or_default(), ABSENT);
                 continue;
             }
 
-            let source = self.read(&path, Some(written.span()))?;
+            let source = self.read(&path, Some(path_node.span()))?;
             if item.as_map().is_some() {
                 self.translated("env_file", item.span(), "an env file is named by its path alone");
             }
@@ -78,21 +81,21 @@ impl ComposeConverter<'_, '_> {
                 let lines = lines.unwrap_or_default();
                 moved.retain(|it| lines.iter().all(|line| line.name != it.name));
             } else {
-                let lines = self.read_lines(source, &mut known)?;
+                let lines = self.read_and_inline_env_file(source, &mut earlier_values)?;
                 moved.retain(|it| lines.iter().all(|line| line.name != it.name));
                 if self.reads_the_same(source, &lines) {
                     let without_value = lines.into_iter().filter(|it| it.text.is_none());
                     self.used.extend(without_value.map(|it| it.name));
                 } else {
-                    let copy = self.copy(&path, item, lines, &mut moved);
-                    tree::set_text(&mut written, copy);
+                    let copy = self.copy_in_docker_syntax(&path, item, lines, &mut moved);
+                    tree::set_text(&mut path_node, copy);
                 }
             }
-            kept.push(written);
+            kept.push(path_node);
         }
 
         nodes::set_items(service, "env_file", kept);
-        self.move_to_environment(service, moved, &known);
+        self.move_to_environment(service, moved, &earlier_values);
         Ok(())
     }
 
@@ -115,16 +118,21 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Reads an env file, and fills in the variables that only it and the earlier files set.
-    fn read_lines(
+    /// Reads an env file, and inlines references to variables from earlier lines and earlier files. Compose expands
+    /// those, but `docker stack deploy` does not.
+    ///
+    /// After `HOST=db`, `URL=${HOST}:5432` becomes `URL=db:5432`. References to the project's own variables stay
+    /// references. `earlier_values` is updated for the next file.
+    fn read_and_inline_env_file(
         &self,
         source: SourceId,
-        known: &mut ComposeVariables,
+        earlier_values: &mut ComposeVariables,
     ) -> Result<Vec<Line>, InvalidProject> {
         let mut lines = self.lines(source)?;
         for line in &mut lines {
             let Some(parts) = line.text.as_deref().and_then(template::parse) else { continue };
-            let sizes = template::names(&parts).into_iter().filter_map(|it| known.get(it));
+            // Check the size first: repeated lines such as `A=$A$A` grow exponentially.
+            let sizes = template::names(&parts).into_iter().filter_map(|it| earlier_values.get(it));
             if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
                 return Err(InvalidProject::at(
                     line.span,
@@ -132,10 +140,12 @@ impl ComposeConverter<'_, '_> {
                 ));
             }
 
-            let text = template::inline(&parts, known, &self.request.variables);
+            let text = template::inline(&parts, earlier_values, &self.request.variables);
+            // Fail where Compose would, as for `${TOKEN:?}` without a value.
             self.checked_value(&text, line.span)?;
+            // In later references, the project's variable wins over this line.
             if !self.request.variables.contains_key(&line.name) {
-                known.insert(line.name.clone(), text.clone());
+                earlier_values.insert(line.name.clone(), text.clone());
             }
             line.text = Some(text);
         }
@@ -153,20 +163,21 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Writes an env file in the syntax of Docker, and returns its path. Adds the other lines to `moved`.
-    fn copy(
+    fn copy_in_docker_syntax(
         &mut self,
         path: &Path,
         item: &Node,
         lines: Vec<Line>,
         moved: &mut Vec<Line>,
     ) -> String {
+        // The project's own `.env` is exported for the deploy, so its copy needs only the names.
         let is_exported = self.dotenv.iter().any(|it| it == path);
         let is_ignored = self.request.disk.is_ignored(path);
 
-        let mut plain =
+        let mut docker_lines =
             vec![format!("# Written by `swarm-plan convert` from {}.", self.shown(path))];
         if is_exported {
-            plain.push("# Docker takes the values from the exported variables.".to_owned());
+            docker_lines.push("# Docker takes the values from the exported variables.".to_owned());
         }
 
         for line in lines {
@@ -175,7 +186,7 @@ impl ComposeConverter<'_, '_> {
                 Some(text) if !is_exported => text,
                 _ => {
                     self.used.insert(line.name.clone());
-                    plain.push(line.name);
+                    docker_lines.push(line.name);
                     continue;
                 }
             };
@@ -192,13 +203,14 @@ impl ComposeConverter<'_, '_> {
                 if has_variables {
                     self.decide("env_file", line.span, &line.name, FILLED_IN);
                 }
-                plain.push(format!("{}={}", line.name, without_templates(&self.expand(text))));
+                docker_lines.push(format!("{}={}", line.name, without_templates(&self.expand(text))));
             }
         }
 
         self.translated("env_file", item.span(), "an env file is copied in the syntax of Docker");
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let copy = self.add_file(&name, plain.join("\n") + "\n", true);
+        let copy = self.add_file(&name, docker_lines.join("\n") + "\n", true);
+        // The copy has values that the user keeps out of Git, so Git must ignore it too.
         if is_ignored && !is_exported {
             self.ignored.extend(copy.rsplit('/').next().map(str::to_owned));
         }
@@ -208,16 +220,17 @@ impl ComposeConverter<'_, '_> {
     /// Copies `label_file` into `labels`, and keeps variables working in the names of labels and of `environment`.
     pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
-        let mut known = ComposeVariables::new();
+        let mut earlier_values = ComposeVariables::new();
         let mut lines = Vec::new();
         for item in tree::items(files.as_ref()) {
             let path = self.resolve(&self.value(Some(item)));
+            // Text that the user keeps out of Git must not end up in the stack file.
             if self.request.disk.is_ignored(&path) {
                 self.decide("label_file", item.span(), "", NOT_MOVED);
                 continue;
             }
             let source = self.read(&path, Some(item.span()))?;
-            lines.extend(self.read_lines(source, &mut known)?);
+            lines.extend(self.read_and_inline_env_file(source, &mut earlier_values)?);
             self.translated("label_file", item.span(), "`label_file` is copied into `labels`");
         }
 

@@ -67,6 +67,9 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Returns the data directory of a well-known server, unless a setting moves it to one of the `targets`.
+    ///
+    /// `name` is the image, and `targets` are the paths that the service mounts. The kind of note is a decision if
+    /// the data is meant to last, as for a database or for Redis with `--appendonly yes`.
     fn known_data(
         &self,
         name: &str,
@@ -74,10 +77,13 @@ impl ComposeConverter<'_, '_> {
         targets: &[String],
     ) -> Option<(&'static str, ConversionNoteKind)> {
         let known = image::known(name)?;
-        let of_versions = || known.product.data.iter().map(|(_, path)| *path);
-        let mounted = of_versions().find(|it| is_mounted(it, targets));
-        let path = known.data().or(mounted).or(of_versions().next_back())?;
+        let paths_of_all_versions = || known.product.data.iter().map(|(_, path)| *path);
+        // The directory can depend on the version. If the tag does not tell, prefer one that the service mounts.
+        let mounted = paths_of_all_versions().find(|it| is_mounted(it, targets));
+        let path = known.data().or(mounted).or(paths_of_all_versions().next_back())?;
 
+        // Look for another directory in a mount, as in `PGDATA=/data/pg`. Paths below `/etc` or with an extension
+        // are taken for configuration.
         let settings =
             [self.words(service, "command"), self.words(service, "environment")].concat();
         let values = settings.iter().filter_map(|it| it.rsplit('=').next()).map(Path::new);

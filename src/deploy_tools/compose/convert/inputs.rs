@@ -73,6 +73,7 @@ impl ComposeConverter<'_, '_> {
     ) -> Result<Node, InvalidProject> {
         self.enter(&[]);
         let mut roots = Vec::new();
+        // The merge takes one root for each document, so a file that may not be copied gets an empty one.
         let nothing = nodes::mapping([], Span::default());
         for (source, document) in &project.documents {
             let is_kept = self.may_copy(*source)?;

@@ -175,6 +175,7 @@ impl ComposeConverter<'_, '_> {
         let lacks_value = needs_value && entry.node.is_null();
 
         match lost(parent, name) {
+            // A key that Swarm lacks, and whose loss the user has to make up for.
             Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
                 let message = format!("Swarm has no `{name}`, so it is left out");
                 self.note(ConversionNoteKind::Decision, key, span, "", (&message, choices));
@@ -185,6 +186,8 @@ impl ComposeConverter<'_, '_> {
                 Err(InvalidProject::at(entry.key.span, message))
             }
             None if !is_unknown && !lacks_value => Ok(true),
+            // What remains changes nothing: a blank value, a key such as `expose`, or an `x-` key that
+            // Docker rejects here.
             _ => {
                 let message = format!("`{name}` is removed, because it has no effect");
                 self.translated(key, span, &message);
@@ -194,6 +197,9 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Converts a scalar whose type only Compose accepts.
+    ///
+    /// For example, `cpus: 0.5` under `limits` becomes a string, and the duration `1d` is written in hours.
+    /// `shapes` are what Docker's schema allows at `path`.
     fn retype(&mut self, node: &mut Node, path: &[&str], shapes: &[&Shape]) {
         let key = self.locate(path);
         let is_duration = shapes.iter().any(|it| matches!(it, Shape::Duration { .. }));

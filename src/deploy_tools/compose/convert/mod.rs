@@ -6,6 +6,9 @@
 //!
 //! The rules of `check` judge the text. If a translation avoids one of their findings, it is made again.
 //! The trees are never interpolated. The present value of a variable only decides which translation applies.
+//!
+//! Start at the function `convert`, and then read `translate`. Most files add the methods for one group of keys to
+//! `ComposeConverter`.
 
 mod commands;
 mod converter;
@@ -181,17 +184,18 @@ impl ComposeConverter<'_, '_> {
         for entry in tree::entries_mut(&mut services) {
             self.enter(&["services", &entry.key.text]);
             // A service that was renamed is still known by the place of its name.
-            let place = entry.key.span;
+            let name_span = entry.key.span;
+            // `image` removes `build`, so the Dockerfile has to be read first.
             let built = self.dockerfile(&entry.node);
             self.image(entry)?;
 
             let service = &mut entry.node;
             self.limits(service);
-            let is_awaited = awaited.contains(&place);
-            let is_repeated =
+            let is_awaited = awaited.contains(&name_span);
+            let always_restarts =
                 matches!(&*self.value(service.get("restart")), "always" | "unless-stopped");
             self.restart(service, is_awaited);
-            if is_awaited || !is_repeated {
+            if is_awaited || !always_restarts {
                 self.one_shot(service, is_awaited);
             }
 
@@ -202,7 +206,7 @@ impl ComposeConverter<'_, '_> {
             self.ports(service)?;
 
             let aliases =
-                links.iter().filter(|(linked, _)| *linked == place).map(|(_, alias)| alias.clone());
+                links.iter().filter(|(linked, _)| *linked == name_span).map(|(_, alias)| alias.clone());
             self.attachments(service, aliases.collect(), root)?;
             self.mounts(service, root)?;
             self.image_volumes(service, built);
@@ -211,6 +215,8 @@ impl ComposeConverter<'_, '_> {
         self.networks(root);
         self.objects(root, &services)?;
         nodes::set(root, &["services"], services);
+        // These come last: `keys` removes what no translation has taken, and `variables` must see the new values
+        // too.
         self.keys(root)?;
         self.variables(root);
         Ok(())

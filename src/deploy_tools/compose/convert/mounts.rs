@@ -97,7 +97,7 @@ impl ComposeConverter<'_, '_> {
             let mount = self.read_mount(&item);
             let span = item.span();
             targets.push(self.expand(&mount.target));
-            if mount.kind == Some(MountType::Bind) && self.as_config(&mount, span, service, root) {
+            if mount.kind == Some(MountType::Bind) && self.replace_with_config_or_secret(&mount, span, service, root) {
                 continue;
             }
 
@@ -213,7 +213,10 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Replaces the bind mount of a small file of the project that is only read. Returns whether it did.
-    fn as_config(
+    ///
+    /// A bind mount such as `./nginx.conf:/etc/nginx/nginx.conf:ro` needs the file on each node that runs the
+    /// service, while Swarm distributes a config itself. A file that contains credentials becomes a secret.
+    fn replace_with_config_or_secret(
         &mut self,
         mount: &Mount,
         span: Span,
@@ -228,6 +231,7 @@ impl ComposeConverter<'_, '_> {
         if !(mount.is_read_only && is_of_project && is_small) {
             return false;
         }
+        // The first attempt replaced this mount, and `rule` objected to the result.
         if let Some(rule) = self.kept_mounts.get(&span).copied() {
             self.note(ConversionNoteKind::Remark, "volumes", span, rule, KEPT);
             return false;
@@ -255,6 +259,7 @@ impl ComposeConverter<'_, '_> {
         let names =
             [("source", nodes::text(name, span)), ("target", nodes::text(&mount.target, span))];
         let mut reference = nodes::mapping(names, span);
+        // The default mode is 0444, with which a script could not run.
         if (self.request.is_executable)(&file) {
             nodes::set(&mut reference, &["mode"], nodes::new(Value::Int(0o555), span));
         }
@@ -325,6 +330,9 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Turns `tmpfs` and `shm_size` into mounts, unless `targets` has their path.
+    ///
+    /// `docker stack deploy` ignores both keys, but supports `type: tmpfs` under `volumes`. `targets` are the paths
+    /// that the service already mounts.
     fn memory_mounts(
         &mut self,
         service: &mut Node,

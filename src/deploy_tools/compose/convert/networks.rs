@@ -180,7 +180,8 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Returns whether the mode leaves the service without names.
+    /// Removes `network_mode`, which Swarm ignores. For `host` and `none`, attaches the service to a network that
+    /// stands in for the mode, and returns `true`: such a service gets no aliases.
     fn network_mode(
         &mut self,
         service: &mut Node,
@@ -198,6 +199,8 @@ impl ComposeConverter<'_, '_> {
 
         let Some((wanted, network)) = self.network_for_mode(&mode, span) else { return Ok(false) };
 
+        // Services can share the declaration of `host`. Each one with `none` needs its own network to stay
+        // isolated.
         let is_taken = |name: &str| {
             nodes::get(root, &["networks", name]).is_some_and(|it| mode != "host" || *it != network)
         };

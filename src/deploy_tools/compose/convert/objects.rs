@@ -107,7 +107,7 @@ impl ComposeConverter<'_, '_> {
                     self.remark("file", file.span(), IMMUTABLE);
                 }
 
-                let Some((span, topic)) = self.content(word, object) else { continue };
+                let Some((span, topic)) = self.replace_inline_content(word, object) else { continue };
 
                 // The decision is noted at each service that uses the object, or else at the object.
                 let mut object_users = users.iter().filter(|(used, _)| *used == name).peekable();
@@ -145,8 +145,12 @@ impl ComposeConverter<'_, '_> {
         Ok(users)
     }
 
-    /// Replaces `content` and `environment`. Returns the decision that this needs.
-    fn content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, ConversionTopic)> {
+    /// Replaces the `content` or `environment` of a config or secret, which Docker does not support. `word` is
+    /// `config` or `secret`. Returns the decision that the user must review, if any.
+    ///
+    /// Fixed text moves to a file. If a variable supplies the content, its value is not written anywhere: the
+    /// object becomes external, and the user creates it.
+    fn replace_inline_content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, ConversionTopic)> {
         let entry = tree::remove(&mut object.node, "content")
             .or_else(|| tree::remove(&mut object.node, "environment"))?;
         let span = entry.key.span;

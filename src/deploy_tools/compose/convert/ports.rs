@@ -40,6 +40,8 @@ struct Port {
 
 impl ComposeConverter<'_, '_> {
     /// Translates the ports of a service. Leaves out repeated ones, and those that are bound to one address.
+    ///
+    /// Swarm ignores the address in `127.0.0.1:5432:5432`, so keeping that port would open it on all addresses.
     pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let Some(list) = service.get("ports").and_then(Node::as_list) else { return Ok(()) };
         let is_on_host = self.value(service.get("network_mode")) == "host";
@@ -60,6 +62,7 @@ impl ComposeConverter<'_, '_> {
                 continue;
             }
 
+            // Without their addresses, `0.0.0.0:80:80` and `[::]:80:80` are the same port.
             let key = (port.published.clone(), port.target.clone(), port.protocol.clone());
             if !seen.insert(key) {
                 self.translated("ports", span, "one port serves IPv4 and IPv6");
@@ -79,6 +82,7 @@ impl ComposeConverter<'_, '_> {
                     span,
                     "a port on the network of the host bypasses the mesh",
                 );
+                // `mode: host` needs the long syntax, which has no ranges.
                 let is_range = port.target.contains('-');
                 if is_range {
                     continue;

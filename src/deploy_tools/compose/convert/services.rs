@@ -111,7 +111,7 @@ impl ComposeConverter<'_, '_> {
         }
 
         let mut left_out = Vec::new();
-        let mut offered = BTreeSet::from(["*".to_owned()]);
+        let mut declared_profiles = BTreeSet::from(["*".to_owned()]);
         tree::retain(services, |service| {
             self.enter(&["services", &service.key.text]);
             let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
@@ -132,11 +132,11 @@ impl ComposeConverter<'_, '_> {
                 );
                 left_out.push(service.clone());
             }
-            offered.extend(profiles);
+            declared_profiles.extend(profiles);
             is_active
         });
 
-        if let Some(unknown) = self.request.profiles.iter().find(|it| !offered.contains(*it)) {
+        if let Some(unknown) = self.request.profiles.iter().find(|it| !declared_profiles.contains(*it)) {
             let message = format!("no service has the profile `{unknown}`");
             return Err(InvalidProject { span: None, message });
         }
@@ -247,14 +247,17 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Keeps Swarm from restarting a service that Compose does not restart.
+    ///
+    /// By default, Swarm restarts a task even after it succeeds, so a migration would run again and again. A
+    /// service `is_awaited` if another one waits for it with `service_completed_successfully`.
     pub(super) fn restart(&mut self, service: &mut Node, is_awaited: bool) {
         let path = ["deploy", "restart_policy", "condition"];
         let restart = self.value(service.get("restart"));
-        let written = self.value(nodes::get(service, &path));
+        let written_condition = self.value(nodes::get(service, &path));
         let is_job =
             ServiceMode::looks_like_job(&self.value(nodes::get(service, &["deploy", "mode"])));
-        let would_never_end = is_awaited && written == "any";
-        let keeps_written_condition = !written.is_empty() && !would_never_end;
+        let would_never_end = is_awaited && written_condition == "any";
+        let keeps_written_condition = !written_condition.is_empty() && !would_never_end;
         if is_job || keeps_written_condition {
             return;
         }

@@ -136,14 +136,18 @@ impl<'t> Writer<'_, 't> {
     }
 
     /// Writes a variable in a form that Docker reads. Adds to `lost` the names that then have no effect.
+    ///
+    /// Docker has neither nested defaults nor `:+`. If only `B` is set, `${A:-${B}}` becomes `${B}`, and `A` is
+    /// lost. If neither is set, `${A:-${B:-x}}` becomes `${A:-x}`, and `B` is lost.
     fn variable(&mut self, variable: &VariableReference<'t>) -> String {
         let VariableReference { name, operator, argument, .. } = variable;
         let value = self.variables.get(*name);
+        // Compose sets `COMPOSE_PROJECT_NAME` itself and Docker does not, so its value becomes the default.
         if *name == PROJECT && !variable.uses_argument(value) {
             return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
         }
 
-        let inner = template::names(argument);
+        let nested_names = template::names(argument);
         if operator.is_empty() || operator.ends_with('?') {
             // Docker takes any `-` in the message for the start of a default.
             let words = argument.iter().map(|it| match it {
@@ -156,13 +160,13 @@ impl<'t> Writer<'_, 't> {
         }
 
         // Docker takes a default as it is, up to the first `}`. A value of `.env` must not get into it.
-        let is_written = inner.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
-        let fits = |default: &str| {
+        let has_no_outside_value = nested_names.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
+        let is_valid_default = |default: &str| {
             !default.contains('}') && (*operator == ":-" || !default.contains(":-"))
         };
         match template::evaluate(argument, self.variables) {
-            Ok(default) if operator.ends_with('-') && is_written && fits(&default) => {
-                self.lost.extend(inner.into_iter().filter(|it| *it != PROJECT));
+            Ok(default) if operator.ends_with('-') && has_no_outside_value && is_valid_default(&default) => {
+                self.lost.extend(nested_names.into_iter().filter(|it| *it != PROJECT));
                 format!("${{{name}{operator}{default}}}")
             }
             // Docker cannot make this choice, so it is made now, with the current value.
@@ -176,7 +180,7 @@ impl<'t> Writer<'_, 't> {
             }
             // The default cannot be written, so the variable becomes required.
             _ => {
-                self.lost.extend(if inner.is_empty() { vec![*name] } else { inner });
+                self.lost.extend(if nested_names.is_empty() { vec![*name] } else { nested_names });
                 format!("${{{name}{}}}", operator.replace('-', "?"))
             }
         }

@@ -5,6 +5,8 @@
 //! ```
 //!
 //! The caller may interpolate the documents between the two steps. Loading continues after a mistake.
+//!
+//! Start at `read::load` for the first step, and at `ComposeProject::merge` for the second.
 
 mod read;
 mod tree;

@@ -49,9 +49,10 @@ pub(in crate::deploy_tools::compose) fn load(
     let outer = Rc::new(outer);
     reader.scopes = vec![Rc::clone(&outer); request.files.len()];
     let files = (0..request.files.len()).map(|it| (it, None)).collect();
-    let parts = reader.parts(files, request.directory, &mut BTreeSet::new());
+    let parts = reader.follow_documents(files, request.directory, &mut BTreeSet::new());
 
     let mut project = ComposeProject { name, parts, ..reader.project };
+    // An included project can have its own `.env`, but a stack is interpolated with one set of variables.
     let has_own_variables = reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer));
     if has_own_variables {
         variables::join(&mut project, &outer, &reader.scopes);
@@ -193,9 +194,9 @@ impl Reader<'_> {
         files < MAX_FILES
     }
 
-    /// Follows documents that override each other, each with the place that names it. Adds the names of
-    /// their services to `services`.
-    fn parts(
+    /// Follows the `include` and `extends` of documents that override each other, as with `-f a.yml -f b.yml`. Each
+    /// is given by its index and the place that names it. Adds the names of their services to `services`.
+    fn follow_documents(
         &mut self,
         documents: Vec<(usize, Option<Span>)>,
         directory: &Path,
@@ -204,6 +205,7 @@ impl Reader<'_> {
         let mut parts = Vec::new();
         for (document, named_at) in documents {
             let (source, _) = self.project.documents[document];
+            // `open` is the chain of files whose `include` is being followed.
             if let Some(at) = self.open.iter().position(|it| *it == source) {
                 let cycle = self.open[at..].iter().chain([&source]);
                 let cycle: Vec<_> = cycle.map(|it| self.sources.get(*it).name.as_str()).collect();
@@ -248,12 +250,15 @@ impl Reader<'_> {
         for (service, extends) in extending {
             let span = extends.key.span;
             self.project.merges.push(MergePoint::Extends { service: service.clone(), span });
-            bases.insert(service, self.bases(extends, file.clone(), included));
+            bases.insert(service, self.extends_chain(extends, file.clone(), included));
         }
         bases
     }
 
     /// Follows one item of the `include` of `file`.
+    ///
+    /// The item is a path, or a mapping with `path`, `project_directory` and `env_file`. It is a project of its
+    /// own, with its own directory and variables. The names of its services are added to `services`.
     fn include(
         &mut self,
         item: &Node,
@@ -289,8 +294,9 @@ impl Reader<'_> {
             }
         }
 
+        // Start with an empty set, so that its `extends` cannot find the services of the including project.
         let mut included_services = BTreeSet::new();
-        let parts = self.parts(documents, &directory, &mut included_services);
+        let parts = self.follow_documents(documents, &directory, &mut included_services);
         services.append(&mut included_services);
         parts
     }
@@ -331,7 +337,7 @@ impl Reader<'_> {
     }
 
     /// Returns the services to which the `extends` of a service of `file` leads, the nearest first.
-    fn bases(
+    fn extends_chain(
         &mut self,
         mut extends: Entry,
         mut file: LocatedDocument,
@@ -341,8 +347,8 @@ impl Reader<'_> {
         let scope = Rc::clone(&self.scopes[file.document]);
 
         while bases.len() < MAX_EXTENDS {
-            let other = extends.node.get("file");
-            if let Some(written) = other {
+            let file_node = extends.node.get("file");
+            if let Some(written) = file_node {
                 let path = clean(&file.directory.join(value(written, &scope)));
                 let Some(document) = self.document(&path, written, &scope) else { return bases };
                 file = LocatedDocument { document, directory: parent(&path) };
@@ -352,7 +358,8 @@ impl Reader<'_> {
             let name = value(written, &scope);
             let services = self.root(file.document).get("services");
             let Some(service) = services.and_then(|it| it.get(&name)) else {
-                if other.is_none() && included.contains(&name) {
+                // Without `file`, the base can also be a service that an `include` has brought in.
+                if file_node.is_none() && included.contains(&name) {
                     bases.push(ExtendedService { name, file: None });
                 } else {
                     self.report_missing_base(&name, written, &file);

@@ -138,6 +138,9 @@ impl PathStyle<'_> {
     }
 
     /// Makes the env files, label files and bind mounts of a service in `directory` relative to the base.
+    ///
+    /// In a file that is included from `db/`, `./data:/data` means `db/data`. The merged tree no longer shows which
+    /// file a path came from.
     fn rebase_service(&self, service: &mut Node, directory: &Path) {
         if directory == self.base {
             return;

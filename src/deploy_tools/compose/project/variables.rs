@@ -27,6 +27,8 @@ pub(in crate::deploy_tools::compose) fn assignments(
 
 /// Adds the variables of an env file, except those that `is_set` already. If the environment `is_open`, a
 /// value that needs an unknown variable keeps its `${…}`. Fails at the first line that Compose refuses.
+///
+/// An open environment is one to which the deploy may add variables that we cannot see.
 pub(in crate::deploy_tools::compose) fn assign(
     sources: &Sources,
     source: SourceId,
@@ -79,6 +81,8 @@ pub(in crate::deploy_tools::compose) fn checked_value(
 
 /// Makes one set of the variables that the documents use. `scopes` has those of each document, and `outer`
 /// those of the command. A variable whose name has another value elsewhere gets a number, as in `TAG_2`.
+///
+/// Two included projects can each set `TAG` in their own `.env`, but a stack has only one value for each name.
 pub(super) fn join(
     project: &mut ComposeProject,
     outer: &ComposeVariables,
@@ -96,19 +100,19 @@ pub(super) fn join(
     }
 
     for ((used, scope), (_, document)) in used.iter().zip(scopes).zip(&mut project.documents) {
-        let mut names = ComposeVariables::new();
+        let mut new_names = ComposeVariables::new();
         for (old, span) in used.iter().filter(|(name, _)| !outer.contains_key(*name)) {
             let Some(value) = scope.get(old) else { continue };
             let new = claim_name(old, value, &mut values);
 
             project.variables.insert(new.clone(), value.clone());
             if new != *old {
-                names.insert(old.clone(), new.clone());
+                new_names.insert(old.clone(), new.clone());
                 project.renamed.push(RenamedVariable { span: *span, old: old.clone(), new });
             }
         }
-        if !names.is_empty() {
-            rename(&mut document.root, &names, &project.variables);
+        if !new_names.is_empty() {
+            rename(&mut document.root, &new_names, &project.variables);
         }
     }
 }
@@ -161,6 +165,8 @@ fn for_each_passed(root: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Option<
 }
 
 /// Visits the names without a value in one `environment`. If `visit` returns `B` for `A`, that becomes `A=${B}`.
+///
+/// An item such as `- TAG` uses a variable without any `$`, so it has to follow when that variable is renamed.
 fn visit_environment(node: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Option<String>) {
     let span = node.span();
     match &mut node.value {

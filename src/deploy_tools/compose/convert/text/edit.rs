@@ -59,7 +59,7 @@ impl<'a> YamlEditor<'a> {
 
     /// Returns the new text, and the aliases that lose their anchor in it. Fails unless the root is a block.
     pub(super) fn run(mut self, root: &Node) -> Option<(String, Vec<usize>)> {
-        self.mapping(&self.document.root, root, &(0..self.text.len()), &[])?;
+        self.edit_mapping(&self.document.root, root, &(0..self.text.len()), &[])?;
         self.edits.sort_by_key(|(range, _)| range.start);
 
         let mut text = String::new();
@@ -72,7 +72,10 @@ impl<'a> YamlEditor<'a> {
     }
 
     /// Edits a block mapping key by key. Returns `None` if its layout does not allow that.
-    fn mapping(&mut self, old: &Node, new: &Node, region: &Lines, path: &[&str]) -> Option<()> {
+    ///
+    /// Editing in place keeps the user's comments and layout. `old` is the value that the text in `region` has, and
+    /// `new` the one that it should get. A merge key is a line such as `<<: *defaults`.
+    fn edit_mapping(&mut self, old: &Node, new: &Node, region: &Lines, path: &[&str]) -> Option<()> {
         let written: Vec<&Entry> =
             tree::entries(old).iter().filter(|it| it.key.via.is_none()).collect();
         let first = written.first().map_or(old.span(), |it| it.key.span).start();
@@ -173,10 +176,10 @@ impl<'a> YamlEditor<'a> {
 
         match (&old.node.value, &new.value) {
             (Value::Map(_), Value::Map(map)) if is_block && !map.is_empty() => {
-                self.mapping(&old.node, new, &body, &[parent, &[old.key.text.as_str()]].concat())
+                self.edit_mapping(&old.node, new, &body, &[parent, &[old.key.text.as_str()]].concat())
             }
             (Value::List(old), Value::List(new)) if is_block && !new.is_empty() => {
-                self.list(old, new, &body)
+                self.edit_list(old, new, &body)
             }
             _ => self.scalar(&old.node, new),
         }
@@ -211,7 +214,9 @@ impl<'a> YamlEditor<'a> {
     }
 
     /// Edits a block list item by item. Returns `None` if its layout does not allow that.
-    fn list(&mut self, old: &[Node], mut new: &[Node], region: &Lines) -> Option<()> {
+    ///
+    /// `new` shrinks as its items are placed, and what remains is appended.
+    fn edit_list(&mut self, old: &[Node], mut new: &[Node], region: &Lines) -> Option<()> {
         let first =
             self.text[region.clone()].lines().find(|it| it.trim_start().starts_with('-'))?;
         let column = first.len() - first.trim_start().len();
@@ -222,17 +227,17 @@ impl<'a> YamlEditor<'a> {
         let end = children.last()?.end;
 
         let emitter = self.emitter;
-        let written =
+        let emit_items =
             |items: &[Node]| items.iter().map(|it| emitter.item(it, column)).collect::<String>();
         for (index, (item, lines)) in old.iter().zip(&children).enumerate() {
             if let Some(at) = new.iter().position(|it| it == item && !self.has_inlined(lines)) {
                 // The item stays, after the new ones that come before it.
-                self.edits.push((lines.start..lines.start, written(&new[..at])));
+                self.edits.push((lines.start..lines.start, emit_items(&new[..at])));
                 new = &new[at + 1..];
             } else if let Some(next) = new.first().filter(|it| !old[index + 1..].contains(it)) {
                 // The next wanted item is none of the later ones, so it takes this place.
                 if self.scalar(item, next).is_none() {
-                    self.replace(lines, &written(&new[..1]), None);
+                    self.replace(lines, &emit_items(&new[..1]), None);
                 }
                 new = &new[1..];
             } else {
@@ -240,7 +245,7 @@ impl<'a> YamlEditor<'a> {
             }
         }
 
-        self.edits.push((end..end, written(new)));
+        self.edits.push((end..end, emit_items(new)));
         Some(())
     }
 

@@ -22,6 +22,9 @@ struct Key {
 }
 
 /// Adds the comments of `documents` to `text`, which has the value `root`.
+///
+/// The stack file is an edit of the first Compose file, so the comments of the others, such as
+/// `compose.override.yml`, would otherwise be lost.
 pub(super) fn add_comments(
     text: &str,
     root: &Node,
@@ -36,7 +39,7 @@ pub(super) fn add_comments(
     index(root, &[], &mut paths);
     let written = yaml::parse(SourceId::default(), text).root;
 
-    let mut lines: BTreeMap<usize, Vec<String>> = BTreeMap::new();
+    let mut comments_by_offset: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for (source, document) in documents {
         let mut keys = Vec::new();
         Finder { root, paths: &paths }.collect(&document.root, Some(&[]), &mut keys);
@@ -46,10 +49,10 @@ pub(super) fn add_comments(
             };
             let line = sources.get(*source).text[comment.span.range()].trim_end();
             let start = line_for(text, &written, path).unwrap_or_default();
-            lines.entry(start).or_default().push(line.to_owned());
+            comments_by_offset.entry(start).or_default().push(line.to_owned());
         }
     }
-    insert(text, lines)
+    insert(text, comments_by_offset)
 }
 
 /// Records the first path at which each key and value of the files is in the stack.

@@ -1,4 +1,7 @@
 //! Writes the tree of the stack as the text of the first file, with as few edits as it takes.
+//!
+//! Start at `write`. `anchors` adjusts the tree, `edit` changes the text in rounds, with `emit` for the new parts,
+//! and `merged` copies the comments of the other files. `comments` marks the decisions once they are final.
 
 mod anchors;
 mod comments;
@@ -21,6 +24,9 @@ const BUDGET: usize = 64 << 20;
 const MIN_ROUND_COST: usize = 1 << 16;
 
 /// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
+///
+/// It edits the first Compose file, to keep its comments, anchors and order. Only if that fails is the tree written
+/// anew.
 pub(super) fn write(
     converter: &ComposeConverter,
     documents: &[(SourceId, Document)],
@@ -100,8 +106,8 @@ fn rewritten(text: &str, root: &Node, emitter: &YamlEmitter) -> String {
 fn without_tags(text: &str, root: &Node) -> String {
     let mut text = text.to_owned();
     let mut ranges = Vec::new();
-    let mut open = vec![root];
-    while let Some(node) = open.pop() {
+    let mut unvisited = vec![root];
+    while let Some(node) = unvisited.pop() {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let rest = entry.key.tag(&text);
             if let Some(tag) = ["!reset", "!override"].iter().find(|it| rest.starts_with(**it)) {
@@ -110,13 +116,14 @@ fn without_tags(text: &str, root: &Node) -> String {
                 ranges.push((start - space_before, start + tag.len()));
             }
             if entry.node.place.via.is_none() {
-                open.push(&entry.node);
+                unvisited.push(&entry.node);
             }
         }
     }
 
     ranges.sort_unstable();
     ranges.dedup();
+    // Remove from the end, so that the earlier offsets stay valid.
     for (start, end) in ranges.into_iter().rev() {
         text.replace_range(start..end, "");
     }
